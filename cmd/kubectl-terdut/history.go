@@ -32,6 +32,9 @@ type revisionRow struct {
 	Failed    bool   `json:"failed"`
 	Wanted    bool   `json:"wanted"`
 	Running   bool   `json:"running"`
+
+	// rolledOut is true if the workload has had the revision.
+	rolledOut bool
 }
 
 func (p *plugin) history() *cobra.Command {
@@ -104,7 +107,7 @@ func historyRows(app *steward.Application, history revision.History) (rows []rev
 		record := &history[i]
 		row := revisionRow{
 			Number: record.Number, Image: record.Image, Created: &record.Created,
-			Migration: string(record.Migration.Result), Failed: record.Failed,
+			Migration: string(record.Migration.Result), Failed: record.Failed, rolledOut: record.WasRolledOut(),
 			Wanted: record.Number == current.Wanted, Running: record.Number == current.Running,
 		}
 		if record.HasServed() {
@@ -130,8 +133,12 @@ func (p *plugin) showHistory(rows []revisionRow, now time.Time) {
 	w := tabwriter.NewWriter(p.out, 0, 0, 3, ' ', 0)
 	_, _ = fmt.Fprintln(w, "REVISION\tIMAGE\tCREATED\tMIGRATION\tFIRST SERVED\tSTATE")
 	for _, row := range rows {
+		never := "never"
+		if row.rolledOut || row.Running {
+			never = "never fully"
+		}
 		_, _ = fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n",
-			row.Number, row.Image, ago(row.Created, "not recorded"), cmp.Or(row.Migration, "-"), ago(row.Served, "never"), row.state())
+			row.Number, row.Image, ago(row.Created, "not recorded"), cmp.Or(row.Migration, "-"), ago(row.Served, never), row.state())
 	}
 	_ = w.Flush() // as say
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,7 +15,10 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // answerInterval is the time between two looks at whether the operator has answered a rollback.
@@ -97,8 +101,8 @@ func checkRollback(app *steward.Application, history revision.History, to int64,
 		return fmt.Errorf("revision %d is the one that the spec describes: use --cancel to end a rollback", to)
 	case !history.Has(to):
 		return fmt.Errorf("%s has no revision %d: %s", name, to, see)
-	case !history.Find(to).HasServed():
-		return fmt.Errorf("revision %d of %s has never served: %s", to, name, see)
+	case !history.Find(to).WasRolledOut():
+		return fmt.Errorf("no rollout of revision %d of %s is recorded: %s", to, name, see)
 	}
 	return nil
 }
@@ -149,6 +153,9 @@ func (p *plugin) describeRollback(app *steward.Application, history revision.His
 	if app.Spec.Suspended {
 		p.say("It is suspended: the pods start when it is resumed.")
 	}
+	for _, line := range rollbackEffects(app, history, to) {
+		p.say("%s", line)
+	}
 	p.say("Data is not rolled back. No migration starts, and one that runs ends first.")
 	for _, record := range history.MigratedSince(to) {
 		outcome := "has succeeded"
@@ -160,6 +167,31 @@ func (p *plugin) describeRollback(app *steward.Application, history revision.His
 	p.say("The spec is unchanged, so the Application is not Ready, and what waits for its health goes on waiting.")
 	p.say("The rollback ends with the next change of its processes, or with kubectl terdut rollback --cancel -n %s application/%s",
 		app.Namespace, app.Name)
+}
+
+// rollbackEffects returns a sentence for each effect of a rollback that its user may not expect.
+func rollbackEffects(app *steward.Application, history revision.History, to int64) (lines []string) {
+	for _, record := range history.Before(app.Status.Revision.Wanted) {
+		if record.Number > to && record.RolledOut {
+			lines = append(lines, fmt.Sprintf("This skips revision %d, %s, which never had all its pods ready: --to %[1]d returns to it.",
+				record.Number, record.Image))
+		}
+	}
+	for _, p := range spec.Processes(app) {
+		if warning := process.SinglePodWarning(app, p, history.Find(to)); warning != "" {
+			lines = append(lines, warning+".")
+		}
+	}
+	if len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) > 0 {
+		lines = append(lines, fmt.Sprintf("Workers and jobs that revision %d did not have are removed.", to))
+	}
+	for _, source := range spec.Sources(app) {
+		line := source.String() + " keeps today's values: revert it too if it changed with the release."
+		if source.Kind == kinds.ConfigMap && !slices.Contains(lines, line) {
+			lines = append(lines, line)
+		}
+	}
+	return lines
 }
 
 func (p *plugin) cancelRollback(ctx context.Context, c client.Client, app *steward.Application) error {

@@ -42,9 +42,12 @@ type Facts struct {
 	Turn int64 `json:"turn,omitempty"`
 	// Failed is true if its rollout has timed out before it ever served.
 	Failed bool `json:"failed,omitempty"`
+	// RolledOut is true if the workload has had the revision, although it has never served. It is set only once the
+	// revision fails or is replaced, so that a good release costs no further write.
+	RolledOut bool `json:"rolledOut,omitempty"`
 	// Unready is since when it lacks pods in a rollout for which Kubernetes keeps no deadline.
 	Unready time.Time `json:"unready,omitzero"`
-	// Database and Volume are those that it has migrated or served with, or "".
+	// Database and Volume are those that it has migrated or run with, or "".
 	Database types.UID `json:"database,omitempty"`
 	Volume   types.UID `json:"volume,omitempty"`
 	// Alone names the Deployments that never had two pods.
@@ -90,6 +93,9 @@ func (r *Record) Annotations() map[string]string {
 
 // HasServed reports whether all pods of the revision have been ready.
 func (r *Record) HasServed() bool { return r.Turn > 0 }
+
+// WasRolledOut reports whether the workload has had the revision, so that a rollback may name it.
+func (r *Record) WasRolledOut() bool { return r.RolledOut || r.HasServed() }
 
 // History has the records of an Application, the oldest first. Its methods return the zero Record if there is no such one.
 type History []Record

@@ -187,7 +187,7 @@ func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Proc
 			break // a second one is the spec's
 		}
 	}
-	e.Uses = podUses(app, apply.As[corev1.PodSpec](template.Spec), p.Name)
+	e.Uses = podUses(app, apply.As[corev1.PodSpec](template.Spec), e.Ref())
 	return e
 }
 
@@ -195,19 +195,36 @@ func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Proc
 func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
-		return podUses(app, &existing.Deployment.Spec.Template.Spec, ref.Name)
+		return podUses(app, &existing.Deployment.Spec.Template.Spec, ref)
 	case existing.CronJob != nil:
-		return podUses(app, &existing.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref.Name)
+		return podUses(app, &existing.CronJob.Spec.JobTemplate.Spec.Template.Spec, ref)
 	}
 	return nil
 }
 
 // podUses returns the values that our container of a pod and its sidecars read.
-func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, container string) []spec.Use {
-	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == container })
+func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, process kinds.Ref) []spec.Use {
+	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == process.Name })
 	if i < 0 {
 		return nil
 	}
 	uses := append(spec.ContainerUses(pod, &pod.Containers[i]), spec.SidecarUses(pod)...)
+	for j := range uses {
+		if use := &uses[j]; use.Field == "workload.env" {
+			use.Field = fieldOf(app, process) + ".env"
+		}
+	}
 	return slices.DeleteFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.ConfigMap.Named(app.Name) })
+}
+
+// fieldOf returns the place that a Deployment or CronJob has or had in the spec.
+func fieldOf(app *v1alpha1.Application, process kinds.Ref) string {
+	switch name := strings.TrimPrefix(process.Name, app.Name+"-"); {
+	case process.Name == app.Name:
+		return "workload"
+	case process.Kind == kinds.CronJob:
+		return "jobs[" + name + "]"
+	default:
+		return "workers[" + name + "]"
+	}
 }

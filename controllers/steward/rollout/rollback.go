@@ -78,8 +78,8 @@ func (choice *Choice) checkRollback(app *v1alpha1.Application, snap *live.Snapsh
 	switch record := history.Find(number); {
 	case !history.Has(number):
 		return "it is not recorded"
-	case !record.HasServed():
-		return "it has never served"
+	case !record.WasRolledOut():
+		return "no rollout of it is recorded"
 	case snap.Revisions.Content == nil:
 		return "its record cannot be read"
 	case lacksData(app, snap, record) != "":
@@ -89,6 +89,9 @@ func (choice *Choice) checkRollback(app *v1alpha1.Application, snap *live.Snapsh
 	}
 	for i := range snap.Revisions.Content.Processes {
 		process := fromRecord(app, snap, &snap.Revisions.Content.Processes[i])
+		if process.CronJob != nil { // only its own runs would miss a value, and JobsReady then says so
+			continue
+		}
 		if reason := lacksService(app, snap, process.Uses); reason != "" {
 			return reason
 		}

@@ -12,10 +12,10 @@ import (
 
 func TestRollbackIsRefused(t *testing.T) {
 	for want, change := range map[string]func(*cluster){
-		"it is not recorded":        func(f *cluster) { f.Snap.Revisions.History = f.Snap.Revisions.History[1:] },
-		"it has never served":       func(f *cluster) { f.Snap.Revisions.History[0].Turn = 0 },
-		"its record cannot be read": func(f *cluster) { clear(f.contents) },
-		"its queue is gone":         func(f *cluster) { f.Snap.Queue = nil },
+		"it is not recorded":           func(f *cluster) { f.Snap.Revisions.History = f.Snap.Revisions.History[1:] },
+		"no rollout of it is recorded": func(f *cluster) { f.Snap.Revisions.History[0].Turn = 0 },
+		"its record cannot be read":    func(f *cluster) { clear(f.contents) },
+		"its queue is gone":            func(f *cluster) { f.Snap.Queue = nil },
 
 		"its files in ConfigMap a are gone":                   func(f *cluster) { f.Snap.Revisions.History[0].Files = "a" },
 		"the database that it ran on is gone or was replaced": func(f *cluster) { f.Snap.Database.UID = "second" },

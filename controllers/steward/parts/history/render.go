@@ -80,14 +80,10 @@ func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 			record.add(earlier.Process)
 		}
 	}
+	markRolledOut(app, snap, choice, record)
 	// A revision that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
 	mayTakeOver := !record.HasServed() || choice.RollbackTo == key.Number
 	if mayTakeOver && choice.Serves(app, snap, key) && history.LastServed().Number != key.Number {
-		if !record.HasServed() {
-			inferred := choice.InferRecord(app, snap)
-			record.Database = cmp.Or(record.Database, inferred.Database)
-			record.Volume = cmp.Or(record.Volume, inferred.Volume)
-		}
 		markServed(snap, record)
 	}
 	return record
@@ -117,6 +113,13 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 		setDataUIDs(app, snap, record)
 	}
 	record.Alone = singletonDeployments(app, snap)
+	setProgress(app, snap, choice, record)
+	return record
+}
+
+// setProgress records how far the rollout of the wanted revision has come.
+func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
+	key := choice.Wanted
 	if !choice.LacksDeadline(app, snap) || snap.Retry {
 		record.Unready = time.Time{}
 	} else if record.Unready.IsZero() {
@@ -127,7 +130,7 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	switch {
 	case mayServe && choice.Serves(app, snap, key):
 		setDataUIDs(app, snap, record)
-		if history.LastServed().Number != key.Number {
+		if snap.Revisions.History.LastServed().Number != key.Number {
 			markServed(snap, record)
 		}
 	case snap.Retry:
@@ -135,7 +138,9 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	case !record.HasServed() && choice.HasTimedOut(app, snap, key):
 		record.Failed = true
 	}
-	return record
+	if record.Failed || choice.RollbackTo != 0 {
+		markRolledOut(app, snap, choice, record)
+	}
 }
 
 // add adds a process to a new record.
@@ -191,10 +196,22 @@ func setDataUIDs(app *v1alpha1.Application, snap *live.Snapshot, record *Record)
 	}
 }
 
+// markRolledOut records that the workload has a revision that has never served, and on which data it runs.
+func markRolledOut(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
+	if record.HasServed() || record.Number != choice.Applied.Number || snap.Workload.Deployment == nil {
+		return
+	}
+	inferred := choice.InferRecord(app, snap)
+	record.RolledOut = true
+	record.Database = cmp.Or(record.Database, inferred.Database)
+	record.Volume = cmp.Or(record.Volume, inferred.Volume)
+}
+
 // markServed records that a revision has taken over.
 func markServed(snap *live.Snapshot, record *Record) {
 	record.Turn = snap.Revisions.History.LastServed().Turn + 1
 	record.Failed = false
+	record.RolledOut = false
 	if record.Served.IsZero() {
 		record.Served = snap.Now.UTC().Truncate(time.Second)
 	}

@@ -128,6 +128,8 @@ func heldChild(
 		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
 	case choice.AwaitsMigrationOfNewData(app, snap): // neither new credentials nor the end of a stop may start pods
 		c.SkipApply = cmp.Or(guard.MissingData(app, snap), choice.Held)
+	case choice.IsRolledBack() && snap.PodsOf(app, p.Ref).CronJob != nil && guard.MissingData(app, snap) == nil:
+		// It leaves the bad revision even if it lacks a value.
 	case p.Kind == kinds.Deployment || !p.Earlier.IsLive:
 		if problem := cmp.Or(guard.MissingData(app, snap), guard.CheckUses(app, snap, p.Earlier.Uses)); problem != nil {
 			c.SkipApply = cmp.Or(c.NotReady, problem)

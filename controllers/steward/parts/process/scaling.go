@@ -2,6 +2,7 @@ package process
 
 import (
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -14,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -133,8 +135,11 @@ func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
 }
 
-// scalingWarnings returns a warning if another autoscaler overrides the spec, or if scaling to zero by hand is undone.
+// scalingWarnings returns a warning if a number of pods, in the spec or set by hand, has no effect.
 func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) []string {
+	if warning := SinglePodWarning(app, p, snap.Revisions.History.Find(choice.RollbackTo)); warning != "" && choice.IsRolledBack() {
+		return []string{warning}
+	}
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
@@ -147,6 +152,23 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	return []string{fmt.Sprintf(
 		"Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
 		p.Name, scalingField(p))}
+}
+
+// SinglePodWarning returns a warning if a rollback to a revision gives a process of the spec fewer pods than the spec
+// asks for, or "".
+func SinglePodWarning(app *v1alpha1.Application, p spec.Process, target *revision.Record) string {
+	if !slices.Contains(target.Alone, p.Name) || p.Workload == nil || p.Kind != kinds.Deployment {
+		return ""
+	}
+	most := SizeInSpec(app, &live.Snapshot{}, p).Replicas
+	if p.Scaling != nil {
+		most = p.Scaling.MaxReplicas
+	}
+	if most <= 1 {
+		return ""
+	}
+	return fmt.Sprintf("%s is limited to 1 pod instead of %d, because it ran alone in revision %d: "+
+		"for more pods, put that version into the manifest", p.Ref, most, target.Number)
 }
 
 // kedaWarnings returns a warning if the number of pods is taken back although KEDA may have set it.
