@@ -56,7 +56,7 @@ func renderDeployment(
 		object.WithAnnotations(map[string]string{rollout.AnnotationReplacing: "true"})
 	}
 	if size.Replicas == 0 || !isAutoscaled(app, snap, choice, p) {
-		object.Spec.WithReplicas(size.Replicas)
+		object.Spec.WithReplicas(appliedReplicas(snap.PodsOf(app, p.Ref), p, size))
 	}
 	if timeout := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
 		seconds := int32(spec.TimeoutSeconds(timeout)) //nolint:gosec // admission allows less than 2^31

@@ -147,3 +147,19 @@ func TestHeldWorkloadScalesButKeepsItsImage(t *testing.T) {
 	f.Expect(f.Field(stewardtest.Workload, "{..image} {.spec.replicas}")).To(Equal("shop:1 5"))
 	f.Expect(f.Child("Deployment shop-mail").SkipApply).To(HaveField("Message", "waiting for the migration"))
 }
+
+func TestScalingStartsFromTheLiveNumber(t *testing.T) {
+	for edit, want := range map[string]string{
+		"scaling: {minReplicas: 2, maxReplicas: 12}":            "8",
+		"scaling: {minReplicas: 9, maxReplicas: 12}":            "9",
+		"scaling: {maxReplicas: 5}":                             "5",
+		"{scaling: {maxReplicas: 12}, suspended: true}":         "0",
+		"{scaling: {maxReplicas: 12}, workload: {replicas: 3}}": "3",
+	} {
+		f := stewardtest.New(t, "workload: {replicas: 8}")
+		f.Applied()
+		f.App.Spec.Workload.Replicas = nil
+		f.Edit(edit)
+		f.Expect(f.Field(stewardtest.Workload, "{.spec.replicas}")).To(Equal(want), edit)
+	}
+}

@@ -72,6 +72,15 @@ func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	return size
 }
 
+// appliedReplicas returns the number of pods that is written while no autoscaler has set it. Our autoscaler starts from
+// the live number, so that no pod ends before the load is measured.
+func appliedReplicas(existing live.Pods, p spec.Process, size Size) int32 {
+	if p.Scaling == nil || p.Workload.Replicas != nil || existing.Deployment == nil || size.alone || size.Replicas == 0 {
+		return size.Replicas
+	}
+	return min(max(ptr.Deref(existing.Deployment.Spec.Replicas, 1), size.Replicas), p.Scaling.MaxReplicas)
+}
+
 // renderScaling returns the autoscaler and the disruption budget of a Deployment.
 func renderScaling(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, replicas int32,
