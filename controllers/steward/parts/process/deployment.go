@@ -36,7 +36,7 @@ func renderMainDeployment(
 	children := renderDeployment(app, snap, choice, running[0], annotations)
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings,
-		revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app))
+		revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app), ownConfigMapWarnings(app), renamedPathWarnings(app, snap))
 	if !spec.Database(app).Managed { // else the database has these
 		deployment.Warnings = append(deployment.Warnings, defaults.Warnings(app)...)
 	}

@@ -153,6 +153,9 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	case p.Scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
 			scalingField(p), existing.Scaler())}
+	case p.Scaling != nil && ptr.Deref(p.Workload.Replicas, 1) == 0:
+		return []string{fmt.Sprintf("spec.%s.replicas: 0 has no effect beside spec.%s: remove that to stop the pods",
+			p.Field, scalingField(p))}
 	case !HasOwnAutoscaler(app, snap, choice, p), !existing.IsScaledToZero(), !existing.ScaledByOthers():
 		return nil
 	case p.IsWorkload():

@@ -187,3 +187,43 @@ func migrationWarnings(app *v1alpha1.Application) []string {
 	return []string{"spec.workload.image has a tag that moves, so pods can get code whose migration has not run: " +
 		"name a version or a digest"}
 }
+
+// ownConfigMapWarnings returns a warning if the spec reads values of the team from the ConfigMap that we render.
+func ownConfigMapWarnings(app *v1alpha1.Application) []string {
+	ours := appVariables(app)
+	for _, p := range spec.Processes(app) {
+		for _, c := range p.Containers() {
+			for _, use := range spec.DeclaredUses(c.Field, c.Workload.Env, c.Workload.EnvFrom) {
+				if _, isOurs := ours[use.Key]; use.Ref == kinds.ConfigMap.Named(app.Name) && !isOurs {
+					return []string{fmt.Sprintf("spec.%s names %s, which is the operator's, so its changes restart no pod: "+
+						"give your ConfigMap another name", use.Field, use.Ref)}
+				}
+			}
+		}
+	}
+	return nil
+}
+
+// renamedPathWarnings returns a warning for each path at which the workload gets another directory of the volume.
+func renamedPathWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []string) {
+	if app.Spec.Volume == nil || snap.Workload.Deployment == nil {
+		return nil
+	}
+	mounted := map[string]string{}
+	containers := snap.Workload.Deployment.Spec.Template.Spec.Containers
+	for i := range containers {
+		for _, mount := range containers[i].VolumeMounts {
+			if mount.Name == spec.DataVolume {
+				mounted[mount.MountPath] = mount.SubPath
+			}
+		}
+	}
+	for _, directory := range slices.Sorted(maps.Keys(app.Spec.Volume.Paths)) {
+		path := string(app.Spec.Volume.Paths[directory])
+		if before := mounted[path]; before != "" && before != directory {
+			warnings = append(warnings, fmt.Sprintf("spec.volume.paths.%s mounts another directory at %s, which is empty if it is new: "+
+				"the present files stay under the key %s", directory, path, before))
+		}
+	}
+	return warnings
+}

@@ -135,3 +135,25 @@ func TestWarnings(t *testing.T) {
 		f.Expect(f.Child(stewardtest.Workload).Warnings).To(ContainElement(ContainSubstring(c.want)))
 	}
 }
+
+func TestWarningsOfAnEdit(t *testing.T) {
+	const variable = "workload: {env: [{name: A, valueFrom: {configMapKeyRef: {name: shop, key: "
+	for edit, want := range map[string]string{
+		"{workload: {replicas: 0}, scaling: {maxReplicas: 3}}": "spec.workload.replicas: 0 has no effect beside spec.scaling",
+		"workload: {envFrom: [{configMapRef: {name: shop}}]}":  "spec.workload.envFrom names ConfigMap shop",
+		variable + "MODE}}}]}":                                 "spec.workload.env names ConfigMap shop",
+		variable + "APP_TEAM}}}]}":                             "",
+		"volume: {paths: {media: /srv}}":                       "spec.volume.paths.media mounts another directory at /srv",
+		"volume: {paths: {uploads: /var}}":                     "",
+	} {
+		f := stewardtest.New(t, "{workload: {image: 'shop:1'}, volume: {storage: 1Gi, shared: true, paths: {uploads: /srv}}}")
+		f.Applied()
+		f.App.Spec.Volume.Paths = nil
+		f.Edit(edit)
+		matcher := ConsistOf(HavePrefix(want))
+		if want == "" {
+			matcher = BeEmpty()
+		}
+		f.Expect(f.Child(stewardtest.Workload).Warnings).To(matcher, edit)
+	}
+}
