@@ -38,6 +38,8 @@ type Change struct {
 	Action     Action
 	// Drift are the rendered fields that another manager had changed, or that were removed.
 	Drift []Drift
+	// Cause is why the configuration is new. The caller may set it for the message.
+	Cause string
 }
 
 // Drift is a rendered field that was changed by another manager. Without a manager the field was removed.
@@ -57,6 +59,9 @@ const shownDrift = 4
 // Message describes the change for an Event, with names of fields and never with their values.
 func (c *Change) Message() string {
 	text := fmt.Sprintf("%s %s %s", c.Action, c.Kind, c.Name)
+	if c.Cause != "" {
+		text += " (" + c.Cause + ")"
+	}
 	if c.Action == Contested {
 		text += ", which is changed again and again and from now on corrected once per resync"
 	}

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -35,6 +36,12 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 	if res.Err == nil {
 		write := func(c child.Child) (*apply.Change, error) { return x.write(ctx, c) }
 		change, res.Err = x.outdated.write(res.Child, write, x.w.RequeueAfter)
+	}
+	if change != nil && res.Cause != "" {
+		change.Cause = res.Cause
+		if res.Name == x.app.Name { // the workload stands for all processes
+			logf.FromContext(ctx).Info("rolling out", "cause", res.Cause)
+		}
 	}
 	res.Ours = res.Err == nil
 	if !res.Ours && res.Kind != kinds.Secret {

@@ -54,6 +54,23 @@ func (p Pods) Object() metav1.Object {
 	return nil
 }
 
+// Image returns the image of our container in the Deployment or CronJob, or "".
+func (p Pods) Image() string {
+	var containers []corev1.Container
+	switch {
+	case p.Deployment != nil:
+		containers = p.Deployment.Spec.Template.Spec.Containers
+	case p.CronJob != nil:
+		containers = p.CronJob.Spec.JobTemplate.Spec.Template.Spec.Containers
+	}
+	for i := range containers {
+		if containers[i].Name == p.Object().GetName() {
+			return containers[i].Image
+		}
+	}
+	return ""
+}
+
 // Scaler returns the external autoscaler. Its name is "" if there is none.
 func (p Pods) Scaler() kinds.Ref {
 	if p.IsScaledObject {

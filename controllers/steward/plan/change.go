@@ -1,10 +1,12 @@
 package plan
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -91,6 +93,28 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 		notes = append(notes, "the keys in its memory are lost")
 	}
 	return notes
+}
+
+// releaseNote names the end of a rollback, and the image that a process gets in place of an earlier revision's. The
+// difference between the two specs shows neither. It returns "" for other changes.
+func (c comparison) releaseNote(ref kinds.Ref, change *preview.Change) string {
+	processes := spec.Processes(c.after.app)
+	i := slices.IndexFunc(processes, func(p spec.Process) bool { return p.Ref == ref })
+	if i < 0 || c.before.choice.Held == nil || c.after.choice.RollbackTo != 0 {
+		return ""
+	}
+	p := processes[i]
+	running := c.before.snap.PodsOf(c.stored, ref).Image()
+	var parts []string
+	if p.IsWorkload() && c.before.choice.IsRolledBack() {
+		parts = append(parts, "ends the rollback")
+		running = cmp.Or(running, ptr.Deref(c.stored.Status.Revision, v1alpha1.RevisionStatus{}).Image) // the Deployment may be hidden
+	}
+	isReleased := c.before.choice.IsRolledBack() || change.Touches("spec.template", "spec.jobTemplate")
+	if isReleased && running != "" && running != p.Workload.Image {
+		parts = append(parts, "image "+running+" -> "+p.Workload.Image)
+	}
+	return strings.Join(parts, ": ")
 }
 
 func hasNoCacheStorage(app *v1alpha1.Application) bool {

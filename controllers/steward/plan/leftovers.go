@@ -1,12 +1,14 @@
 package plan
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -20,16 +22,27 @@ import (
 )
 
 // leftovers returns what happens to the children that the desired Application does not have, once it has rolled out.
-func (c comparison) leftovers(existing sets.Set[kinds.Ref]) (changes []preview.Change) {
+func (c comparison) leftovers(ctx context.Context, existing sets.Set[kinds.Ref]) (changes []preview.Change) {
 	steps := c.after.finalSteps(existing)
 	waitsNow := c.after.keptDuringMigration(existing)
 	for _, step := range steps {
 		if change := c.leftover(&step); change != nil {
-			change.AfterMigration = waitsNow.Has(step.Ref)
+			change.AfterMigration = waitsNow.Has(step.Ref) || waitsNow != nil && c.staysWithHiddenProcess(ctx, step.Ref)
 			changes = append(changes, *change)
 		}
 	}
 	return changes
+}
+
+// staysWithHiddenProcess reports whether a child stays as long as a removed worker or job that the user cannot read.
+// Such a process cannot be rendered from its earlier revision. Its autoscaler goes at once.
+func (c comparison) staysWithHiddenProcess(ctx context.Context, ref kinds.Ref) bool {
+	processes := slices.Concat(
+		c.before.results.Of(v1alpha1.ConditionWorkersReady, kinds.Deployment),
+		c.before.results.Of(v1alpha1.ConditionJobsReady, kinds.CronJob))
+	return ref.Kind != kinds.Autoscaler && slices.ContainsFunc(processes, func(process kinds.Ref) bool {
+		return process.Name == ref.Name && c.after.results.Find(process) == nil && c.hidden(ctx, process)
+	})
 }
 
 // finalSteps returns the steps that prune children after the rollout, and then the steps for the data.

@@ -63,7 +63,7 @@ func Preview(
 			return nil, err
 		}
 	}
-	changes = append(changes, c.leftovers(c.existing(ctx))...)
+	changes = append(changes, c.leftovers(ctx, c.existing(ctx))...)
 	return append(changes, c.retainedMonitoring(changes)...), nil
 }
 
@@ -89,6 +89,9 @@ func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Ch
 		problem = nil
 	}
 	err := change.Block(problem)
+	if note := c.releaseNote(res.Ref, &change); note != "" {
+		change.Notes = append(change.Notes, note)
+	}
 	return change, err
 }
 

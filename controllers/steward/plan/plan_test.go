@@ -86,6 +86,10 @@ func TestPreview(t *testing.T) {
 				"Cluster shop-db":    "kept after the migration",
 			},
 		},
+		"a worker and a job are removed with a migration": {
+			web + "workers: [{name: mail}]\njobs: [{name: tidy, schedule: '@daily'}]", "{migration: {args: [migrate]}, workers: [], jobs: []}",
+			actions{"Deployment shop-mail": "deleted after the migration", "CronJob shop-tidy": "deleted after the migration"},
+		},
 		"a database is retained": {
 			web + "database: {}", "database: null",
 			actions{"Cluster shop-db": "kept", "PrometheusRule shop-db.retained": "created"},

@@ -39,6 +39,8 @@ type outcome struct {
 	app   *v1alpha1.Application
 	snap  *live.Snapshot
 	facts *application.Facts
+	// choice is the revision that runs at first.
+	choice *rollout.Choice
 	// end is the snapshot after all that happens by itself.
 	end     *live.Snapshot
 	results child.Results
@@ -100,8 +102,8 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 	}
 	isUnknown := func(ref kinds.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) }
 	end, children, held := settle(app, snap, facts, isUnknown)
-	out := &outcome{app: app, snap: snap, facts: facts, end: end, held: held}
-	out.migrationFailed = rollout.Choose(app, snap).MigrationHasFailed(app, snap)
+	out := &outcome{app: app, snap: snap, facts: facts, choice: rollout.Choose(app, snap), end: end, held: held}
+	out.migrationFailed = out.choice.MigrationHasFailed(app, snap)
 	gone := out.policiesOfDestroyedData()
 	for _, c := range children {
 		if gone.Has(c.Ref) {

@@ -41,7 +41,7 @@ func (choice *Choice) InferRecord(app *v1alpha1.Application, snap *live.Snapshot
 	if snap.Workload.Deployment == nil {
 		return record
 	}
-	record.Image = imageOf(snap.Workload.Deployment)
+	record.Image = snap.Workload.Image()
 	if id := snap.LastMigration(); id != "" {
 		record.Migration = revision.Migration{ID: id, Result: revision.Succeeded}
 	}

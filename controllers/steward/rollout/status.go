@@ -58,18 +58,8 @@ func (choice *Choice) Status(
 		return out
 	}
 	out.Running = applied
-	out.Image = imageOf(workload)
+	out.Image = live.Pods{Deployment: workload}.Image()
 	return out
-}
-
-// imageOf returns the image of our container in a Deployment, or "".
-func imageOf(d *appsv1.Deployment) string {
-	for i := range d.Spec.Template.Spec.Containers {
-		if c := &d.Spec.Template.Spec.Containers[i]; c.Name == d.Name {
-			return c.Image
-		}
-	}
-	return ""
 }
 
 // RollbackProblem returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.

@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -63,6 +64,7 @@ func renderDeployment(
 		object.Spec.WithProgressDeadlineSeconds(seconds)
 	}
 	deployment := runningChild(app, snap, choice, p, object)
+	deployment.Cause = cmp.Or(releaseCause(app, snap, choice, p, template), restartCause(app, snap, p, template))
 	deployment.Stopped = size.Replicas == 0
 	deployment.Warnings = append(deployment.Warnings, scalingWarnings(app, snap, choice, p)...)
 	return slices.Concat(

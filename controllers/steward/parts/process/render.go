@@ -67,6 +67,7 @@ func RenderJobs(
 			WithAnnotations(choice.Run.Annotations()).
 			WithSpec(cronSpec.WithSuspend(app.Spec.Suspended))
 		cronJob := runningChild(app, snap, choice, p, object)
+		cronJob.Cause = releaseCause(app, snap, choice, p, cronSpec.JobTemplate.Spec.Template)
 		cronJob.Stopped = app.Spec.Suspended
 		if p.Earlier == nil {
 			cronJob.CheckSchedule(p.Field, *cronSpec.Schedule)

@@ -1,0 +1,67 @@
+package process
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// releaseCause describes the release or rollback that gives a process a template. It returns "" if its revision stays.
+func releaseCause(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, template *child.PodTemplate,
+) string {
+	existing := snap.PodsOf(app, p.Ref)
+	has := choice.Applied.Number
+	if object := existing.Object(); object != nil {
+		has = cmp.Or(revision.KeyOf(object.GetAnnotations()).Number, has)
+	}
+	if has == choice.Run.Number {
+		return ""
+	}
+	image := ptr.Deref(template.Spec.Containers[0].Image, "")
+	if before := existing.Image(); before != "" && before != image {
+		image = before + " -> " + image
+	}
+	switch rollback := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback; {
+	case choice.IsRolledBack():
+		return fmt.Sprintf("rollback to revision %d: image %s", choice.Run.Number, image)
+	case rollback != nil && rollback.To == has:
+		return fmt.Sprintf("release of revision %d, which ends the rollback: image %s", choice.Run.Number, image)
+	}
+	return fmt.Sprintf("release of revision %d: image %s", choice.Run.Number, image)
+}
+
+// restartCause says why a template restarts the pods of a Deployment within its revision, or returns "". One hash covers
+// all values, so it names each source that may have changed.
+func restartCause(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, template *child.PodTemplate) string {
+	deployment := snap.PodsOf(app, p.Ref).Deployment
+	if deployment == nil {
+		return ""
+	}
+	before := deployment.Spec.Template.Annotations
+	if has := defaults.Of(before); has != defaults.Of(template.Annotations) && defaults.NewerRequested(app, has) {
+		return "restart for newer defaults"
+	}
+	if before[v1alpha1.AnnotationSecretsHash] == template.Annotations[v1alpha1.AnnotationSecretsHash] {
+		return ""
+	}
+	sources := sets.New[string]()
+	for _, ref := range spec.SourcesOfPod(&deployment.Spec.Template.Spec) {
+		if ref != kinds.ConfigMap.Named(app.Name) {
+			sources.Insert(ref.String())
+		}
+	}
+	return "restart for a changed value in " + strings.Join(sets.List(sources), " or ")
+}
