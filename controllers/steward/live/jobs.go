@@ -34,6 +34,8 @@ type Run struct {
 	Succeeded bool
 	// Blocks is true if it has failed beside such a container, and the next run is due.
 	Blocks bool
+	// Outdated is true if it cannot start, and its CronJob has got another template since.
+	Outdated bool
 	// Recheck is the time after which these facts may change without an event, or 0.
 	Recheck time.Duration
 }

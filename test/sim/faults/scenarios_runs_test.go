@@ -53,6 +53,12 @@ func runs() []scenario {
 			runStarts("{containerStatuses: [{name: shop-tidy, state: {waiting: {reason: ErrImagePull}}}]}"),
 			notStarted, mentions("JobsReady", "cannot be pulled"), ready(theShop),
 		}},
+		{name: "job-gets-a-corrected-image", before: start, steps: steps{
+			runStarts("{containerStatuses: [{name: shop-tidy, state: {waiting: {reason: ErrImagePull}}}]}"),
+			patch(theCronJob, "status: {lastScheduleTime: '1999-12-31T00:00:00Z'}"), notStarted, shows(theRun, "{.kind}", "Job"),
+			release("2"), absent(theRun), shows(theCronJob, "{.status.lastScheduleTime}", "1999-12-30T23:59:59Z"),
+		}},
+		{name: "job-outlasts-a-release", before: running, steps: steps{release("2"), shows(theRun, "{.kind}", "Job")}},
 		{name: "job-succeeds-beside-a-proxy", before: running, steps: steps{
 			scheduled, shows(theRun, "{.kind}", "Job"), exits(0), absent(theRun), ended, scheduled,
 		}},

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -13,26 +14,31 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// EndRuns ends the runs that only an injected container keeps going, and asks for the next look at the others.
+// EndRuns ends the runs that only an injected container keeps going, replaces outdated runs, and asks for the next
+// look at the others.
 func EndRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	for _, existing := range snap.Processes {
 		run := existing.Run
 		if run.Recheck > 0 {
 			w.RequeueAfter(run.Recheck)
 		}
-		if !run.Succeeded && !run.Blocks || len(existing.CronJob.Status.Active) == 0 {
+		if !run.Succeeded && !run.Blocks && !run.Outdated || len(existing.CronJob.Status.Active) == 0 {
 			continue
 		}
 		active := existing.CronJob.Status.Active[0]
 		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: app.Namespace, Name: active.Name, UID: active.UID}}
-		if run.Succeeded {
+		switch {
+		case run.Succeeded:
 			errs = errors.Join(errs, completeRun(ctx, w, existing.CronJob, job))
-		} else {
+		case run.Outdated:
+			errs = errors.Join(errs, replaceRun(ctx, w, existing.CronJob, job))
+		default:
 			errs = errors.Join(errs, failRun(ctx, w, job))
 		}
 	}
@@ -54,6 +60,25 @@ func completeRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob
 		return fmt.Errorf("record the success of CronJob %s: %w", cronJob.Name, err)
 	}
 	return child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground)
+}
+
+// replaceRun deletes a Job that has never started. It first moves the last scheduled time to just before that run, so
+// that Kubernetes takes the run for missed and starts it again. Without the right to do so, the run is skipped.
+func replaceRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob, job *batchv1.Job) error {
+	if scheduled := cronJob.Status.LastScheduleTime; scheduled != nil {
+		missed := cronJob.DeepCopy()
+		missed.Status.LastScheduleTime.Time = scheduled.Round(time.Minute).Add(-time.Second) // the same if this is repeated
+		err := w.Client.Status().Patch(ctx, missed, client.MergeFromWithOptions(cronJob, client.MergeFromWithOptimisticLock{}))
+		if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+			return fmt.Errorf("schedule the run of CronJob %s again: %w", cronJob.Name, err)
+		}
+	}
+	if err := child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground); err != nil {
+		return err
+	}
+	change := apply.Change{Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it never started, and its CronJob has changed"}
+	change.Tell(w)
+	return nil
 }
 
 // failRun lets a Job time out now. Unlike a deleted Job, it stays as a failure for the alert.

@@ -9,6 +9,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -80,21 +81,32 @@ func readActiveRun(
 		return live.Run{}, err
 	}
 	pods = slices.DeleteFunc(pods, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
+	run := live.Run{Recheck: runInterval}
 	if len(pods) > 0 {
-		return judgeRun(cronJob, pods, now), nil
+		run = judgeRun(cronJob, pods, now)
+		if run.Problem == nil || run.Problem.Reason != v1alpha1.ReasonJobNotStarted {
+			return run, nil
+		}
 	}
 	job := &batchv1.Job{}
 	if err = reader.API.Get(ctx, live.Key(app, active.Name), job); client.IgnoreNotFound(err) != nil {
 		return live.Run{}, fmt.Errorf("read Job %s: %w", active.Name, err)
 	}
-	run := live.Run{Recheck: runInterval}
-	hasNoPod := job.Status.Active+job.Status.Failed+job.Status.Succeeded == 0
+	hasNoPod := len(pods) == 0 && job.Status.Active+job.Status.Failed+job.Status.Succeeded == 0
 	if started := job.Status.StartTime; started != nil && hasNoPod && now.Sub(started.Time) > live.PodTimeout {
 		run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted,
 			"the run of CronJob %s has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %s",
 			cronJob.Name, cronJob.Namespace, job.Name)
 	}
+	run.Outdated = run.Problem != nil && job.UID == active.UID && hasEarlierTemplate(job, cronJob)
 	return run, nil
+}
+
+// hasEarlierTemplate reports whether a CronJob has got other pods since it created a Job. A difference alone may be the
+// work of a webhook.
+func hasEarlierTemplate(job *batchv1.Job, cronJob *batchv1.CronJob) bool {
+	return apply.LastApplied(cronJob).After(job.CreationTimestamp.Time) &&
+		!equality.Semantic.DeepEqual(job.Spec.Template.Spec, cronJob.Spec.JobTemplate.Spec.Template.Spec)
 }
 
 // judgeRun derives the state of a run from the pods of its Job. There must be at least one pod.
