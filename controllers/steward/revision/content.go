@@ -46,10 +46,10 @@ func (p *Process) Template() *corev1ac.PodTemplateSpecApplyConfiguration {
 	return nil
 }
 
-// IsComplete reports whether the process has a template with a container.
+// IsComplete reports whether the process has a template with metadata and a container.
 func (p *Process) IsComplete() bool {
 	template := p.Template()
-	return template != nil && template.Spec != nil && len(template.Spec.Containers) > 0
+	return template != nil && template.ObjectMetaApplyConfiguration != nil && template.Spec != nil && len(template.Spec.Containers) > 0
 }
 
 // Decode returns the content in the data of a ControllerRevision of an Application.

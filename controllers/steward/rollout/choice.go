@@ -14,6 +14,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// maxRequestedNumber limits how far the annotation rollback can raise the numbers of revisions, which have 31 bits.
+const maxRequestedNumber = 1 << 30
+
 // Choice says which revision the processes get. Scaling, suspension and the values of Secrets apply to any.
 type Choice struct {
 	// Wanted is the revision of the spec.
@@ -79,14 +82,15 @@ func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, appli
 	case applied.Number != 0 && (reported.Running == 0 || !wasUndone(deployment)):
 	case reported.Running != 0: // the Deployment is gone, or kubectl rollout undo has rewritten its annotations
 		applied = revision.Key{Number: reported.Running, ID: history.Find(reported.Running).ID}
-	case deployment != nil: // a release without revisions wrote it; it has this spec if it was Ready with it
-		applied.Number = 1
-		if app.Status.Revision == nil && app.Status.ObservedGeneration == app.Generation {
-			applied.ID = id
-		}
+	case deployment != nil:
+		applied = inferKey(app, snap, id)
+	}
+	requested := revision.RollbackOf(app).From
+	if requested.Number > maxRequestedNumber {
+		requested = revision.Key{}
 	}
 	last := revision.Key{Number: reported.Wanted, ID: reported.ID}
-	wanted = revision.Next(id, history.Latest().Key, last, revision.RollbackOf(app).From, applied)
+	wanted = revision.Next(id, history.Latest().Key, last, requested, applied)
 	if applied.Number == wanted.Number {
 		applied = wanted
 	}

@@ -6,9 +6,11 @@ import (
 
 	. "github.com/onsi/gomega"
 	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
 const newImage = "workload: {image: 'shop:2'}"
@@ -96,4 +98,69 @@ func TestRecordIsInferredFromTheWorkload(t *testing.T) {
 	f.Snap.Database = nil
 	want.Database = "lost"
 	f.Expect(f.choose().InferRecord(f.App, f.Snap).Facts).To(Equal(want))
+}
+
+func TestRevisionAfterADowngrade(t *testing.T) {
+	for name, c := range map[string]struct {
+		release, editUnder03 string
+		want                 int64
+	}{
+		"another image":          {newImage, "", 2},
+		"other arguments":        {"workload: {args: [bad]}", "", 2},
+		"a release of the older": {newImage, "workload: {image: 'shop:3'}", 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := serving(t, "")
+			f.Edit(c.release)
+			f.deploy()
+			f.Edit(c.editUnder03)
+			f.deploy()
+			f.becomeReady()
+
+			// Release 0.3 applies the spec, and knows nothing of revisions.
+			f.Snap.Revisions.History = f.Snap.Revisions.History[:2]
+			f.Snap.Workload.Deployment.Annotations = nil
+			f.Snap.Workload.Deployment.ManagedFields[0].Time = &metav1.Time{Time: f.Snap.Now}
+			f.App.Status = v1alpha1.ApplicationStatus{}
+			f.App.Status.ObservedGeneration = f.App.Generation
+
+			f.askForRollback(1)
+			f.record()
+			f.Expect(f.App.Status.Revision.Running).To(Equal(c.want))
+			f.Expect(f.image()).To(Equal("shop:1"))
+			f.Expect(f.Field(stewardtest.Workload, "{..args}")).To(BeEmpty())
+		})
+	}
+}
+
+func TestRequestCannotExhaustTheNumbers(t *testing.T) {
+	f := serving(t, "")
+	f.App.Annotations = map[string]string{v1alpha1.AnnotationRollback: "from=2147483647,id=ab,to=1"}
+	f.Expect(f.choose().Wanted.Number).To(BeEquivalentTo(1))
+}
+
+func TestOvertakenMigrationIsRecorded(t *testing.T) {
+	results := map[batchv1.JobConditionType]revision.Result{batchv1.JobComplete: revision.Succeeded, batchv1.JobFailed: revision.Failed}
+	for end, want := range results {
+		f := serving(t, "migration: {}")
+		f.Edit(newImage)
+		f.record()
+		job := f.EndedJob("shop-migration", end)
+		job.UID = "overtaken"
+		f.Edit("workload: {image: 'shop:3'}")
+		f.Snap.Migration.Job = job
+		f.record()
+		f.Expect(f.Snap.Revisions.History.MigratedSince(1)).To(
+			ConsistOf(And(HaveField("Image", "shop:2"), HaveField("Migration.Result", want))))
+	}
+}
+
+func TestTemplateWithoutMetadataIsNotRecorded(t *testing.T) {
+	f := serving(t, "")
+	f.Snap.Revisions.History = nil
+	f.Snap.Workload.Deployment.ManagedFields[0].FieldsV1 = metav1.NewFieldsV1(
+		`{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"shop\"}":{".":{},"f:name":{}}}}}}}`)
+	f.Edit(newImage)
+	f.record()
+	f.Expect(f.Snap.Revisions.History).To(ConsistOf(HaveField("Image", "shop:2")))
 }

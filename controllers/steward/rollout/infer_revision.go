@@ -19,6 +19,27 @@ import (
 // lostData stands for the UID of data that was gone or replaced before its revision was recorded.
 const lostData = "lost"
 
+// inferKey returns the revision of a workload that a release without revisions has written. id is the ID of the spec.
+//
+// Records that are older than that write show a downgrade. It has dropped status.revision and ignored any rollback, so
+// the image tells which revision the workload has.
+func inferKey(app *v1alpha1.Application, snap *live.Snapshot, id string) revision.Key {
+	key := revision.Key{Number: 1}
+	history := snap.Revisions.History
+	if len(history) > 0 && history[0].Created.Before(apply.LastApplied(snap.Workload.Deployment)) {
+		for i := len(history) - 1; i >= 0; i-- {
+			if history[i].Image == snap.Workload.Image() {
+				return history[i].Key
+			}
+		}
+		key.Number = history.Latest().Number + 1
+	}
+	if app.Status.Revision == nil && app.Status.ObservedGeneration == app.Generation { // it was Ready with this spec
+		key.ID = id
+	}
+	return key
+}
+
 // recordOf returns what is known of a revision. A record that has its number and another ID does not count.
 func (choice *Choice) recordOf(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) *revision.Record {
 	switch record := snap.Revisions.History.Find(key.Number); {

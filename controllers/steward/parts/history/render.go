@@ -28,12 +28,12 @@ type Record struct {
 	Content *revision.Content
 }
 
-// Pending returns the records of the applied and the wanted revision, if they are missing or their facts have changed.
+// Pending returns the records that are missing, or whose facts have changed.
 func Pending(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) (records []Record) {
 	if app.Spec.Workload == nil {
 		return nil
 	}
-	var candidates []*Record
+	candidates := []*Record{overtakenRecord(app, snap, choice)}
 	if choice.Applied != choice.Wanted {
 		candidates = append(candidates, appliedRecord(app, snap, choice))
 	}
@@ -57,6 +57,26 @@ func Kept(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice
 	return slices.DeleteFunc(kept, func(record revision.Record) bool {
 		return record.Contradicts(choice.Applied) && !record.HasServed()
 	})
+}
+
+// overtakenRecord returns the record of a revision whose migration has ended after the spec moved on, or nil.
+func overtakenRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
+	attempt := snap.Migration
+	if !attempt.Succeeded() && !attempt.Failed() {
+		return nil
+	}
+	key := revision.KeyOf(attempt.Job.Annotations)
+	isOvertaken := choice.Applied.Number < key.Number && key.Number < choice.Wanted.Number
+	record := &Record{Record: *snap.Revisions.History.Find(key.Number)}
+	if !isOvertaken || record.Key != key || attempt.Is(rollout.MigrationID(app, snap)) || record.Migration.Job == attempt.Job.UID {
+		return nil
+	}
+	record.Migration = revision.Migration{ID: attempt.Job.Annotations[v1alpha1.AnnotationMigration], Result: revision.Succeeded}
+	if attempt.Failed() {
+		record.Migration.Result = revision.Failed
+		record.Migration.Job = attempt.Job.UID
+	}
+	return record
 }
 
 // appliedRecord returns the record of the revision that the workload has in place of the wanted revision. A missing
