@@ -47,6 +47,8 @@ func obstaclesIn(err error) (obstacles []obstacle) {
 		case last == 0: // the whole spec, as when it is immutable
 		case cause.Type == metav1.CauseTypeFieldValueDuplicate && steps[last-1] == anyItem:
 			obstacles = append(obstacles, obstacle{parent: steps[:last-1], name: steps[last], duplicate: true})
+		case cause.Type == metav1.CauseTypeFieldValueInvalid && steps[last] == "valueFrom": // a variable has only one of the two
+			obstacles = append(obstacles, obstacle{parent: steps[:last], name: "value"}, obstacle{parent: steps[:last], name: "valueFrom"})
 		case cause.Type == metav1.CauseTypeForbidden:
 			alternative := strings.Contains(cause.Message, "may not specify more than 1")
 			obstacles = append(obstacles, obstacle{parent: steps[:last], name: steps[last], alternative: alternative})
