@@ -31,6 +31,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -45,7 +46,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		Watches(app, handler.EnqueueRequestsFromMapFunc(r.applicationsSharingData), builder.WithPredicates(sharedChanges)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.applicationsUsing(kinds.Secret))).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), route.OwnerOfCertificate)).
-		WatchesRawSource(changes(live.MetadataOf(kinds.ConfigMap), r.applicationsUsing(kinds.ConfigMap))).
+		WatchesRawSource(process.ConfigMapChanges(unlabeled, r.applicationsUsing(kinds.ConfigMap))).
 		WatchesRawSource(changes(&corev1.ServiceAccount{}, r.applicationsInNamespace))
 	if r.ClusterWide {
 		inside := func(ctx context.Context, o client.Object) []reconcile.Request {
