@@ -16,6 +16,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
@@ -138,7 +139,8 @@ func (p *plugin) showHistory(rows []revisionRow, now time.Time) {
 			never = "never fully"
 		}
 		_, _ = fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n",
-			row.Number, row.Image, ago(row.Created, "not recorded"), cmp.Or(row.Migration, "-"), ago(row.Served, never), row.state())
+			row.Number, terminal.New(w).Printable(row.Image), ago(row.Created, "not recorded"),
+			cmp.Or(row.Migration, "-"), ago(row.Served, never), row.state())
 	}
 	_ = w.Flush() // as say
 }

@@ -41,7 +41,7 @@ func main() {
 	if err := p.command().Execute(); errors.Is(err, errFinding) {
 		os.Exit(2)
 	} else if err != nil {
-		_, _ = fmt.Fprintln(os.Stderr, "error:", explain(err))
+		p.complain("error: %s", explain(err))
 		os.Exit(1)
 	}
 }
@@ -210,7 +210,7 @@ func (p *plugin) stopWaiting() {
 func (p *plugin) red(text string) string { return terminal.New(p.out).Paint(terminal.Red, text) }
 
 func (p *plugin) write(text string) {
-	_, _ = io.WriteString(p.out, text) // a closed pipe ends the program
+	_, _ = io.WriteString(p.out, terminal.New(p.out).Printable(text)) // a closed pipe ends the program
 }
 
 // say writes a line.
@@ -233,7 +233,7 @@ func counted(number int, noun string) string {
 
 // complain is say for the standard error.
 func (p *plugin) complain(format string, args ...any) {
-	_, _ = fmt.Fprintf(p.errOut, format+"\n", args...)
+	terminal.New(p.errOut).Say(format, args...)
 }
 
 var (

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"strings"
 	"time"
 
@@ -204,7 +205,8 @@ func (p *plugin) watchStatus(ctx context.Context, c client.Client, selection sta
 		}
 		frame, err := p.formatStatus(report, now)
 		if frame != shown {
-			p.write(p.frameSeparator(redraws, shown == "") + frame)
+			_, _ = io.WriteString(p.out, p.frameSeparator(redraws, shown == "")) // write would mask clearScreen
+			p.write(frame)
 			p.warnOfForbidden(report)
 			shown = frame
 		}

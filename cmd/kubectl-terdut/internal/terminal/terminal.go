@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 	"sync"
+	"unicode/utf8"
 
 	"golang.org/x/term"
 )
@@ -83,10 +85,25 @@ func (o *Output) Paint(colour Colour, text string) string {
 	return fmt.Sprintf("\x1b[%dm%s\x1b[0m", colour, text)
 }
 
+// controls matches the sequences of [Output.Paint], and each control character but tab and newline.
+var controls = regexp.MustCompile(`\x1b\[(?:3[1-6]|0)m|[^\P{Cc}\t\n]`)
+
+// Printable returns a text with its control characters spelled as in JSON, so that a value from the cluster cannot
+// control the terminal. An output with colour keeps the colours of [Output.Paint].
+func (o *Output) Printable(text string) string {
+	return controls.ReplaceAllStringFunc(text, func(match string) string {
+		control, size := utf8.DecodeRuneInString(match)
+		if isColour := len(match) > size; isColour && o.colour {
+			return match
+		}
+		return fmt.Sprintf(`\u%04x%s`, control, match[size:])
+	})
+}
+
 // Progress says what a command waits for. Call it at each poll: a terminal shows one line with a spinner, and a pipe gets
 // a line only when the text changes.
 func (o *Output) Progress(format string, args ...any) {
-	text := strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ")
+	text := o.Printable(strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " "))
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	switch {
@@ -105,7 +122,7 @@ func (o *Output) Say(format string, args ...any) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.clear()
-	_, _ = fmt.Fprintf(o.w, format+"\n", args...)
+	_, _ = fmt.Fprintln(o.w, o.Printable(fmt.Sprintf(format, args...)))
 }
 
 // Clear erases the line of progress. Call it before anything else writes to the terminal.

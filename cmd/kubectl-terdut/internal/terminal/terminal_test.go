@@ -29,3 +29,15 @@ func TestTerminalGetsOneLineThatFits(t *testing.T) {
 		t.Errorf("got %q, want %q", &got, want)
 	}
 }
+
+func TestControlCharactersAreSpelledOut(t *testing.T) {
+	const text = "é\t\x1b[2J\r\u009b\x1b[31m\n"
+	for colour, want := range map[bool]string{
+		false: "é\t" + `\u001b[2J\u000d\u009b\u001b[31m` + "\n",
+		true:  "é\t" + `\u001b[2J\u000d\u009b` + "\x1b[31m\n",
+	} {
+		if got := (&Output{colour: colour}).Printable(text); got != want {
+			t.Errorf("colour %t: got %q, want %q", colour, got, want)
+		}
+	}
+}
