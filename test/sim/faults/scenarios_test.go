@@ -31,7 +31,7 @@ func scenarios() []scenario {
 		routes(),
 		migrations(), migrationAttempts(), rollouts(), rollbacks(), processes(), runs(), otherOperators(), volumes(), losses(), sandboxes(),
 		copies(), dataChanges(), backupRequests(), failovers(), fullDisks(), lastWAL(), cutovers(),
-		drills(), providers(), secrets(), conflicts(), adoptions())
+		incidents(), drills(), providers(), secrets(), conflicts(), adoptions())
 }
 
 // everything is a terdut-server with all that the API describes. today is one as it is now, without service accounts.

@@ -3,6 +3,7 @@ package process
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -34,10 +35,14 @@ func releaseCause(
 	if before := existing.Image(); before != "" && before != image {
 		image = before + " -> " + image
 	}
-	switch rollback := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback; {
+	// The status forgets a rollback while the migration of the next revision runs.
+	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback
+	wasRolledBack := reported != nil && reported.To == has || slices.ContainsFunc(snap.Revisions.History.Before(choice.Run.Number),
+		func(record revision.Record) bool { return record.Number > has && record.WasRolledOut() })
+	switch {
 	case choice.IsRolledBack():
 		return fmt.Sprintf("rollback to revision %d: image %s", choice.Run.Number, image)
-	case rollback != nil && rollback.To == has:
+	case wasRolledBack && has != 0 && has == choice.Applied.Number:
 		return fmt.Sprintf("release of revision %d, which ends the rollback: image %s", choice.Run.Number, image)
 	}
 	return fmt.Sprintf("release of revision %d: image %s", choice.Run.Number, image)
