@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
@@ -60,6 +61,8 @@ type SourceVersion struct {
 	Filled map[string]bool
 	// Controller is nil if the object has none.
 	Controller *metav1.OwnerReference
+	// Generated is when we wrote the values of a Secret. It is zero if others have set or replaced them.
+	Generated time.Time
 }
 
 // NewSourceCache returns an empty cache, whose keys and derived results expire when they have not been used for ttl.
@@ -130,6 +133,9 @@ func (c *SourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersio
 	v.ResourceVersion = object.GetResourceVersion()
 	for key, value := range values {
 		v.Filled[key] = len(value) > 0
+		if wanted.Kind == kinds.Secret && apply.Owns(object, "data", key) {
+			v.Generated = apply.LastApplied(object)
+		}
 	}
 	c.keep(v.SourceID, values)
 	return v, values, nil

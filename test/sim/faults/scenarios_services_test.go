@@ -270,6 +270,11 @@ func losses() []scenario {
 			together(deploy, restore("{archive: old}")), keyIsLost, absent(thePods, theMigration), putKeyBack, ready(theShop),
 			restore("null"), shows(theDatabase, "{.spec.externalClusters..serverName}", "old"),
 		}},
+		{name: "database-restored-after-an-empty-start", before: start, steps: steps{
+			restore("{archive: platform.shop-db-19991231t120000-17}"), lose(theDatabase),
+			says(theShop, "Stalled", "True KeyLost"), absent(theDatabase),
+			patch(theKey, "data: {SECRET_KEY: Y2FuYXJ5LTE=}"), ready(theShop),
+		}},
 		{name: "database-plugin-not-started", before: start.and(patch(theStore, "status: {serverRecoveryWindow: null}")), steps: steps{
 			freezeStatus(theDatabase),
 			patch(theDatabase, "status: {conditions: [{type: Ready, status: 'True'}, {type: LastBackupSucceeded, status: 'False', message: requested plugin is not available}]}"),

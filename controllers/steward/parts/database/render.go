@@ -62,6 +62,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 		upgradeWarnings(app, snap, facts),
 		restoreWarnings(app, snap),
 		foreignArchiveWarnings(app, snap),
+		guard.RestoredKeyWarnings(app, snap, service),
 		defaults.Warnings(app),
 	)
 	downgrade := checkDowngrade(app, snap, desired.Major())
@@ -70,6 +71,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 		guard.LostDatabase(app, snap),
 		guard.AwaitSavedData(app, snap, service),
 		checkRestore(app, snap, desired.Major()),
+		guard.WrongKey(app, snap, service),
 	)
 	retryBootstrap(app, snap, facts, &cluster, downgrade != nil)
 	return []child.Child{cluster}

@@ -27,6 +27,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	keys := guard.NextKeyAnnotations(app, snap, snap.ClaimOrEmpty(volume).Annotations)
 	claim := Claim(app, snap, volume, app.Spec.Volume.Storage, labels.Merge(keys, restoreAnnotations(app, snap)))
 	claim.SkipApply = cmp.Or(guard.LostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
+	claim.SkipApply = cmp.Or(guard.WrongKey(app, snap, volume), claim.SkipApply)
+	claim.Warnings = append(claim.Warnings, guard.RestoredKeyWarnings(app, snap, volume)...)
 	claim.NotReady = guard.UnsharedClaim(app, snap)
 	claim.Warnings = append(claim.Warnings, restoreWarnings(app, snap)...)
 	return []child.Child{claim}
