@@ -130,6 +130,11 @@ for group; do
 		;;
 	registry) download actionlint actionlint=1.7.12 ;;
 	nodes) ;; # further nodes run the programs of the group node
+	recovery) ./install.sh backups ;;
+	velero)
+		directory=velero build_static velero ". tool" -tags=disable_grpc_modules
+		./install.sh backups
+		;;
 	backups | drills)
 		directory=barman build_static barman tool
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"

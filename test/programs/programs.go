@@ -57,6 +57,8 @@ var locations = map[string]struct{ group, directory string }{
 	"gitea":                      {"gitea", "gitea"},
 	"plugin-barman-cloud":        {"backups", "barman"},
 	"weed":                       {"backups", "seaweedfs"},
+	"velero":                     {"velero", "velero"},
+	"velero-plugin-for-aws":      {"velero", "velero"},
 	"restic":                     {"restic", "restic"},
 	"kube-state-metrics":         {"monitoring", "node"},
 	"operator":                   {"monitoring", "node"},
