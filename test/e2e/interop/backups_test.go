@@ -43,7 +43,7 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 	}
 
 	BeforeAll(func(ctx SpecContext) {
-		installBackups(ctx)
+		cluster.InstallBackups(ctx)
 		newNamespace(ctx, namespace)
 		applyShop(ctx, namespace, "database: {type: postgres, extensions: [earthdistance]}")
 		shop.await(ctx, "Ready", "Ready")
@@ -118,7 +118,7 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 		writeRows(ctx, shop)
 		archived := readRows(ctx, shop)
 		awaitArchived(ctx, shop, switchWAL(ctx, shop))
-		deleteNamespace(ctx, namespace)
+		cluster.DeleteNamespace(ctx, namespace)
 
 		archives := listArchives(ctx, bucket)
 		Expect(archives).To(ConsistOf(HavePrefix("backups-shop-db-")))

@@ -66,7 +66,7 @@ var _ = Describe("A restore drill", Label("drills"), Ordered, ContinueOnFailure,
 	failed := []string{"RestoreDrillFailed"}
 
 	BeforeAll(func(ctx SpecContext) {
-		installBackups(ctx)
+		cluster.InstallBackups(ctx)
 		source, _ := cluster.Source(ctx, "prometheus-operator", "github.com/prometheus-operator/prometheus-operator")
 		cluster.Apply(ctx, "", cluster.Read(source+"/example/prometheus-operator-crd/monitoring.coreos.com_prometheusrules.yaml"))
 		newNamespace(ctx, namespace)

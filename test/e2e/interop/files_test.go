@@ -62,7 +62,7 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 	}
 
 	BeforeAll(func(ctx SpecContext) {
-		installBackups(ctx)
+		cluster.InstallBackups(ctx)
 		gitea = applyExample(ctx, namespace, "gitea", giteaWithTools(), valkeyImage(), resticImage())
 		gitea.await(ctx, "VolumeBackupReady", "NoBackupStore")
 		cluster.Apply(ctx, namespace, cluster.Read(testdata+"store.yaml", "BUCKET", bucket))
@@ -99,7 +99,7 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 	It("restores a deleted namespace from the manifest, the bucket and the saved Secrets alone", func(ctx SpecContext) {
 		files, key := gitea.storedFiles(ctx), gitea.generated(ctx, "SECRET_KEY")
 		awaitArchived(ctx, gitea.application, switchWAL(ctx, gitea.application))
-		deleteNamespace(ctx, namespace)
+		cluster.DeleteNamespace(ctx, namespace)
 
 		folders := listArchives(ctx, bucket)
 		slices.Sort(folders)

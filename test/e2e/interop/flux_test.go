@@ -67,7 +67,7 @@ func startFlux(ctx context.Context, namespace string) fluxShop {
 	repository, err := git.Repository(ctx, "apps", map[string]string{"shop/README.md": "The shop\n"})
 	Expect(err).NotTo(HaveOccurred())
 
-	installOnce("the definitions of Flux", func() {
+	cluster.InstallOnce("the definitions of Flux", func() {
 		for _, controller := range []string{"source-controller", "kustomize-controller"} {
 			source, _ := cluster.Source(ctx, "flux", "github.com/fluxcd/"+controller)
 			cluster.Kubectl(ctx, "apply --server-side -f", source+"/config/crd/bases")

@@ -27,8 +27,8 @@ var _ = Describe("kube-router", Label("isolation"), Ordered, func() {
 	BeforeAll(func(ctx SpecContext) {
 		Expect(node.EnforcePolicies(ctx, cluster.Dir)).To(Succeed())
 		cluster.Load(ctx, cluster.ProgramImage(callerImage, cluster.Build(ctx, "./test/e2e/interop/caller")), valkeyImage())
-		installOnce("the image of the shop", func() { cluster.LoadPayments(ctx) })
-		installOnce("Prometheus", func() {
+		cluster.InstallOnce("the image of the shop", func() { cluster.LoadPayments(ctx) })
+		cluster.InstallOnce("Prometheus", func() {
 			cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/prometheus:1", cluster.Program("prometheus")))
 			cluster.Apply(ctx, "monitoring", cluster.Read(testdata+"isolation/prometheus.yaml"))
 		})
@@ -83,7 +83,7 @@ func describeIsolatedShop() {
 	var podsBefore string
 
 	BeforeAll(func(ctx SpecContext) {
-		installBackups(ctx)
+		cluster.InstallBackups(ctx)
 		if strings.Contains(cluster.Kubectl(ctx, "get deployments -o yaml -n", cluster.Namespace), "--steward-peer") { // on a kept node
 			cluster.InstallChart(ctx, "--values=testdata/values.yaml")
 		}
@@ -228,8 +228,8 @@ func describeSandbox() {
 	}
 	deleteApps := func(ctx SpecContext) {
 		cluster.Kubectl(ctx, "delete tapp idea other --ignore-not-found --wait=false")
-		deleteNamespace(ctx, namespace)
-		deleteNamespace(ctx, "tend-app-other")
+		cluster.DeleteNamespace(ctx, namespace)
+		cluster.DeleteNamespace(ctx, "tend-app-other")
 		cluster.Kubectl(ctx, "delete tapp idea other --ignore-not-found --timeout=3m")
 	}
 

@@ -11,16 +11,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"github.com/onsi/gomega/gbytes"
 	"github.com/onsi/gomega/gexec"
-	"k8s.io/client-go/tools/clientcmd"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 )
 
 // laptop is the shell of alice, with kubectl and the plugin. It reaches the API server through a link that can be cut.
@@ -33,31 +30,17 @@ type laptop struct {
 
 func newLaptop(ctx context.Context, namespace string) laptop {
 	GinkgoHelper()
-	plugin := filepath.Join(cluster.Dir, "kubectl-terdut")
-	buildPlugin.Do(func() {
-		_, err := cluster.Run(exec.CommandContext(ctx, "go", "build", "-o", plugin, "./cmd/kubectl-terdut"))
-		Expect(err).NotTo(HaveOccurred())
-	})
-	config, err := clientcmd.LoadFromFile(node.Kubeconfig)
-	Expect(err).NotTo(HaveOccurred())
-	current := config.Contexts[config.CurrentContext]
-	current.Namespace = namespace
-	config.AuthInfos[current.AuthInfo].Impersonate = "alice"
-	target := config.Clusters[current.Cluster]
+	config := cluster.UserConfig(namespace)
+	target := config.Clusters[config.Contexts[config.CurrentContext].Cluster]
 	server, err := url.Parse(target.Server)
 	Expect(err).NotTo(HaveOccurred())
 	address, cut := forward(server.Host)
 	target.Server = "https://" + address
 	target.TLSServerName = server.Hostname()
 
-	dir := GinkgoT().TempDir()
-	kubeconfig := filepath.Join(dir, "kubeconfig")
-	Expect(clientcmd.WriteToFile(*config, kubeconfig)).To(Succeed())
-	path := strings.Join([]string{cluster.Dir, filepath.Dir(cluster.Program("kubectl")), os.Getenv("PATH")}, ":")
-	return laptop{dir, []string{"PATH=" + path, "KUBECONFIG=" + kubeconfig, "HOME=" + dir, "LANG=C.UTF-8", "PS1=$ "}, cut}
+	dir, env := cluster.UserHome(ctx, config)
+	return laptop{dir, env, cut}
 }
-
-var buildPlugin sync.Once
 
 // forward passes the connections to a new address on to a server, until cut is called or the spec ends.
 func forward(server string) (address string, cut func()) {

@@ -4,63 +4,24 @@ package interop
 
 import (
 	"context"
-	"path/filepath"
-	"slices"
 	"strings"
 
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 	"git.ryuvia.com/niklas/terdut-operator/test/integration/crds"
 )
 
 const testdata = "test/e2e/interop/testdata/"
 
-// installBackups installs an S3 server, and the barman-cloud plugin from its own manifest.
-func installBackups(ctx context.Context) {
-	installOnce("SeaweedFS", func() {
-		cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/seaweedfs:1", cluster.Program("weed")))
-		cluster.Apply(ctx, "s3", cluster.Read(testdata+"s3.yaml"))
-	})
-	installOnce("the barman-cloud plugin", func() {
-		const repository = "ghcr.io/cloudnative-pg/plugin-barman-cloud"
-		plugin := cluster.Program("plugin-barman-cloud")
-		commands, err := filepath.Glob("/usr/bin/barman-cloud-*")
-		Expect(commands, err).NotTo(BeEmpty(), "apt-get install barman-cli-cloud")
-		sidecar := pythonImage(repository + "-sidecar-testing:main")
-		sidecar.Paths = append(sidecar.Paths, commands...)
-		sidecar.Files, sidecar.Entrypoint = map[string]string{"/manager": plugin}, []string{"/manager"}
-		sidecar.Env = []string{"PATH=/usr/bin", "AWS_EC2_METADATA_DISABLED=true", "AWS_DEFAULT_REGION=us-east-1"}
-		cluster.Load(ctx, cluster.ProgramImage(repository+"-testing:main", plugin), sidecar)
-
-		// The manifest asks cert-manager for these two.
-		createCertificate(ctx, "cnpg-system", "barman-cloud-server-tls", "barman-cloud")
-		createCertificate(ctx, "cnpg-system", "barman-cloud-client-tls", "barman-cloud-client")
-		source, _ := cluster.Source(ctx, "barman", "github.com/cloudnative-pg/plugin-barman-cloud")
-		objects := slices.DeleteFunc(strings.Split(cluster.Read(source+"/manifest.yaml"), "\n---\n"), func(object string) bool {
-			return strings.HasPrefix(object, "apiVersion: cert-manager.io/")
-		})
-		cluster.Apply(ctx, "", strings.Join(objects, "\n---\n"))
-	})
-	// A restore asks for the major version of its archive, which selects this image.
-	database := cluster.PostgresImage(ctx)
-	_, version, _ := strings.Cut(database.Name, ":")
-	major, _, _ := strings.Cut(version, ".")
-	database.Name = "ghcr.io/cloudnative-pg/postgresql:" + major + "-standard-trixie"
-	cluster.Load(ctx, database)
-	cluster.AwaitRollout(ctx, "s3", "deployment/s3")
-	cluster.AwaitRollout(ctx, "cnpg-system", "deployment/barman-cloud")
-}
-
 // installPrometheusOperator installs kube-state-metrics and the Prometheus operator from their own manifests.
 func installPrometheusOperator(ctx context.Context) {
-	installOnce("kube-state-metrics", func() {
+	cluster.InstallOnce("kube-state-metrics", func() {
 		source, version := cluster.Source(ctx, "kube-state-metrics", "k8s.io/kube-state-metrics/v2")
 		cluster.Load(ctx, cluster.ProgramImage("registry.k8s.io/kube-state-metrics/kube-state-metrics:"+version, cluster.Program("kube-state-metrics")))
 		cluster.Kubectl(ctx, "apply --server-side -k", source+"/examples/standard")
 	})
-	installOnce("the Prometheus operator", func() {
+	cluster.InstallOnce("the Prometheus operator", func() {
 		const registry = "quay.io/prometheus-operator/"
 		source, version := cluster.Source(ctx, "prometheus-operator", "github.com/prometheus-operator/prometheus-operator")
 		reloader := cluster.ProgramImage(registry+"prometheus-config-reloader:"+version, cluster.Program("prometheus-config-reloader"))
@@ -83,7 +44,7 @@ func monitoringVersions(ctx context.Context) (alertmanager, prometheus string) {
 // installMonitoring installs the Prometheus operator, and has it start Prometheus and Alertmanager.
 func installMonitoring(ctx context.Context) {
 	installPrometheusOperator(ctx)
-	installOnce("Prometheus and Alertmanager", func() {
+	cluster.InstallOnce("Prometheus and Alertmanager", func() {
 		cluster.LoadMonitoring(ctx, cluster.Program("prometheus"))
 		source, _ := cluster.Source(ctx, "prometheus-operator", "github.com/prometheus-operator/prometheus-operator")
 		for _, file := range []string{"service-account", "cluster-role", "cluster-role-binding"} {
@@ -99,7 +60,7 @@ func installMonitoring(ctx context.Context) {
 
 // installMetricsServer installs metrics-server from its own manifests.
 func installMetricsServer(ctx context.Context) {
-	installOnce("metrics-server", func() {
+	cluster.InstallOnce("metrics-server", func() {
 		source, _ := cluster.Source(ctx, "metrics-server", "sigs.k8s.io/metrics-server")
 		cluster.Load(ctx, cluster.ProgramImage("gcr.io/k8s-staging-metrics-server/metrics-server:master", cluster.Program("metrics-server")))
 		// The certificate of the kubelet is self-signed.
@@ -111,7 +72,7 @@ func installMetricsServer(ctx context.Context) {
 
 // installGateway installs Traefik with the site's Gateway, which has the listeners http and https, and the IngressClass traefik.
 func installGateway(ctx context.Context) {
-	installOnce("Traefik", func() {
+	cluster.InstallOnce("Traefik", func() {
 		routes, err := crds.Paths("gateway.networking.k8s.io_httproutes.yaml")
 		Expect(err).NotTo(HaveOccurred())
 		cluster.Apply(ctx, "", cluster.Read(routes[0]))
@@ -127,14 +88,7 @@ func installGateway(ctx context.Context) {
 		}
 		cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/traefik:1", cluster.Program("traefik")))
 		cluster.Apply(ctx, "infra", cluster.Read(testdata+"traefik.yaml"))
-		createCertificate(ctx, "infra", "public", "*.example.com")
+		cluster.CreateCertificate(ctx, "infra", "public", "*.example.com")
 	})
 	cluster.AwaitRollout(ctx, "infra", "deployment/traefik")
-}
-
-// createCertificate writes a Secret with a self-signed certificate.
-func createCertificate(ctx context.Context, namespace, secret, dnsName string) {
-	certificate, key, err := node.WriteCertificate(dnsName)
-	Expect(err).NotTo(HaveOccurred())
-	cluster.Apply(ctx, namespace, cluster.Kubectl(ctx, "create secret tls", secret, "--cert", certificate, "--key", key, "--dry-run=client -o yaml"))
 }

@@ -53,7 +53,7 @@ var _ = Describe("Argo CD with a TerdutServer", Label("gitops"), Ordered, func()
 		cluster.LoadServer(ctx)
 		deleteNamespaces := func(ctx SpecContext) {
 			for _, name := range []string{"terdut", "platform-oncall", "payments"} {
-				deleteNamespace(ctx, name)
+				cluster.DeleteNamespace(ctx, name)
 			}
 		}
 		deleteNamespaces(ctx)

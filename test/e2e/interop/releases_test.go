@@ -45,7 +45,7 @@ type releasedShop struct {
 
 func newReleasedShop(ctx context.Context, namespace string, blocks ...string) releasedShop {
 	GinkgoHelper()
-	installOnce("the images of three releases", func() {
+	cluster.InstallOnce("the images of three releases", func() {
 		program := cluster.Build(ctx, "./test/e2e/interop/release")
 		for _, version := range []string{goodVersion, brokenVersion, fixedVersion} {
 			image := cluster.ProgramImage("example.com/shop:"+version, program)

@@ -53,7 +53,7 @@ var _ = Describe("kubectl terdut backup", Label("commands", "requests"), Ordered
 	}
 
 	BeforeAll(func(ctx SpecContext) {
-		installBackups(ctx)
+		cluster.InstallBackups(ctx)
 		loadConsoleImages(ctx)
 		cluster.Load(ctx, resticImage())
 		newNamespace(ctx, namespace)

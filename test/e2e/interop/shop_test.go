@@ -18,7 +18,7 @@ import (
 // applyShop applies the Application shop, which runs test/e2e/payments. Each block is a further line of its spec.
 func applyShop(ctx context.Context, namespace string, blocks ...string) {
 	GinkgoHelper()
-	installOnce("the image of the shop", func() { cluster.LoadPayments(ctx) })
+	cluster.InstallOnce("the image of the shop", func() { cluster.LoadPayments(ctx) })
 	cluster.Apply(ctx, namespace, cluster.Read(testdata+"shop.yaml")+"  "+strings.Join(blocks, "\n  "))
 }
 

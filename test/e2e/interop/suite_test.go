@@ -33,7 +33,7 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	if GinkgoLabelFilter() == platform {
 		return
 	}
-	installOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
+	cluster.InstallOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
 	installOperator(ctx)
 })
 
@@ -48,17 +48,6 @@ var _ = ReportAfterEach(func(report SpecReport) {
 		cluster.Say("%s, %3.0f s: %s", report.State, report.RunTime.Seconds(), report.FullText())
 	}
 })
-
-// installOnce calls install, unless it has succeeded on this node before.
-func installOnce(name string, install func()) {
-	record := "/run/installed-" + name
-	if _, err := os.Stat(record); err == nil {
-		return
-	}
-	cluster.Say("installing %s", name)
-	install()
-	Expect(os.WriteFile(record, nil, 0o600)).To(Succeed())
-}
 
 // installOperator installs the chart. On a kept node, it replaces the operator only if the image was built since.
 func installOperator(ctx context.Context) {
@@ -78,38 +67,11 @@ func installOperator(ctx context.Context) {
 // newNamespace creates an empty namespace, and deletes it afterwards. On a kept node, it stays after a failure.
 func newNamespace(ctx context.Context, name string) {
 	GinkgoHelper()
-	deleteNamespace(ctx, name)
+	cluster.DeleteNamespace(ctx, name)
 	cluster.Kubectl(ctx, "create namespace", name)
 	DeferCleanup(func(ctx SpecContext) {
 		if kept := cluster.Node == nil || os.Getenv("KEEP") != ""; !kept || !CurrentSpecReport().Failed() {
-			deleteNamespace(ctx, name)
+			cluster.DeleteNamespace(ctx, name)
 		}
 	})
-}
-
-// deleteNamespace deletes a namespace, and gives its pods no time to shut down.
-func deleteNamespace(ctx context.Context, name string) {
-	GinkgoHelper()
-	cluster.Kubectl(ctx, "delete namespace --ignore-not-found --wait=false", name)
-	Eventually(ctx, func() string {
-		cluster.Kubectl(ctx, "delete pods --all --now --wait=false -n", name)
-		cluster.WakeNamespace(ctx, name)
-		return cluster.Kubectl(ctx, "get namespace --ignore-not-found -o jsonpath={.status}", name)
-	}).WithPolling(3 * time.Second).Should(BeEmpty())
-}
-
-// pythonImage returns an image with the Python of Debian, and all modules that Debian's packages have installed.
-func pythonImage(name string) node.Image {
-	GinkgoHelper()
-	python, err := filepath.EvalSymlinks("/usr/bin/python3")
-	Expect(err).NotTo(HaveOccurred(), "apt-get install python3")
-	providers, err := filepath.Glob("/usr/lib/*/ossl-modules") // loaded at run time
-	Expect(err).NotTo(HaveOccurred())
-	return node.Image{
-		Name:       name,
-		Paths:      append(providers, "/usr/bin/python3", "/usr/lib/"+filepath.Base(python), "/usr/lib/python3/dist-packages"),
-		Exclude:    []string{"/config-3."}, // libraries for linking with Python
-		Entrypoint: []string{"/usr/bin/python3"},
-		User:       "65532:65532",
-	}
 }

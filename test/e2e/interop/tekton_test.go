@@ -74,7 +74,7 @@ var _ = Describe("Tekton", Label("tekton"), Ordered, func() {
 
 // installTekton installs Tekton Pipelines from the manifests in its source, without the controller for CloudEvents.
 func installTekton(ctx context.Context) {
-	installOnce("Tekton", func() {
+	cluster.InstallOnce("Tekton", func() {
 		const registry = "terdut-e2e.local/tekton:"
 		for _, name := range []string{"controller", "webhook", "resolvers", "entrypoint"} {
 			image := cluster.ProgramImage(registry+name, cluster.Program(name))

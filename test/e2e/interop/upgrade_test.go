@@ -44,7 +44,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 
 	BeforeAll(func(ctx SpecContext) {
 		cluster.Load(ctx, upgradeImages(17, 18)...)
-		installBackups(ctx)
+		cluster.InstallBackups(ctx)
 		newNamespace(ctx, namespace)
 		cluster.Apply(ctx, namespace, cluster.Read(testdata+"store.yaml", "BUCKET", strings.ToLower(rand.Text())))
 		setVersion(ctx, "17")

@@ -128,6 +128,17 @@ func Read(path string, replacements ...string) string {
 	return strings.NewReplacer(replacements...).Replace(text)
 }
 
+// DeleteNamespace deletes a namespace, and gives its pods no time to shut down.
+func DeleteNamespace(ctx context.Context, name string) {
+	ginkgo.GinkgoHelper()
+	Kubectl(ctx, "delete namespace --ignore-not-found --wait=false", name)
+	gomega.Eventually(ctx, func() string {
+		Kubectl(ctx, "delete pods --all --now --wait=false -n", name)
+		WakeNamespace(ctx, name)
+		return Kubectl(ctx, "get namespace --ignore-not-found -o jsonpath={.status}", name)
+	}).WithPolling(3 * time.Second).Should(gomega.BeEmpty())
+}
+
 // WakeNamespace has the namespace controller look at a deleted namespace again. After it has seen a pod of a database, it
 // waits for half of that pod's grace period of 30 minutes, or for its resync.
 func WakeNamespace(ctx context.Context, name string) {
@@ -140,6 +151,7 @@ func Dump(ctx context.Context, dir string) {
 	for file, command := range map[string]string{
 		"resources.yaml":   "get terdut -A -o yaml",
 		"application.yaml": "get applications.platform.steward.sh,clusters.postgresql.cnpg.io -A -o yaml",
+		"backups.yaml":     "get backups.postgresql.cnpg.io,objectstores,persistentvolumeclaims -A -o yaml",
 		"apps.yaml":        "get apps.tendtech.io -o yaml",
 		"argocd.yaml":      "get applications.argoproj.io,appprojects -A -o yaml",
 		"tekton.yaml":      "get pipelineruns,taskruns -A -o yaml",

@@ -2,10 +2,14 @@ package cluster
 
 import (
 	"context"
+	"os"
 	"path/filepath"
 	"runtime"
 
 	"github.com/onsi/ginkgo/v2"
+	"github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 )
 
 // The namespace and the name of the operator's Helm release.
@@ -40,4 +44,22 @@ func InstallCloudNativePG(ctx context.Context) {
 func AwaitRollout(ctx context.Context, namespace, workload string) {
 	ginkgo.GinkgoHelper()
 	Kubectl(ctx, "rollout status", workload, "--timeout=3m -n", namespace)
+}
+
+// InstallOnce calls install, unless it has succeeded on this node before.
+func InstallOnce(name string, install func()) {
+	record := "/run/installed-" + name
+	if _, err := os.Stat(record); err == nil {
+		return
+	}
+	Say("installing %s", name)
+	install()
+	gomega.Expect(os.WriteFile(record, nil, 0o600)).To(gomega.Succeed())
+}
+
+// CreateCertificate writes a Secret with a self-signed certificate.
+func CreateCertificate(ctx context.Context, namespace, secret, dnsName string) {
+	certificate, key, err := node.WriteCertificate(dnsName)
+	check(err)
+	Apply(ctx, namespace, Kubectl(ctx, "create secret tls", secret, "--cert", certificate, "--key", key, "--dry-run=client -o yaml"))
 }
