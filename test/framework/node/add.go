@@ -21,7 +21,7 @@ var addScript string
 // Add adds a node with all images that were loaded, and returns its name when it is ready. From then on, each node is in a
 // zone of its own. The new node is cordoned, so that it gets no pod before the test wants it to.
 //
-// All nodes can mount all volumes, and nothing keeps two from doing so at once: see [ClaimsInUse].
+// All nodes can mount all volumes of the default class, and nothing keeps two from doing so at once: see [ClaimsInUse].
 func (n *Node) Add(ctx context.Context) (string, error) {
 	h := host(len(hosts()) + 1)
 	if err := n.add(ctx, h); err != nil {

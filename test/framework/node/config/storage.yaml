@@ -1,4 +1,4 @@
-# volumes.go provides the volumes of this class.
+# volumes.go provides the volumes of these classes.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
@@ -7,3 +7,10 @@ metadata:
     storageclass.kubernetes.io/is-default-class: "true"
 provisioner: node.local/directory
 volumeBindingMode: WaitForFirstConsumer
+---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: {name: disk}
+provisioner: node.local/disk
+volumeBindingMode: WaitForFirstConsumer
+allowVolumeExpansion: true
