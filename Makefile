@@ -168,9 +168,10 @@ e2e: ## Play the whole life of an installation on a real node. docs/development/
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes registry platform
-# The parts isolation, nodes, registry and platform each need a cluster of their own. The others share one.
-SHARED_PARTS = $(filter-out isolation nodes registry platform,$(PARTS))
+PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes recovery velero registry platform
+# The parts isolation, nodes, registry and platform each need a cluster of their own, and recovery has one with velero. The others share one.
+SHARED_PARTS = $(filter-out isolation nodes recovery velero registry platform,$(PARTS))
+RECOVERY_PARTS = $(filter recovery velero,$(PARTS))
 
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
@@ -194,7 +195,13 @@ ifneq ($(filter platform,$(PARTS)),)
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=platform
 endif
 ifneq ($(filter nodes,$(PARTS)),)
-	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v -ginkgo.timeout=1h
+	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
+		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=nodes
+endif
+ifneq ($(RECOVERY_PARTS),)
+	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
+	INTEROP=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
+		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(or $(CASES),$(RECOVERY_PARTS)))'
 endif
 ifneq ($(filter registry,$(PARTS)),)
 	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/registry -v -ginkgo.timeout=1h

@@ -5,6 +5,7 @@ package nodes
 import (
 	"context"
 	"fmt"
+	"path"
 	"strings"
 
 	. "github.com/onsi/gomega"
@@ -20,7 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
-// application is the name of an Application and of its namespace.
+// application names an Application as "namespace/name", or by one word for both.
 type application string
 
 const (
@@ -52,15 +53,22 @@ type databaseStatus struct {
 	ReadyInstances int    `json:"readyInstances"`
 }
 
-func (a application) key(name string) client.ObjectKey {
-	return client.ObjectKey{Namespace: string(a), Name: name}
+func (a application) namespace() string {
+	namespace, _, _ := strings.Cut(string(a), "/")
+	return namespace
 }
 
-func (a application) databaseName() string { return steward.DatabaseName(string(a)) }
+func (a application) name() string { return path.Base(string(a)) }
+
+func (a application) key(name string) client.ObjectKey {
+	return client.ObjectKey{Namespace: a.namespace(), Name: name}
+}
+
+func (a application) databaseName() string { return steward.DatabaseName(a.name()) }
 
 func (a application) get(ctx context.Context) (*steward.Application, error) {
 	app := &steward.Application{}
-	return app, cluster.Client.Get(ctx, a.key(string(a)), app)
+	return app, cluster.Client.Get(ctx, a.key(a.name()), app)
 }
 
 func (a application) database(ctx context.Context) (databaseStatus, error) {
@@ -94,18 +102,18 @@ func haveCondition(conditionType string, status metav1.ConditionStatus, text str
 // pods returns the pods that have some labels.
 func (a application) pods(ctx context.Context, labels client.MatchingLabels) ([]corev1.Pod, error) {
 	var list corev1.PodList
-	err := cluster.Client.List(ctx, &list, client.InNamespace(a), labels)
+	err := cluster.Client.List(ctx, &list, client.InNamespace(a.namespace()), labels)
 	return list.Items, err
 }
 
 // instances returns the pods of the database.
 func (a application) instances(ctx context.Context) ([]corev1.Pod, error) {
-	return a.pods(ctx, client.MatchingLabels{"cnpg.io/podRole": "instance"})
+	return a.pods(ctx, client.MatchingLabels{"cnpg.io/podRole": "instance", "cnpg.io/cluster": a.databaseName()})
 }
 
 // webPods returns the pods of the workload.
 func (a application) webPods(ctx context.Context) ([]corev1.Pod, error) {
-	return a.pods(ctx, client.MatchingLabels{steward.LabelApplication: string(a)})
+	return a.pods(ctx, client.MatchingLabels{steward.LabelApplication: a.name()})
 }
 
 // nodesOf returns the node of each pod, which is "" until it has one.
@@ -123,7 +131,7 @@ func (a application) sql(ctx context.Context, statements string) ([]string, erro
 	if err != nil {
 		return nil, err
 	}
-	output, err := cluster.Exec(ctx, string(a), status.CurrentPrimary, "psql", "--dbname=app", "-qAt", "--command="+statements)
+	output, err := cluster.Exec(ctx, a.namespace(), status.CurrentPrimary, "psql", "--dbname=app", "-qAt", "--command="+statements)
 	return strings.Fields(output), err
 }
 

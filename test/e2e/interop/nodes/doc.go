@@ -1,3 +1,4 @@
-// Package nodes runs Applications on three real nodes, cuts one off and drains each. It is the part nodes of make interop, in
-// a package of its own because it needs a cluster of its own. docs/development/testing.md says what it needs.
+// Package nodes has the parts of make interop that need a cluster of three real nodes. The part nodes cuts one off and drains
+// each. The parts recovery and velero get data back, in the files recovery*_test.go. docs/development/testing.md says what
+// they need.
 package nodes

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"sync/atomic"
 	"time"
@@ -33,7 +34,7 @@ func startRequests(ctx context.Context, app application) *requestLoad {
 	url := "http://" + app.serviceAddress(ctx, string(app)) + ":8080/"
 	load.stop = repeat(200*time.Millisecond, func(ctx context.Context) {
 		load.sent++
-		if err := fetch(ctx, url); err != nil {
+		if _, err := fetch(ctx, url); err != nil {
 			load.lost++
 			say("    request lost: %v", err)
 		}
@@ -42,21 +43,23 @@ func startRequests(ctx context.Context, app application) *requestLoad {
 	return load
 }
 
-func fetch(ctx context.Context, url string) error {
+// fetch returns the body of a successful response.
+func fetch(ctx context.Context, url string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
-		return err
+		return "", err
 	}
 	response, err := cluster.HTTP.Do(request)
 	if err != nil {
-		return err
+		return "", err
 	}
+	body, err := io.ReadAll(response.Body)
 	if response.StatusCode != http.StatusOK {
 		err = errors.New(response.Status)
 	}
-	return errors.Join(err, response.Body.Close())
+	return string(body), errors.Join(err, response.Body.Close())
 }
 
 // connectionLoad connects to a database each second. It keeps each connection until it has the next, so that a database

@@ -8,23 +8,26 @@ import (
 	"slices"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
 // narrator shows each change of the Applications and their databases. It has the last line about each subject.
 type narrator map[string]string
 
 func (n narrator) tell(ctx context.Context) {
-	shown := []string{steward.ConditionReady, steward.ConditionDatabaseReady, steward.ConditionDegraded}
-	for _, app := range slices.Concat(histories, others, []application{upgraded}) {
-		conditions, _ := app.conditions(ctx) // none while the Application does not exist
-		for _, c := range conditions {
+	shown := []string{steward.ConditionReady, steward.ConditionDatabaseReady, steward.ConditionBackupReady, steward.ConditionDegraded}
+	var list steward.ApplicationList
+	_ = cluster.Client.List(ctx, &list) // the next call tries again
+	for i := range list.Items {
+		app := application(list.Items[i].Namespace + "/" + list.Items[i].Name)
+		for _, c := range list.Items[i].Status.Conditions {
 			if slices.Contains(shown, c.Type) {
 				n.show(fmt.Sprintf("%s %s", app, c.Type), fmt.Sprintf("%s, %s: %s", c.Status, c.Reason, c.Message))
 			}
 		}
 		if db, err := app.database(ctx); err == nil {
 			line := fmt.Sprintf("primary %q, target %q, %d ready: %s", db.CurrentPrimary, db.TargetPrimary, db.ReadyInstances, db.Phase)
-			n.show(app.databaseName(), line)
+			n.show(app.key(app.databaseName()).String(), line)
 		}
 	}
 }

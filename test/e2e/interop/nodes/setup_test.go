@@ -23,7 +23,8 @@ const (
 	lostNode  = "node2"
 	thirdNode = "node3"
 
-	testdata = "test/e2e/interop/nodes/testdata/"
+	writerImage = "terdut-e2e.local/writer:1"
+	testdata    = "test/e2e/interop/nodes/testdata/"
 )
 
 var allNodes = []string{node.First, lostNode, thirdNode}
@@ -34,18 +35,29 @@ func startCluster(ctx context.Context) {
 	Expect(cluster.Node).NotTo(BeNil(), "this suite needs a cluster of its own: unset NODE")
 	say("adding %s", lostNode)
 	Expect(cluster.Node.Add(ctx)).To(Equal(lostNode))
-	say("installing CloudNativePG")
-	cluster.InstallCloudNativePG(ctx)
-	cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/writer:1", cluster.Build(ctx, "./test/e2e/interop/nodes/writer")))
-
-	checkout := cmp.Or(os.Getenv("OPERATOR_CHECKOUT"), cluster.Root)
-	say("installing the operator of %s", checkout)
+	installDatabasesAndWriter(ctx)
 	Expect(cluster.Node.Cordon(ctx, node.First)).To(Succeed())
 	Expect(cluster.Node.Uncordon(ctx, lostNode)).To(Succeed())
+	installOperator(ctx)
+}
+
+func installDatabasesAndWriter(ctx context.Context) {
+	say("installing CloudNativePG")
+	cluster.InstallCloudNativePG(ctx)
+	cluster.Load(ctx, cluster.ProgramImage(writerImage, cluster.Build(ctx, "./test/e2e/interop/nodes/writer")))
+}
+
+// installOperator installs the chart and the image of this checkout, or of OPERATOR_CHECKOUT, with further flags of Helm.
+func installOperator(ctx context.Context, flags ...string) {
+	checkout := cmp.Or(os.Getenv("OPERATOR_CHECKOUT"), cluster.Root)
+	say("installing the operator of %s", checkout)
 	Expect(node.LoadArchive(ctx, filepath.Join(checkout, "bin", "release", filepath.Base(cluster.OperatorArchive)))).To(Succeed())
-	Expect(cluster.Helm.Run(ctx, "install", cluster.Release, filepath.Join(checkout, "charts", cluster.Release),
-		"--namespace="+cluster.Namespace, "--create-namespace", "--wait", "--timeout=5m",
-		"--set=modules.steward.enabled=true,modules.terdut.enabled=false")).Error().NotTo(HaveOccurred())
+	install := []string{
+		"install", cluster.Release, filepath.Join(checkout, "charts", cluster.Release),
+		"--namespace=" + cluster.Namespace, "--create-namespace", "--wait", "--timeout=5m",
+		"--set=modules.steward.enabled=true,modules.terdut.enabled=false",
+	}
+	Expect(cluster.Helm.Run(ctx, append(install, flags...)...)).Error().NotTo(HaveOccurred())
 }
 
 // createApplications adds the third node, and starts all Applications with their first pod on lostNode.

@@ -33,9 +33,9 @@ func TestNodes(t *testing.T) {
 }
 
 // The specs are the steps of one history. It goes on after a failure, so that a release with faults shows all its figures.
-var _ = Describe("Three nodes", Ordered, ContinueOnFailure, func() {
+var _ = Describe("Three nodes", Label("nodes"), Ordered, ContinueOnFailure, func() {
 	claims := newClaimWatcher()
-	logs := &writerLogs{}
+	logs := &writerLogs{apps: append([]application{upgraded}, histories...)}
 
 	BeforeAll(func(ctx SpecContext) {
 		startCluster(ctx)

@@ -59,6 +59,7 @@ func (all attempts) longestPause(from, to time.Time) time.Duration {
 
 // writerLogs keeps the log of each writer open, so that it can be read after the kubelet has removed it with its pod.
 type writerLogs struct {
+	apps  []application
 	mutex sync.Mutex
 	logs  []writerLog
 }
@@ -74,9 +75,9 @@ func (w *writerLogs) open(context.Context) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
 	for _, name := range allNodes {
-		for _, app := range slices.Concat(histories, []application{upgraded}) {
+		for _, app := range w.apps {
 			// The kubelet's path is NAMESPACE_POD_UID/CONTAINER/RESTARTS.log.
-			paths, _ := filepath.Glob(filepath.Join(node.PodLogs(name), string(app)+"_*", string(app), "*.log")) // the pattern is valid
+			paths, _ := filepath.Glob(filepath.Join(node.PodLogs(name), app.namespace()+"_*", app.name(), "*.log")) // the pattern is valid
 			for _, path := range paths {
 				if slices.ContainsFunc(w.logs, func(log writerLog) bool { return log.file.Name() == path }) {
 					continue
@@ -120,8 +121,14 @@ func (w *writerLogs) attempts(app application, since time.Time) attempts {
 // rowsLost returns how many of the rows that were acknowledged since a time the current primary lacks.
 func (w *writerLogs) rowsLost(ctx context.Context, app application, since time.Time) int {
 	GinkgoHelper()
-	acknowledged := w.attempts(app, since).acknowledged() // before the query, which then sees all of them
-	Expect(acknowledged).NotTo(BeEmpty(), "%s has written nothing", app)
+	return len(w.attempts(app, since).missingIn(ctx, app))
+}
+
+// missingIn returns the acknowledged writes that the current primary of an Application lacks.
+func (all attempts) missingIn(ctx context.Context, app application) attempts {
+	GinkgoHelper()
+	acknowledged := all.acknowledged()
+	Expect(acknowledged).NotTo(BeEmpty(), "there are no writes to look for in %s", app)
 	var stored sets.Set[string]
 	Eventually(ctx, func() error {
 		rows, err := app.sql(ctx, "SELECT id FROM writes")
@@ -129,6 +136,6 @@ func (w *writerLogs) rowsLost(ctx context.Context, app application, since time.T
 		return err
 	}).WithTimeout(time.Minute).Should(Succeed())
 	lost := acknowledged.without(func(a attempt) bool { return stored.Has(a.Row) })
-	say("%s: %d rows acknowledged, %d stored, %d lost", app, len(acknowledged), len(stored), len(lost))
-	return len(lost)
+	say("%s: %d rows acknowledged, %d stored, %d missing", app, len(acknowledged), len(stored), len(lost))
+	return lost
 }

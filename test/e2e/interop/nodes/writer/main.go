@@ -1,5 +1,6 @@
-// Command writer is the application of the tests on three nodes. It answers each request on port 8080. With DATABASE_URL, it
-// also writes a row each second over one connection, as a worker does, and prints a line of JSON for each attempt.
+// Command writer is the application of the tests on three nodes. It answers each request on port 8080 with SECRET_KEY.
+// With DATABASE_URL, it also writes a row each second over one connection, as a worker does, and prints
+// a line of JSON for each attempt.
 package main
 
 import (
@@ -40,7 +41,11 @@ func main() {
 	if url := os.Getenv("DATABASE_URL"); url != "" {
 		go writeRows(url)
 	}
-	log.Fatal(http.ListenAndServe(":8080", http.HandlerFunc(func(http.ResponseWriter, *http.Request) {})))
+	log.Fatal(http.ListenAndServe(":8080", http.HandlerFunc(answer)))
+}
+
+func answer(w http.ResponseWriter, _ *http.Request) {
+	_, _ = w.Write([]byte(os.Getenv("SECRET_KEY"))) // the client may be gone
 }
 
 func writeRows(url string) {
