@@ -113,29 +113,3 @@ func TestGrowth(t *testing.T) {
 	r.median(fmt.Sprint("cpu-at-", few), cpu.baseline, "ms", noBudget)
 	r.median(fmt.Sprintf("cpu-at-%d-against-%d", many, few), cpu.ratios(), "", 1.3)
 }
-
-// TestCPU compares the CPU time of a creation and of a restart with that of the program in the flag -against.
-func TestCPU(t *testing.T) {
-	if *other == "" {
-		t.Skip("there is no program to compare with: set -against")
-	}
-	l := applications(scaled(300), noBudget)
-	var restarts comparison
-	milliseconds := func(program string, restart *[]float64) func(*testing.T, int) float64 {
-		return func(t *testing.T, _ int) float64 {
-			c := newApplicationCluster(t, l.n)
-			c.program = program
-			created := c.createAll(l)
-			restarted := c.startOperator(l.flag()).usageWhenIdle(l.n)
-			*restart = append(*restart, restarted.cpu*1000/float64(l.n))
-			return created.cpu * 1000 / float64(l.n)
-		}
-	}
-	creations := compare(t, milliseconds("", &restarts.measured), milliseconds(*other, &restarts.baseline))
-	r := newReport(t, "cpu")
-	for name, cpu := range map[string]comparison{"create": creations, "restart": restarts} {
-		r.median(name, cpu.measured, "ms", noBudget)
-		r.median(name+"-of-other", cpu.baseline, "ms", noBudget)
-		r.median(name+"-against-other", cpu.ratios(), "", noBudget)
-	}
-}

@@ -19,7 +19,6 @@ import (
 
 var (
 	binary = flag.String("operator", "", "a program named terdut-operator to measure with Applications and Apps, in place of this tree")
-	other  = flag.String("against", "", "another program named terdut-operator, with which TestCPU compares")
 	scale  = flag.Float64("scale", 1, "multiplies the numbers of objects, to try the benchmark itself; the budgets are for 1")
 	pairs  = flag.Int("pairs", 3, "the pairs of runs for each ratio; the budgets are for 3")
 )

@@ -35,9 +35,6 @@ const newKindDelay = 5 * time.Second
 
 // cluster is a fresh control plane, which ends with the test.
 type cluster struct {
-	// program is the path of the operator, if that is not the one under test.
-	program string
-
 	*WithT
 	*testenv.Env
 	t       *testing.T

@@ -3,7 +3,6 @@
 package bench
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"net/http"
@@ -47,7 +46,6 @@ type operator struct {
 func (c *cluster) startOperator(flags ...string) *operator {
 	path, err := program()
 	c.Expect(err).NotTo(HaveOccurred())
-	path = cmp.Or(c.program, path)
 	o := &operator{cluster: c, metrics: process.FreeAddress("127.0.0.1"), earlier: len(c.audited())}
 	flags = append(flags, "--kubeconfig="+c.Plane.AdminKubeconfig(), "--metrics-bind-address="+o.metrics, "--health-probe-bind-address=0")
 	o.process, err = process.Start(exec.Command(path, flags...))
