@@ -337,6 +337,7 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 			}
 			return o, nil
 		}}
+		o.Cache.NewInformer = newInformer
 		o.Cache.DefaultWatchErrorHandler = countWatchError
 		o.Cache.ByObject = map[client.Object]cache.ByObject{
 			&corev1.ServiceAccount{}: {Field: fields.OneTermEqualSelector("metadata.name", "default")},

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/internalversion"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -34,13 +35,18 @@ func TestApplicationsAreListedInPagesWithoutLargeFiles(t *testing.T) {
 		return page, nil
 	}}
 
-	all, err := listApplications(t.Context(), server)
+	informer := newInformer(server, &steward.Application{}, 0, nil).(*pagingInformer)
+	g.Expect(informer.SetTransform(trim)).To(Succeed())
+
+	list, err := informer.list(t.Context(), metav1.ListOptions{ResourceVersion: "0"})
 
 	g.Expect(err).NotTo(HaveOccurred())
+	all := list.(*internalversion.List)
 	g.Expect(all.ListMeta).To(Equal(metav1.ListMeta{ResourceVersion: "7"}))
 	g.Expect(all.Items).To(HaveLen(total))
 	for i := range all.Items {
-		g.Expect(all.Items[i].Name).To(Equal(fmt.Sprint(i)))
-		g.Expect(all.Items[i].Spec.Workload.Files).To(Equal(map[string]string{"/etc/a": []string{"small", ""}[i%2]}))
+		app := all.Items[i].(*steward.Application)
+		g.Expect(app.Name).To(Equal(fmt.Sprint(i)))
+		g.Expect(app.Spec.Workload.Files).To(Equal(map[string]string{"/etc/a": []string{"small", ""}[i%2]}))
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -29,10 +30,12 @@ type request struct {
 	ResponseStatus struct{ Code int }
 }
 
+// informerList matches the lists that fill a cache: by their page sizes, or by a version.
+var informerList = regexp.MustCompile(`\blimit=(20|250)\b|resourceVersion=`)
+
 // counts reports whether a request has a budget. A watch has none, and neither has the list that starts it.
 func (r request) counts() bool {
-	isPage := r.ObjectRef.Resource == "applications" && strings.Contains(r.RequestURI, "limit=")
-	startsWatch := r.Verb == "list" && (isPage || strings.Contains(r.RequestURI, "resourceVersion="))
+	startsWatch := r.Verb == "list" && informerList.MatchString(r.RequestURI)
 	// Once in its life, the operator tries whether it may list a kind with a new right before it watches that.
 	triesRights := r.Verb == "list" && slices.ContainsFunc(append([]*kinds.Kind{kinds.Revision}, kinds.Children...), r.triesRight)
 	return r.Verb != "watch" && !startsWatch && !triesRights

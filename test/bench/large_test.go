@@ -64,6 +64,23 @@ func TestLarge(t *testing.T) {
 	})
 }
 
+// TestCrowdedCluster checks the memory of a restart beside many Secrets and ConfigMaps of others, as kubectl applies them.
+func TestCrowdedCluster(t *testing.T) {
+	l := applications(scaled(100), 100)
+	c := newApplicationCluster(t, l.n)
+	c.createAll(l)
+	c.parallel(scaled(10_000), func(i int) error {
+		o := []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}[i%2]
+		o.SetNamespace(metav1.NamespaceDefault)
+		o.SetName(fmt.Sprint("other-", i))
+		o.SetAnnotations(map[string]string{corev1.LastAppliedConfigAnnotation: strings.Repeat("x", 4000)})
+		return c.Admin.Create(t.Context(), o)
+	})
+	o := c.startOperator(l.flag())
+	o.usageWhenIdle(l.n)
+	newReport(t, "crowded-cluster").figure("restart-memory", o.peakMemory(), "MiB", l.memory)
+}
+
 func (c *cluster) countLarge(r report, l load) {
 	r.figure("create-memory", c.createAll(l).memory, "MiB", memoryWithLarge)
 	r.figure("restart-memory", c.countSettled(r, l, 2), "MiB", memoryWithLarge)
