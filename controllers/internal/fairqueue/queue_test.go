@@ -8,8 +8,12 @@ import (
 	"testing"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/client-go/util/workqueue"
+	clocktesting "k8s.io/utils/clock/testing"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -18,7 +22,8 @@ func request(namespace string, n int) reconcile.Request {
 }
 
 func newQueue() workqueue.TypedRateLimitingInterface[reconcile.Request] {
-	return NewQueue("", workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Millisecond, time.Millisecond))
+	limiter := workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](time.Millisecond, time.Millisecond)
+	return newLines().newQueue("", limiter)
 }
 
 // TestNeighbour: an object that arrives behind thousands of another namespace
@@ -179,4 +184,50 @@ func TestMemory(t *testing.T) {
 	if cap(l.turns.items) > 1 {
 		t.Errorf("an empty queue keeps room for %d namespaces", cap(l.turns.items))
 	}
+}
+
+func TestEditsGoFirstInTheirNamespace(t *testing.T) {
+	l := newLines()
+	clock := clocktesting.NewFakeClock(time.Now())
+	l.edited = cache.NewExpiringWithClock(clock)
+	q := l.newQueue("", workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
+	defer q.ShutDown()
+	addAll := func() {
+		for i := range 3 {
+			q.Add(request("a", i))
+			q.Add(request("b", i))
+		}
+	}
+	update := func(item reconcile.Request, after metav1.ObjectMeta) {
+		after.Namespace = item.Namespace
+		after.Name = item.Name
+		l.noteEdit(event.UpdateEvent{ObjectOld: &metav1.PartialObjectMetadata{}, ObjectNew: &metav1.PartialObjectMetadata{ObjectMeta: after}})
+		q.Add(item)
+	}
+	expect := func(want string) {
+		t.Helper()
+		var got []reconcile.Request
+		for q.Len() > 0 {
+			item, _ := q.Get()
+			got = append(got, item)
+			q.Done(item)
+		}
+		if fmt.Sprint(got) != want {
+			t.Errorf("got %v, want %s", got, want)
+		}
+	}
+
+	addAll()
+	update(request("a", 1), metav1.ObjectMeta{ResourceVersion: "only a new status"})
+	update(request("a", 2), metav1.ObjectMeta{Generation: 1})
+	update(request("a", 3), metav1.ObjectMeta{Annotations: map[string]string{"rollback": "1"}})
+	update(request("a", 2), metav1.ObjectMeta{Generation: 2})
+	expect("[a/2 b/0 a/3 b/1 a/0 b/2 a/1]")
+
+	addAll()
+	expect("[a/2 b/0 a/0 b/1 a/1 b/2]")
+
+	clock.Step(editPriority)
+	addAll()
+	expect("[a/0 b/0 a/1 b/1 a/2 b/2]")
 }

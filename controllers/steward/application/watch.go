@@ -42,7 +42,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	changes := func(o client.Object, requests handler.MapFunc) source.Source {
 		return source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(requests), predicate.ResourceVersionChangedPredicate{})
 	}
-	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(app).
+	b := fairqueue.For(mgr, app, controller.Options{}).
 		Watches(app, handler.EnqueueRequestsFromMapFunc(r.applicationsSharingData), builder.WithPredicates(sharedChanges)).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), r.applicationsUsing(kinds.Secret))).
 		WatchesRawSource(changes(live.MetadataOf(kinds.Secret), route.OwnerOfCertificate)).

@@ -14,6 +14,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -31,7 +32,7 @@ import (
 // SetupWithManager adds the controller to the manager. secrets is a cache with the metadata of all
 // Secrets.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, secrets cache.Cache) error {
-	b := ctrl.NewControllerManagedBy(mgr).WithOptions(fairqueue.Options()).For(&v1alpha1.App{}).
+	b := fairqueue.For(mgr, &v1alpha1.App{}, controller.Options{}).
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
 	owner := apply.EnqueueOwner("App", true)
 	for _, o := range []client.Object{
@@ -88,23 +89,21 @@ var ciliumPolicyKind = sandbox.PolicyKinds["CiliumNetworkPolicy"]
 
 // SetupWithManager adds the controller to the manager.
 func (r *CostReconciler) SetupWithManager(mgr ctrl.Manager) error {
-	options := fairqueue.Options()
-	options.ReconciliationTimeout = 2 * CostTimeout
-	return ctrl.NewControllerManagedBy(mgr).Named("app_cost").WithOptions(options).For(&v1alpha1.App{}).
+	options := controller.Options{ReconciliationTimeout: 2 * CostTimeout}
+	return fairqueue.For(mgr, &v1alpha1.App{}, options).Named("app_cost").
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).Complete(r)
 }
 
 // SetupReviews adds the controller of reviews to the manager. secrets is a cache with the metadata of all Secrets.
 func SetupReviews(mgr ctrl.Manager, secrets cache.Cache, r *review.Reconciler) error {
-	options := fairqueue.Options()
-	options.MaxConcurrentReconciles = review.Workers
+	options := controller.Options{MaxConcurrentReconciles: review.Workers}
 	tokens := watchSecrets(r.Client, secrets, func(class *v1alpha1.AppClass) *v1alpha1.NamespacedRef {
 		if class.Spec.Git == nil {
 			return nil
 		}
 		return &class.Spec.Git.TokenSecretRef
 	})
-	return ctrl.NewControllerManagedBy(mgr).Named("app_review").WithOptions(options).For(&v1alpha1.App{}).
+	return fairqueue.For(mgr, &v1alpha1.App{}, options).Named("app_review").
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).WatchesRawSource(tokens).Complete(r)
 }
 

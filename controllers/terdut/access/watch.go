@@ -14,6 +14,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
@@ -115,9 +116,7 @@ func reasonOf(o client.Object) string {
 // is woken by everything that Team and OfTeam read, and when another resource of the kind
 // gives up an object that it may be waiting for.
 func (r *Resolver) Controller(mgr ctrl.Manager, kind client.Object, list client.ObjectList) *builder.Builder {
-	b := ctrl.NewControllerManagedBy(mgr).
-		WithOptions(fairqueue.Options()).
-		For(kind).
+	b := fairqueue.For(mgr, kind, controller.Options{}).
 		WatchesRawSource(source.Func(func(_ context.Context, q queue) error {
 			r.queues.Store(list, q)
 			return nil

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -48,9 +49,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	}
 	named := &metav1.PartialObjectMetadata{}
 	named.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-	b := ctrl.NewControllerManagedBy(mgr).
-		WithOptions(fairqueue.Options()).
-		For(&v1alpha1.TerdutServer{}, builder.WithPredicates(predicate.NewPredicateFuncs(r.noteOrphaning))).
+	b := fairqueue.For(mgr, &v1alpha1.TerdutServer{}, controller.Options{}, predicate.NewPredicateFuncs(r.noteOrphaning)).
 		Owns(&appsv1.Deployment{}).
 		Owns(&corev1.Service{}).
 		Watches(&v1alpha1.TerdutTeam{}, r.enqueueServerOfTeam(), builder.WithPredicates(access.TeamChanged())).
