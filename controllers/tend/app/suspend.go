@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
@@ -162,20 +163,31 @@ func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.S
 	return nil
 }
 
-// patchWorkloads changes the workloads of the sandbox, and writes those that are different then.
+// patchWorkloads changes the workloads of the sandbox, and writes those that are different then. It keeps no
+// ownership of the field that stops them.
 func (r *Reconciler) patchWorkloads(ctx context.Context, box sandbox.Sandbox, change func(*sandbox.Workload, *unstructured.Unstructured)) (errs error) {
 	for _, w := range sandbox.Workloads {
 		objects, err := list(ctx, r.Live, w.Kind, client.InNamespace(box.Name()))
 		errs = errors.Join(errs, err)
 		for _, before := range objects {
 			o := before.DeepCopy()
-			if change(&w, o); equality.Semantic.DeepEqual(&before, o) {
-				continue
-			}
-			if err = r.Client.Patch(ctx, o, client.MergeFrom(&before)); client.IgnoreNotFound(err) != nil {
+			change(&w, o)
+			if err = r.patchWorkload(ctx, &w, &before, o); client.IgnoreNotFound(err) != nil {
 				errs = errors.Join(errs, fmt.Errorf("change %s %s: %w", w.Kind.Kind, o.GetName(), err))
 			}
 		}
 	}
 	return errs
+}
+
+func (r *Reconciler) patchWorkload(ctx context.Context, w *sandbox.Workload, before, after *unstructured.Unstructured) error {
+	if !equality.Semantic.DeepEqual(before, after) {
+		if err := r.Client.Patch(ctx, after, client.MergeFrom(before)); err != nil {
+			return err
+		}
+	}
+	if !w.CanStop(after) { // module steward patches its children under the same field manager
+		return nil
+	}
+	return apply.ReleaseField(ctx, r.Client, after, "spec", w.Field)
 }

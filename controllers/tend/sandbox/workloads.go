@@ -26,10 +26,10 @@ var ApplicationKind = schema.GroupVersionKind{Group: "platform.steward.sh", Vers
 // JobKind is the kind of Jobs.
 var JobKind = batchv1.SchemeGroupVersion.WithKind("Job")
 
-// Workload is a kind that runs pods, with the field that stops it.
+// Workload is a kind that runs pods, with the field of its spec that stops it.
 type Workload struct {
 	Kind    schema.GroupVersionKind
-	field   string
+	Field   string
 	stopped any
 }
 
@@ -43,20 +43,18 @@ var Workloads = []Workload{
 	{JobKind, "suspend", true}, // deleting its pods would count as a failure
 }
 
-// Stop stops a workload, and notes how many pods it had when it was stopped for the first time.
+// Stop stops a workload, and notes how many pods it had. If its owner scales it up again, the new number is noted.
 func (w *Workload) Stop(o *unstructured.Unstructured) {
-	if !w.canStop(o) || w.isStopped(o) {
+	if !w.CanStop(o) || w.isStopped(o) {
 		return
 	}
-	if o.GetAnnotations()[v1alpha1.AnnotationStopped] == "" {
-		replicas, _, _ := unstructured.NestedInt64(o.Object, "spec", "replicas") // 0 for what has none
-		_ = unstructured.SetNestedField(o.Object, fmt.Sprint(replicas), "metadata", "annotations", v1alpha1.AnnotationStopped)
-	}
-	_ = unstructured.SetNestedField(o.Object, w.stopped, "spec", w.field) // the API server has checked the types
+	replicas, _, _ := unstructured.NestedInt64(o.Object, "spec", "replicas") // 0 for what has none
+	_ = unstructured.SetNestedField(o.Object, fmt.Sprint(replicas), "metadata", "annotations", v1alpha1.AnnotationStopped)
+	_ = unstructured.SetNestedField(o.Object, w.stopped, "spec", w.Field) // the API server has checked the types
 }
 
 // Start starts a workload that was stopped. One that runs already was started by Git or by a
-// person, and stays as it is.
+// person, and stays as it is. So does a workload whose owner has applied it as stopped.
 func (w *Workload) Start(o *unstructured.Unstructured) {
 	replicas, err := strconv.ParseInt(o.GetAnnotations()[v1alpha1.AnnotationStopped], 10, 32)
 	if err != nil {
@@ -64,22 +62,24 @@ func (w *Workload) Start(o *unstructured.Unstructured) {
 	}
 	unstructured.RemoveNestedField(o.Object, "metadata", "annotations", v1alpha1.AnnotationStopped)
 	var before any = false
-	if w.field == "replicas" {
+	if w.Field == "replicas" {
 		before = replicas
 	}
-	if w.isStopped(o) {
-		_ = unstructured.SetNestedField(o.Object, before, "spec", w.field)
+	// A manifest with our annotation is a copy of the stopped object, such as from a backup.
+	isCopy := apply.AppliedByOthers(o, "metadata", "annotations", v1alpha1.AnnotationStopped)
+	if w.isStopped(o) && (isCopy || !apply.AppliedByOthers(o, "spec", w.Field)) {
+		_ = unstructured.SetNestedField(o.Object, before, "spec", w.Field)
 	}
 }
 
 func (w *Workload) isStopped(o *unstructured.Unstructured) bool {
-	value, _, err := unstructured.NestedFieldNoCopy(o.Object, "spec", w.field)
+	value, _, err := unstructured.NestedFieldNoCopy(o.Object, "spec", w.Field)
 	return err == nil && value == w.stopped
 }
 
-// canStop reports whether stopping a workload has an effect. A controller would start its children
+// CanStop reports whether stopping a workload has an effect. A controller would start its children
 // again, but none resumes a Job.
-func (w *Workload) canStop(o *unstructured.Unstructured) bool {
+func (w *Workload) CanStop(o *unstructured.Unstructured) bool {
 	if w.Kind != JobKind {
 		return metav1.GetControllerOf(o) == nil
 	}

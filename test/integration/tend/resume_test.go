@@ -1,0 +1,73 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// TestResumeWithServerSideApply applies each kind as Helm 4 does, without force, around a suspension.
+func TestResumeWithServerSideApply(t *testing.T) {
+	for name, c := range map[string]struct {
+		// meanwhile are the replicas that are applied during the suspension, in turn.
+		meanwhile []int64
+		want      int64
+	}{
+		"untouched":            {nil, 4},
+		"scaled down":          {[]int64{2}, 2},
+		"stopped":              {[]int64{0}, 0},
+		"stopped, and started": {[]int64{0, 3}, 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, alice).start()
+			w.Expect(w.applyWorkloads(4)).To(Succeed())
+			w.Change(w.app, func() { w.app.Spec.Suspended = true })
+			w.Is(w.app, "Ready", "True Suspended")
+			for _, replicas := range c.meanwhile {
+				w.Expect(w.applyWorkloads(replicas)).To(Succeed())
+				w.haveReplicas(0)
+			}
+			w.Change(w.app, func() { w.app.Spec.Suspended = false })
+			w.Is(w.app, "Ready", "True Ready")
+			w.haveReplicas(c.want)
+			w.Expect(w.applyWorkloads(0)).To(Succeed())
+			w.Expect(w.applyWorkloads(1)).To(Succeed())
+		})
+	}
+}
+
+// fieldFor returns the field at the path of a workload, and its value. A kind without replicas is suspended for 0.
+func fieldFor(path string, replicas int64) (field string, value any) {
+	field = path[len("{.spec.") : len(path)-len("}")]
+	if field == "replicas" {
+		return field, replicas
+	}
+	return field, replicas == 0
+}
+
+func (w *world) applyWorkloads(replicas int64) error {
+	for _, x := range workloads {
+		o := manifest(w, w.box, x.manifest)
+		field, value := fieldFor(x.path, replicas)
+		w.Expect(unstructured.SetNestedField(o.Object, value, "spec", field)).To(Succeed())
+		if err := env.Admin.Apply(w.t.Context(), client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("helm")); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (w *world) haveReplicas(replicas int64) {
+	w.t.Helper()
+	for _, x := range workloads {
+		o := manifest(w, w.box, x.manifest)
+		w.Eventually(func() (any, error) {
+			err := w.Read(o)
+			return o.Object["spec"], err
+		}).Should(HaveKeyWithValue(fieldFor(x.path, replicas)), o.GetKind())
+	}
+}
