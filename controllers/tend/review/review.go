@@ -37,6 +37,15 @@ func (p *promoter) follow(ctx context.Context) error {
 	if err != nil {
 		return cmp.Or(err, p.sync(ctx))
 	}
+	promoted, err := p.isPromoted(ctx, next)
+	if err != nil {
+		return err
+	}
+	if promoted {
+		p.app.Status.Promotion.Request = next.Request
+		p.w.Event(v1alpha1.ReasonPromoted, "opened no pull request, because Git has %s with these answers", next.Snapshot.Image)
+		return nil
+	}
 	if err = p.supersede(ctx); err != nil {
 		return err
 	}
@@ -45,6 +54,24 @@ func (p *promoter) follow(ctx context.Context) error {
 		return err
 	}
 	return p.sync(ctx)
+}
+
+// isPromoted reports whether a new request repeats the merged one, and the base branch still has its image and answers.
+func (p *promoter) isPromoted(ctx context.Context, next *v1alpha1.Promotion) (bool, error) {
+	last := p.app.Status.Promotion
+	if last == nil || last.Decision != v1alpha1.Merged {
+		return false, nil
+	}
+	if last.Snapshot.Image != next.Snapshot.Image || last.DeclaredImage != next.DeclaredImage {
+		return false, nil
+	}
+	_, base, err := p.readBase(ctx)
+	if err != nil {
+		return false, err
+	}
+	state, _ := promotion.Observe(p.app)
+	isComplete := base.Folder[promotion.ManifestFile] != "" && base.Folder[promotion.EvidenceFile] != ""
+	return state == v1alpha1.StatePromoted && isComplete, nil
 }
 
 // savePromotion writes the status before a change in Git, without the state of an earlier request.

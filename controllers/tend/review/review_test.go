@@ -272,6 +272,34 @@ func TestReviews(t *testing.T) {
 	}
 }
 
+func TestSameImageIsAskedForAgain(t *testing.T) {
+	for name, c := range map[string]struct {
+		change func(*world)
+		want   string
+		pulls  int
+	}{
+		"nothing has changed": {func(*world) {}, "Promoted Promoted", 1},
+		"other answers":       {func(w *world) { w.app.Spec.Purpose.Summary = "Another purpose" }, "InReview InReview", 2},
+		"another image in Git": {
+			func(w *world) { w.push("main", manifestPath, "spec: {workload: {image: hotfix}}") }, "InReview InReview", 2,
+		},
+		"no manifest in Git": {func(w *world) { delete(w.git.Branches["main"].Files, manifestPath) }, "InReview InReview", 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.is("InReview InReview")
+			w.merge(w.git.Pulls[0])
+			w.is("Promoted Promoted")
+			c.change(w)
+			w.app.Generation++
+			w.app.Spec.Promotion.Request = "again"
+			w.is(c.want)
+			w.Expect(w.app.Status.Promotion.Request).To(Equal("again"))
+			w.Expect(w.git.Pulls).To(HaveLen(c.pulls))
+		})
+	}
+}
+
 func TestManifestEditedDuringTheReview(t *testing.T) {
 	for _, provider := range []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab} {
 		for onBranch, want := range map[string]string{"# edited\n": "Promoted Promoted", "# edited\n# and more\n": "Rejected EvidenceChanged"} {
