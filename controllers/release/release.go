@@ -19,12 +19,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
@@ -87,7 +87,8 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 
 // releaseKind releases the objects of a kind and returns their number.
 func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionKind, namespace string, o Options) (released int, err error) {
-	list, finalizer := &metav1.PartialObjectMetadataList{}, cmp.Or(kind.Group, v1alpha1.Domain)+"/cleanup"
+	domain := cmp.Or(kind.Group, v1alpha1.Domain)
+	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	err = c.List(ctx, list, client.InNamespace(namespace))
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
@@ -100,13 +101,13 @@ func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionK
 	var errs []error
 	for i := range list.Items {
 		obj := &list.Items[i]
-		if !controllerutil.ContainsFinalizer(obj, finalizer) {
+		if !status.HasFinalizer(obj, domain) {
 			continue
 		}
 		name := fmt.Sprintf("%s %s/%s", kind.Kind, obj.Namespace, obj.Name)
 		obj.SetGroupVersionKind(kind) // not set in the items of a list
 		if !o.DryRun {
-			if err := removeFinalizer(ctx, c, obj, finalizer); err != nil {
+			if err := removeFinalizer(ctx, c, obj, domain); err != nil {
 				errs = append(errs, fmt.Errorf("release %s: %w", name, err))
 				continue
 			}
@@ -117,7 +118,7 @@ func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionK
 	return released, errors.Join(errs...)
 }
 
-func removeFinalizer(ctx context.Context, c client.Client, obj *metav1.PartialObjectMetadata, finalizer string) error {
+func removeFinalizer(ctx context.Context, c client.Client, obj *metav1.PartialObjectMetadata, domain string) error {
 	isServer := obj.Kind == "TerdutServer"
 	err := retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		if err := c.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
@@ -129,7 +130,7 @@ func removeFinalizer(ctx context.Context, c client.Client, obj *metav1.PartialOb
 			}
 		}
 		before := obj.DeepCopy()
-		controllerutil.RemoveFinalizer(obj, finalizer)
+		status.RemoveFinalizers(obj, domain)
 		// The lock protects finalizers that others add: a merge patch replaces the whole list.
 		return c.Patch(ctx, obj, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 	})

@@ -20,7 +20,6 @@ import (
 	"k8s.io/client-go/tools/events"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
@@ -136,14 +135,6 @@ func token(obj Object, domain string) string {
 // Deleting reports whether the object is being deleted.
 func (w *Writer) Deleting() bool { return !w.obj.GetDeletionTimestamp().IsZero() }
 
-// HasFinalizer reports whether the object has our finalizer.
-func (w *Writer) HasFinalizer() bool { return HasFinalizer(w.obj, w.Domain) }
-
-// HasFinalizer reports whether an object has the finalizer of a domain.
-func HasFinalizer(obj client.Object, domain string) bool {
-	return controllerutil.ContainsFinalizer(obj, domain+"/cleanup")
-}
-
 // Refresh reads the object live, in place, before something is done for it. Changes of
 // the status that were not saved are lost. An object that was deleted or paused meanwhile
 // is an error, for which Finish begins again.
@@ -235,33 +226,6 @@ func (w *Writer) SaveConditions(ctx context.Context, conditions ...metav1.Condit
 	for _, c := range news {
 		w.tell(c)
 	}
-	return nil
-}
-
-// AddFinalizer adds our finalizer if it is missing. It is called before the first write
-// that needs a clean-up.
-func (w *Writer) AddFinalizer(ctx context.Context) error {
-	return w.finalizer(ctx, controllerutil.AddFinalizer)
-}
-
-// RemoveFinalizer removes our finalizer: the clean-up is done.
-func (w *Writer) RemoveFinalizer(ctx context.Context) error {
-	return w.finalizer(ctx, controllerutil.RemoveFinalizer)
-}
-
-func (w *Writer) finalizer(ctx context.Context, change func(client.Object, string) bool) error {
-	after := clone(w.saved)
-	if !change(after, w.Domain+"/cleanup") {
-		return nil
-	}
-	patch := client.MergeFromWithOptions(w.saved, client.MergeFromWithOptimisticLock{})
-	if err := w.Client.Patch(ctx, after, patch); err != nil {
-		return fmt.Errorf("change the finalizers: %w", err)
-	}
-	w.saved = after
-	w.obj.SetFinalizers(after.GetFinalizers())
-	w.obj.SetResourceVersion(after.GetResourceVersion())
-	w.obj.SetManagedFields(after.GetManagedFields())
 	return nil
 }
 

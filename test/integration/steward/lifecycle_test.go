@@ -57,3 +57,17 @@ func TestDeletionNamesWhatItWaitsFor(t *testing.T) {
 	w.Change(database, func() { database.SetFinalizers(nil) })
 	w.Gone(w.app, database)
 }
+
+func TestFinalizerOfTheOriginalSteward(t *testing.T) {
+	for _, paused := range []string{"false", "true"} { // a paused Application does not get our own finalizer
+		t.Run("paused="+paused, func(t *testing.T) {
+			w := newWorld(t, web)
+			w.app.Finalizers = []string{"platform.steward.sh/finalizer"}
+			w.app.Annotations = map[string]string{"platform.steward.sh/paused": paused}
+			w.Create(w.app)
+			w.Is(w.app, map[string]string{"false": "Ready", "true": "Paused"}[paused], "True")
+			w.Delete(w.app)
+			w.Gone(w.app)
+		})
+	}
+}
