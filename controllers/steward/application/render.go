@@ -65,6 +65,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	)
 	cutover.Hold(app, snap, choice, &facts.Cutover, children)
 	children = volume.StopForNewVolume(app, snap, choice, children)
+	limitWarnings(children)
 	return guard.SkipSavedSecrets(app, snap, children)
 }
 
