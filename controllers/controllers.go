@@ -241,11 +241,15 @@ func newReporter(mgr ctrl.Manager, o Options, name, domain string) (*status.Repo
 	if err != nil {
 		return nil, fmt.Errorf("set up discovery: %w", err)
 	}
-	return &status.Reporter{
+	reporter := &status.Reporter{
 		Client: mgr.GetClient(), Live: mgr.GetAPIReader(), Recorder: mgr.GetEventRecorder(name),
 		Resync: o.Resync, Domain: domain, Now: o.Now,
 		Namespaced: len(o.Namespaces) > 0, Discovery: served.RESTClient(),
-	}, nil
+	}
+	if !reporter.Namespaced { // else there is no right to watch Namespaces
+		reporter.Recorder = namespaceRecorder{next: reporter.Recorder, cache: reporter.Client}
+	}
+	return reporter, nil
 }
 
 // export adds metrics to those of the manager. The registry is global: with several managers in a

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -254,6 +255,15 @@ func Problem(pods []corev1.Pod) *status.Error {
 	return nil
 }
 
+// whyUnscheduled returns the message for a pod that the scheduler has turned down. It does so until a new claim is bound.
+func whyUnscheduled(cause string) string {
+	text := "no node takes a pod: " + status.Shorten(cause)
+	if strings.Contains(cause, "unbound immediate PersistentVolumeClaims") {
+		text += status.NormalAtFirst
+	}
+	return text
+}
+
 func podProblem(pods []corev1.Pod) *problem {
 	var found []*problem
 	for i := range pods {
@@ -271,7 +281,7 @@ func podProblem(pods []corev1.Pod) *problem {
 		}
 		for _, c := range pod.Status.Conditions {
 			if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable {
-				found = append(found, &problem{3, unschedulable, "no node takes a pod: " + status.Shorten(c.Message)})
+				found = append(found, &problem{3, unschedulable, whyUnscheduled(c.Message)})
 			}
 		}
 	}

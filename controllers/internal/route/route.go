@@ -114,7 +114,8 @@ func NotAccepted(object *unstructured.Unstructured) string {
 		} `json:"status"`
 	}{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &route); err != nil || len(route.Status.Parents) == 0 {
-		return "no controller has accepted the HTTPRoute yet: check that the Gateway exists and that its controller runs"
+		return "no controller has accepted the HTTPRoute yet: check that the Gateway exists and that its controller runs" +
+			status.NormalAtFirst
 	}
 	problem := ""
 	for _, parent := range route.Status.Parents {
@@ -125,7 +126,7 @@ func NotAccepted(object *unstructured.Unstructured) string {
 				continue
 			}
 			accepted = false
-			problem = "its controller has not reported " + want + " yet"
+			problem = "its controller has not reported " + want + " yet" + status.NormalAtFirst
 			if c != nil && c.Status != metav1.ConditionTrue {
 				problem = status.Shorten(c.Reason + ": " + cmp.Or(c.Message, advice[c.Reason], "see the log of its controller"))
 			}

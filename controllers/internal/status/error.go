@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -52,6 +53,17 @@ func (e *Error) Unwrap() error { return e.cause }
 func (e *Error) Because(cause error) *Error {
 	e.cause = cause
 	return e
+}
+
+// AtFirst adds NormalAtFirst to the message, and returns e. Its Event is then a Warning only for an object that was Ready.
+func (e *Error) AtFirst() *Error {
+	e.Message += NormalAtFirst
+	return e
+}
+
+// IsNamespaceTerminating reports whether the API server has refused an object because its namespace is being deleted.
+func IsNamespaceTerminating(err error) bool {
+	return apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause)
 }
 
 // Waiting is an Error about something that is not there yet.

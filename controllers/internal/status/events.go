@@ -3,6 +3,7 @@ package status
 import (
 	"fmt"
 	"hash/fnv"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,7 +14,7 @@ import (
 )
 
 const (
-	// maxMessage is the length of conditions and Events, in characters.
+	// maxMessage is the length of a condition in characters, and of an Event in bytes, as the API server counts.
 	maxMessage = 1024
 	// maxForeign is the length of a text from another program.
 	maxForeign = 300
@@ -41,7 +42,7 @@ func (w *Writer) IsNews(condition, text string) bool {
 
 // Emit records an Event about any object.
 func Emit(recorder events.EventRecorder, obj runtime.Object, eventType, reason, message string) {
-	message = truncate(message, maxMessage)
+	message = strings.ToValidUTF8(message[:min(len(message), maxMessage)], "")
 	// The recorder counts Events that differ only in their message as one, with the first
 	// message. A different related object keeps them apart.
 	sum := fnv.New32a()
@@ -57,7 +58,8 @@ func changes(before, after []metav1.Condition) []metav1.Condition {
 	seen := map[string]bool{}
 	for _, c := range after {
 		old := meta.FindStatusCondition(before, c.Type)
-		if old != nil && old.Status == c.Status && old.Reason == c.Reason || c.Type == reconciling {
+		isSame := old != nil && old.Status == c.Status && old.Reason == c.Reason && (isStarting(c) || !isStarting(*old))
+		if isSame || c.Type == reconciling {
 			continue
 		}
 		good := c.Status == metav1.ConditionTrue && c.Type != stalled && c.Type != degraded && c.Type != paused
@@ -74,10 +76,18 @@ func isProgress(c metav1.Condition) bool {
 	return strings.HasSuffix(c.Reason, "Progress") || c.Reason == "Progressing"
 }
 
+// NormalAtFirst ends the message of a wait that a healthy start has too, and whose reason also stands for faults.
+const NormalAtFirst = "; this is normal only at first"
+
+func isStarting(c metav1.Condition) bool { return strings.Contains(c.Message, NormalAtFirst) }
+
+// intended are the reasons of states that somebody has asked for.
+var intended = []string{paused, "Suspended", "Requested", "Idle", "InReview", "UnmanagedPolicy"}
+
 // tell records a condition as an Event. What an ordinary start waits for is no warning.
 func (w *Writer) tell(c metav1.Condition) {
-	waits := strings.HasPrefix(c.Reason, "Waiting") || isProgress(c)
-	if c.Type == paused || c.Reason == "Suspended" || c.Type == ready && c.Status == metav1.ConditionTrue || waits {
+	waits := strings.HasPrefix(c.Reason, "Waiting") || isProgress(c) || isStarting(c) && !w.wasReady
+	if slices.Contains(intended, c.Reason) || c.Type == ready && c.Status == metav1.ConditionTrue || waits {
 		w.Event(c.Reason, "%s", c.Message)
 		return
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 )
@@ -49,7 +50,10 @@ func (w *Writer) finalizer(ctx context.Context, change func(client.Object, strin
 		return nil
 	}
 	patch := client.MergeFromWithOptions(w.saved, client.MergeFromWithOptimisticLock{})
-	if err := w.Client.Patch(ctx, after, patch); err != nil {
+	switch err := w.Client.Patch(ctx, after, patch); {
+	case apierrors.IsNotFound(err):
+		return ErrStale
+	case err != nil:
 		return fmt.Errorf("change the finalizers: %w", err)
 	}
 	w.saved = after

@@ -81,6 +81,8 @@ type Writer struct {
 	// saved is the object as the API server has it, as far as we know.
 	saved Object
 	next  time.Duration
+	// wasReady is true if the object was Ready with this spec when the reconcile began.
+	wasReady bool
 	// outOfSync is true once the reconcile has seen that something is missing or differs.
 	outOfSync bool
 	// stillForced is true if what the annotation reconcile asks for has to be tried again.
@@ -95,7 +97,10 @@ type Writer struct {
 
 // For returns the Writer for an object that was just read.
 func (r *Reporter) For(obj Object) *Writer {
-	return &Writer{Reporter: r, obj: obj, saved: clone(obj), success: True(ready, ready, "everything is as the spec asks")}
+	w := &Writer{Reporter: r, obj: obj, saved: clone(obj), success: True(ready, ready, "everything is as the spec asks")}
+	conditions, _, _ := obj.StatusFields()
+	w.wasReady = w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
+	return w
 }
 
 func clone(obj Object) Object {
@@ -346,6 +351,8 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	switch {
 	case errors.Is(other, ErrStale), apierrors.IsConflict(other):
 		return ctrl.Result{RequeueAfter: conflictRetry}, nil
+	case IsNamespaceTerminating(other): // no failure: the object is about to be deleted too
+		w.RequeueAfter(outageRetry)
 	case other != nil:
 		return ctrl.Result{}, other
 	}

@@ -243,3 +243,32 @@ func TestRefresh(t *testing.T) {
 		}
 	}
 }
+
+func TestWaitIsNormalOnlyAtFirst(t *testing.T) {
+	pending := Waiting("Synced", "RouteNotAccepted", "no answer").AtFirst()
+	obj := fresh()
+	r, recorder := reporter(t, obj, interceptor.Funcs{})
+	for i, step := range []struct {
+		err  error
+		want string
+	}{
+		{pending, "Normal RouteNotAccepted"},
+		{pending, ""},
+		{Waiting("Synced", "RouteNotAccepted", "refused"), "Warning RouteNotAccepted"},
+		{nil, "Normal Ready"},
+		{pending, "Warning RouteNotAccepted"},
+	} {
+		_, err := r.For(obj).Finish(t.Context(), step.err, True("Synced", "InSync", "fine"))
+		if got := recorded(recorder); err != nil || got != step.want {
+			t.Errorf("step %d: Events %q, %v; want %q", i, got, err, step.want)
+		}
+	}
+}
+
+func TestLongEventFitsTheAPIServer(t *testing.T) {
+	recorder := events.NewFakeRecorder(1)
+	Emit(recorder, fresh(), "Normal", "Long", "x"+strings.Repeat("é", 2000))
+	if got := strings.Fields(<-recorder.Events)[2]; got != "x"+strings.Repeat("é", 511) {
+		t.Errorf("the message has %d bytes", len(got))
+	}
+}

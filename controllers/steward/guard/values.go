@@ -44,7 +44,7 @@ func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Us
 		case use.Generated:
 			return status.Waiting("", notFound,
 				"the pods start when the credentials of the %s are in Secret %q, which its operator creates",
-				use.Field, use.Name)
+				use.Field, use.Name).AtFirst()
 		case !exists:
 			return status.Waiting("", notFound, "spec.%s: %s %q does not exist: create it", use.Field, use.Kind.Kind, use.Name)
 		default:

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -53,7 +54,9 @@ func (r *Reconciler) usePullSecret(ctx context.Context, box sandbox.Sandbox, nam
 	account, ref := &corev1.ServiceAccount{}, corev1.LocalObjectReference{Name: name}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: "default"}, account)
 	if apierrors.IsNotFound(err) {
-		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing, "Kubernetes has not created the default ServiceAccount yet").Because(err)
+		missing := status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing,
+			"Kubernetes has not created the default ServiceAccount yet")
+		return status.RetryAfter(missing.Because(err), time.Second)
 	}
 	if err != nil || slices.Contains(account.ImagePullSecrets, ref) == use {
 		return err

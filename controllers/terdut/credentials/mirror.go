@@ -134,6 +134,7 @@ func renderMirror(server *v1alpha1.TerdutServer, ring *keyring, namespace string
 func (k *Keeper) mirror(ctx context.Context, w *status.Writer, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
 	applied, err := apply.Secret(ctx, k.Client, live, want)
 	switch {
+	case status.IsNamespaceTerminating(err):
 	case live != nil && !ptr.Deref(live.Immutable, false):
 		return applied, err
 	case apierrors.IsConflict(err):

@@ -70,7 +70,7 @@ func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterR
 	if cluster.Status.ReadyInstances == 0 {
 		return login{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
 			"Cluster %q has no ready instance (phase %q): see kubectl -n %s describe clusters.postgresql.cnpg.io %[1]s",
-			name, cluster.Status.Phase, object.GetNamespace())
+			name, cluster.Status.Phase, object.GetNamespace()).AtFirst()
 	}
 	app := cluster.bootstrap()
 	l := login{

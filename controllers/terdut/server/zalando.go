@@ -32,7 +32,8 @@ func zalandoLogin(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClus
 	state, _, _ := unstructured.NestedString(cluster.Object, "status", "PostgresClusterStatus") // "" if it is not there
 	if !slices.Contains(servingStates, state) {
 		return login{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
-			"postgresql %q is not ready (status %q): see kubectl -n %s describe postgresql %[1]s", name, state, cluster.GetNamespace())
+			"postgresql %q is not ready (status %q): see kubectl -n %s describe postgresql %[1]s",
+			name, state, cluster.GetNamespace()).AtFirst()
 	}
 	database, user, err := databaseAndUser(cluster, ref)
 	return login{service: name, database: database, user: user, passwordSecret: strings.ReplaceAll(user, "_", "-") + "." + name + clusterSecrets}, err

@@ -23,6 +23,7 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -69,6 +70,7 @@ func Main(m *testing.M, setUp func(*Env) error, kube ...string) {
 	gomega.SetDefaultEventuallyTimeout(patience)
 	gomega.SetDefaultEventuallyPollingInterval(poll)
 	ctrl.SetLogger(zap.New(zap.WriteTo(Log(io.Discard))))
+	klog.SetLogger(ctrl.Log) // client-go logs there, such as a refused Event
 	code := 1
 	e, err := Start(context.Background(), kube...)
 	if err == nil {

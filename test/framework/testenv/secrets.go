@@ -64,6 +64,16 @@ var logged = &text{}
 // Log returns a writer to out that keeps what is written, for the search for secret values.
 func Log(out io.Writer) io.Writer { return io.MultiWriter(out, logged) }
 
+// LoggedErrors returns the errors in the log that contain one of the words.
+func LoggedErrors(words ...string) (lines []string) {
+	for line := range bytes.Lines(logged.about(words...)) {
+		if bytes.Contains(line, []byte(`"level":"error"`)) {
+			lines = append(lines, string(line))
+		}
+	}
+	return lines
+}
+
 // secrets learns every value that is ever in a Secret.
 type secrets struct {
 	canary.Values

@@ -39,6 +39,7 @@ func Advance(
 	switch {
 	case child.IsStale(err):
 		w.RequeueAfter(0)
+	case status.IsNamespaceTerminating(err):
 	case err != nil:
 		logf.FromContext(ctx).Error(err, "take the next step of a restore drill")
 		w.RequeueAfter(live.PollInterval)

@@ -77,7 +77,7 @@ func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	if existing, _ := snap.Owned(ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted,
 			"%s has no address yet: check that IngressClass %s exists, and that its controller runs and publishes an address",
-			ref, class)
+			ref, class).AtFirst()
 	}
 	message := fmt.Sprintf("%s of class %s has an address for %s", ref, class, strings.Join(app.Spec.Route.Hostnames, ", "))
 	switch issuer := certificateIssuer(app, snap.Site); {
@@ -87,7 +87,7 @@ func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 		return "", status.Waiting("", v1alpha1.ReasonCertificateMissing,
 			"%s waits for Secret %s from ClusterIssuer %s: if that lasts, "+
 				"check that cert-manager is installed, and see kubectl -n %s describe certificate %[2]s",
-			ref, secret, issuer, app.Namespace)
+			ref, secret, issuer, app.Namespace).AtFirst()
 	}
 	return message + ", and no certificate of its own", nil
 }
