@@ -148,12 +148,14 @@ func probeReferenceWarnings(p spec.Process) (warnings []string) {
 
 // namesIn returns the names that a pattern finds in texts, each once.
 func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
+	seen := map[string]bool{}
 	for _, text := range texts {
 		if !strings.Contains(text, "$") {
 			continue
 		}
 		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
-			if name := strings.Join(match[1:], ""); name != "" && !slices.Contains(names, name) {
+			if name := strings.Join(match[1:], ""); name != "" && !seen[name] {
+				seen[name] = true
 				names = append(names, name)
 			}
 		}
