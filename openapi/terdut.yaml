@@ -588,6 +588,7 @@ paths:
       summary: Removes the acknowledgement.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
+        "204": {description: "Done. The client reads no body, so either status is possible."}
         default: {$ref: "#/components/responses/Failure"}
   /api/incidents/{incidentID}/resolve:
     parameters: [{$ref: "#/components/parameters/IncidentID"}]
@@ -634,6 +635,7 @@ paths:
       summary: Ends a snooze.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
+        "204": {description: "Done. The client reads no body, so either status is possible."}
         default: {$ref: "#/components/responses/Failure"}
   /api/incidents/{incidentID}/archive:
     parameters: [{$ref: "#/components/parameters/IncidentID"}]
@@ -652,6 +654,7 @@ paths:
       summary: Removes the incident from the archive.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
+        "204": {description: "Done. The client reads no body, so either status is possible."}
         default: {$ref: "#/components/responses/Failure"}
   /api/incidents/{incidentID}/notes:
     parameters: [{$ref: "#/components/parameters/IncidentID"}]
@@ -1215,7 +1218,7 @@ components:
         type: {$ref: "#/components/schemas/EventType"}
         username: {type: string, x-go-type-skip-optional-pointer: true}
         alert_id: {type: integer, format: int64}
-        detail: {type: string, x-go-type-skip-optional-pointer: true, description: "The text of a note, the topic of a delivery and so on."}
+        detail: {type: string, x-go-type-skip-optional-pointer: true, description: "The text of a note, the kind of a notification and so on."}
         created_at: {type: string, format: date-time}
         content: {type: string, x-go-type-skip-optional-pointer: true, deprecated: true, x-deprecated-reason: "the server does not send it; use Detail."}
         user_id: {type: integer, format: int64, deprecated: true, x-deprecated-reason: use Username.}

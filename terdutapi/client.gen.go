@@ -552,7 +552,7 @@ type TimelineEvent struct {
 	Content   string    `json:"content,omitempty"`
 	CreatedAt time.Time `json:"created_at"`
 
-	// Detail The text of a note, the topic of a delivery and so on.
+	// Detail The text of a note, the kind of a notification and so on.
 	Detail     string    `json:"detail,omitempty"`
 	ID         int64     `json:"id"`
 	IncidentID int64     `json:"incident_id"`
@@ -9174,6 +9174,9 @@ func ParseUnacknowledgeIncidentResponse(rsp *http.Response) (*UnacknowledgeIncid
 		}
 		response.JSON200 = &dest
 
+	case rsp.StatusCode == 204:
+		break // No content-type
+
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && true:
 		var dest Failure
 		if err := json.Unmarshal(bodyBytes, &dest); err != nil {
@@ -9239,6 +9242,9 @@ func ParseUnarchiveIncidentResponse(rsp *http.Response) (*UnarchiveIncidentRespo
 			return nil, err
 		}
 		response.JSON200 = &dest
+
+	case rsp.StatusCode == 204:
+		break // No content-type
 
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && true:
 		var dest Failure
@@ -9433,6 +9439,9 @@ func ParseUnsnoozeIncidentResponse(rsp *http.Response) (*UnsnoozeIncidentRespons
 			return nil, err
 		}
 		response.JSON200 = &dest
+
+	case rsp.StatusCode == 204:
+		break // No content-type
 
 	case strings.Contains(rsp.Header.Get("Content-Type"), "json") && true:
 		var dest Failure

@@ -1,6 +1,7 @@
 package refserver
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -19,25 +20,47 @@ func receiveAlertmanager(c *call, r terdutapi.AlertmanagerWebhook) (any, error) 
 	if source == nil {
 		return nil, refuse(http.StatusUnauthorized, "unknown integration key")
 	}
-	known := func(i *terdutapi.Incident) bool {
-		return *i.TeamID == source.TeamID && i.GroupKey == r.GroupKey && i.Status != terdutapi.IncidentResolved
-	}
-	if open := c.Incidents.find(known); open != nil && r.Status == terdutapi.AlertResolved {
-		open.Status = terdutapi.IncidentResolved
-		open.ResolvedAt = new(now())
-		open.ResolutionSource = "alerts"
+	open := c.openIncident(source.TeamID, r.GroupKey)
+	if open != nil && r.Status == terdutapi.AlertResolved {
+		c.resolve(open)
 	}
 	for _, alert := range r.Alerts {
-		if alert.Status != terdutapi.AlertFiring || c.Incidents.find(known) != nil {
+		if c.heartbeat(source.TeamID, &alert) || alert.Status != terdutapi.AlertFiring {
 			continue
 		}
-		id := c.Incidents.next()
-		c.page(c.Incidents.put(id, terdutapi.Incident{
-			ID: id, TeamID: &source.TeamID, Title: alert.Labels["alertname"], Severity: alert.Labels["severity"],
-			Status: terdutapi.IncidentTriggered, GroupKey: r.GroupKey, GroupLabels: r.GroupLabels, TriggeredAt: now(),
-		}))
+		incident := c.trigger(terdutapi.Incident{
+			TeamID: &source.TeamID, Title: alert.Labels["alertname"], Severity: alert.Labels["severity"],
+			GroupKey: r.GroupKey, GroupLabels: r.GroupLabels,
+		})
+		c.Expiries.put(incident.ID, now().Add(cmp.Or(c.server.options.StaleAfter, defaultStaleAfter)))
 	}
 	return nil, nil
+}
+
+// openIncident returns the unresolved incident of a group of alerts, or nil.
+func (d *state) openIncident(team int64, group string) *terdutapi.Incident {
+	return d.Incidents.find(func(i *terdutapi.Incident) bool {
+		return *i.TeamID == team && i.GroupKey == group && i.Status != terdutapi.IncidentResolved
+	})
+}
+
+// trigger opens an incident and pages, unless its group has an open incident. It returns the group's incident.
+func (c *call) trigger(incident terdutapi.Incident) *terdutapi.Incident {
+	if open := c.openIncident(*incident.TeamID, incident.GroupKey); open != nil {
+		return open
+	}
+	incident.ID = c.Incidents.next()
+	incident.Status = terdutapi.IncidentTriggered
+	incident.TriggeredAt = now()
+	c.page(&incident)
+	return c.Incidents.put(incident.ID, incident)
+}
+
+func (d *state) resolve(incident *terdutapi.Incident) {
+	incident.Status = terdutapi.IncidentResolved
+	incident.ResolvedAt = new(now())
+	incident.ResolutionSource = "alerts"
+	delete(d.Expiries.Rows, incident.ID)
 }
 
 // page sends a page to each user of the first level. Nobody is on call.
@@ -52,7 +75,7 @@ func (c *call) page(incident *terdutapi.Incident) {
 		}
 		user, id := c.Users.Rows[*target.UserID], c.Events.next()
 		event := terdutapi.TimelineEvent{
-			ID: id, IncidentID: incident.ID, Type: terdutapi.EventNotified, Username: user.Username, Detail: user.NtfyTopic,
+			ID: id, IncidentID: incident.ID, Type: terdutapi.EventNotified, Username: user.Username, Detail: "triggered",
 			CreatedAt: now(),
 		}
 		if err := c.server.notify(user.NtfyTopic, fmt.Sprintf("[%s] %s", incident.Severity, incident.Title)); err != nil {

@@ -115,6 +115,7 @@ func (s *Server) answer(r *http.Request, route *routers.Route) (status int, body
 	}
 	err = s.transaction(r.Context(), func(d *state) (failure error) {
 		c := &call{state: d, server: s, request: r}
+		c.sweep()
 		if failure = cmp.Or(c.authorize(route), c.find(route)); failure == nil {
 			body, failure = encode(run(c))
 		}

@@ -26,6 +26,8 @@ type Options struct {
 	Database string
 	// NtfyURL is the server for pages.
 	NtfyURL string
+	// StaleAfter is the time after which an alert that was not repeated expires; 0 is six hours.
+	StaleAfter time.Duration
 	// FoldNames trims the names of teams, switches and integrations and makes them lower case.
 	FoldNames bool
 	// Latency delays every request.

@@ -26,6 +26,8 @@ type state struct {
 	Integrations table[terdutapi.CreatedIntegration]
 	Incidents    table[terdutapi.Incident]
 	Events       table[terdutapi.TimelineEvent]
+	Expiries     table[time.Time] `json:",omitzero"` // by open incident
+	Deadlines    table[time.Time] `json:",omitzero"` // by switch, from its first heartbeat on
 }
 
 // table is a table with its sequence.

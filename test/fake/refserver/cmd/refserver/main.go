@@ -1,6 +1,6 @@
 // Command refserver runs the reference server with some of the environment variables that the operator sets for terdut-server:
-// TERDUT_LISTEN_ADDR, TERDUT_DATABASE_URL with PGPASSWORD, and TERDUT_NTFY_URL. REFSERVER_IGNORE_DATABASE keeps the state in
-// memory.
+// TERDUT_LISTEN_ADDR, TERDUT_DATABASE_URL with PGPASSWORD, TERDUT_NTFY_URL and TERDUT_STALE_AFTER. REFSERVER_IGNORE_DATABASE
+// keeps the state in memory.
 package main
 
 import (
@@ -8,12 +8,17 @@ import (
 	"log"
 	"net/http"
 	"os"
+	"time"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
 func main() {
-	options := refserver.Options{Database: os.Getenv("TERDUT_DATABASE_URL"), NtfyURL: os.Getenv("TERDUT_NTFY_URL")}
+	staleAfter, err := time.ParseDuration(cmp.Or(os.Getenv("TERDUT_STALE_AFTER"), "0"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	options := refserver.Options{Database: os.Getenv("TERDUT_DATABASE_URL"), NtfyURL: os.Getenv("TERDUT_NTFY_URL"), StaleAfter: staleAfter}
 	if os.Getenv("REFSERVER_IGNORE_DATABASE") != "" {
 		options.Database = ""
 	}

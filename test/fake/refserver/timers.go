@@ -1,0 +1,59 @@
+package refserver
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+const defaultStaleAfter = 6 * time.Hour
+
+// sweep resolves the incidents whose alerts were not repeated, and opens an incident for each switch that has missed its
+// heartbeat. It runs before each request, so the server needs no goroutine.
+func (c *call) sweep() {
+	for id, expiry := range c.Expiries.Rows {
+		if now().After(*expiry) {
+			c.resolve(c.Incidents.Rows[id])
+		}
+	}
+	for id, deadline := range c.Deadlines.Rows {
+		if !now().After(*deadline) {
+			continue
+		}
+		delete(c.Deadlines.Rows, id)
+		if s := c.Switches.Rows[id]; s != nil {
+			c.trigger(terdutapi.Incident{TeamID: &s.TeamID, Title: s.Name, Severity: s.Severity, GroupKey: switchGroup(id)})
+		}
+	}
+}
+
+// heartbeat reports whether an alert matches a switch of the team. A firing alert starts the switch's timer anew, and resolves
+// its incident.
+func (d *state) heartbeat(team int64, alert *terdutapi.AlertmanagerAlert) bool {
+	switches := d.Switches.list(func(s *terdutapi.DeadmanSwitch) bool { return s.TeamID == team && matches(s.Matcher, alert.Labels) })
+	if alert.Status == terdutapi.AlertFiring {
+		for _, s := range switches {
+			timeout, _ := time.ParseDuration(s.Timeout) // checked when the switch was created
+			d.Deadlines.put(s.ID, now().Add(timeout))
+			if open := d.openIncident(team, switchGroup(s.ID)); open != nil {
+				d.resolve(open)
+			}
+		}
+	}
+	return len(switches) > 0
+}
+
+func switchGroup(id int64) string { return fmt.Sprint("deadman-switch-", id) }
+
+// matches reports whether labels have all pairs of a matcher such as a=1,b=2.
+func matches(matcher string, labels map[string]string) bool {
+	for pair := range strings.SplitSeq(matcher, ",") {
+		name, value, _ := strings.Cut(strings.TrimSpace(pair), "=")
+		if labels[name] != value {
+			return false
+		}
+	}
+	return true
+}
