@@ -37,7 +37,7 @@ const (
 	// own API key is in its Secret.
 	ConditionCredentialsReady = "CredentialsReady"
 	// ConditionCannotPage (TerdutTeam, and a TerdutAlertSource that has a controller): an alert
-	// for the team would page nobody. It is absent while the server is up and a rule applies.
+	// for the team would page nobody. Its absence does not show that a page arrives.
 	ConditionCannotPage = "CannotPage"
 )
 
@@ -111,7 +111,7 @@ const (
 	ReasonTeamsAttached = "TeamsAttached"
 	ReasonDeletionStuck = "DeletionStuck"
 
-	// CannotPage. With ReasonUnmanagedPolicy it is False.
+	// CannotPage. With ReasonUnmanagedPolicy it is False or Unknown.
 	ReasonServerDown      = "ServerDown"
 	ReasonNobodyToPage    = "NobodyToPage"
 	ReasonUnmanagedPolicy = "UnmanagedPolicy"

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 // Allowed reports whether TerdutTeams of a namespace may refer to a server. The labels of
@@ -24,6 +25,18 @@ func Allowed(namespace string, server *v1alpha1.TerdutServer, namespaceLabels ma
 		return err == nil && selector.Matches(labels.Set(namespaceLabels))
 	}
 	return false
+}
+
+// CheckSelector returns an error if the selector of allowedTeams is invalid, and so admits no namespace. The message leaves out the
+// parser's error, which names another label each time if several are invalid.
+func CheckSelector(server *v1alpha1.TerdutServer) error {
+	allowed := server.Spec.AllowedTeams.Namespaces
+	if _, err := metav1.LabelSelectorAsSelector(allowed.Selector); err != nil && allowed.From == v1alpha1.FromSelector {
+		return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonInvalid,
+			"spec.allowedTeams.namespaces.selector is invalid, and admits no namespace: correct its keys, operators and values. "+
+				"A label value has at most 63 letters, digits, dashes, underscores and dots, and no slash")
+	}
+	return nil
 }
 
 // NeedsLabels reports whether Allowed looks at the labels of the namespace.

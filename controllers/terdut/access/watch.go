@@ -207,7 +207,12 @@ func holderState(o client.Object) string {
 }
 
 // memberState is what a TerdutTeam reads of its rules and sources.
-func memberState(o client.Object) string { return fmt.Sprint(teamOf(o), IsStuck(o)) }
+func memberState(o client.Object) string {
+	if rule, ok := o.(*v1alpha1.TerdutEscalationRule); ok {
+		return fmt.Sprint(teamOf(o), IsStuck(o), rule.Status.ObservedGeneration)
+	}
+	return teamOf(o)
+}
 
 // IsStuck reports whether the server does not get the spec of a rule until somebody acts.
 func IsStuck(rule client.Object) bool {

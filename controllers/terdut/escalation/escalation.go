@@ -207,7 +207,8 @@ func userID(ctx context.Context, at *access.Target, name string, fresh bool, pat
 
 // userNotFound names a user whose name is nearly the same, so that nobody creates a second account.
 func userNotFound(at *access.Target, users []terdutapi.User, name, path string) error {
-	advice := "the user must sign in once, or an administrator creates the account; for a new server see spec.bootstrap.firstUser of TerdutServer " + at.Object.Name
+	advice := "the rule is not applied until you remove that target, the user signs in once, " +
+		"or an administrator creates the account; for a new server see spec.bootstrap.firstUser of TerdutServer " + at.Object.Name
 	if i := slices.IndexFunc(users, func(u terdutapi.User) bool { return remote.SameName(u.Username, name) }); i >= 0 {
 		advice = fmt.Sprintf("write %q if you mean that user", users[i].Username)
 	}

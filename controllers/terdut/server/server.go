@@ -82,6 +82,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 	removeConditionsOfFormat01(server)
 	found := &status.Findings{}
+	found.Add(access.CheckSelector(server))
 	if server.Spec.External != nil {
 		r.reconcileExternal(ctx, w, server, found)
 	} else {

@@ -3,7 +3,7 @@ package team
 import (
 	"context"
 	"fmt"
-	"slices"
+	"strings"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -56,62 +56,101 @@ func endOutage(team *v1alpha1.TerdutTeam) {
 	}
 }
 
-// observePolicy returns the condition for a team that gets alerts and has no rule that applies, and removes it from any other.
-// If something cannot be read, it is tried again soon.
-func (r *Reconciler) observePolicy(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) []metav1.Condition {
-	cause, advice, err := r.missingRule(ctx, w, team)
-	if err == nil && cause == "" {
-		meta.RemoveStatusCondition(&team.Status.Conditions, v1alpha1.ConditionCannotPage)
-		return nil
-	}
-	var found metav1.Condition
-	if err == nil {
-		found, err = policyCondition(ctx, w, team, at, cause, advice)
-	}
-	if err != nil {
+// observePaging returns the condition for a team whose server is up, or removes it if there is nothing to report. If something
+// cannot be read, it is tried again soon.
+func (r *Reconciler) observePaging(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) []metav1.Condition {
+	found, err := r.pagingCondition(ctx, w, team, at)
+	switch {
+	case err != nil:
 		logf.FromContext(ctx).Error(err, "find out whether the team has anybody to page")
 		w.RequeueAfter(policyRetry)
-		return nil
+	case found == nil:
+		meta.RemoveStatusCondition(&team.Status.Conditions, v1alpha1.ConditionCannotPage)
+	default:
+		return []metav1.Condition{*found}
 	}
-	return []metav1.Condition{found}
+	return nil
 }
 
-// policyCondition asks the server whether the team has a policy all the same. It asks once for each cause, and
-// when a reconcile is forced: a settled team makes no call.
-func policyCondition(
-	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target, cause, advice string,
-) (metav1.Condition, error) {
-	nobody := status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage,
-		fmt.Sprintf("TerdutTeam %q %s, so its alerts page nobody: %s", team.Name, cause, advice))
-	unmanaged := status.False(v1alpha1.ConditionCannotPage, v1alpha1.ReasonUnmanagedPolicy,
-		fmt.Sprintf("TerdutTeam %q %s. The server had an escalation policy for it when it was last asked", team.Name, cause))
-	known := meta.FindStatusCondition(team.Status.Conditions, v1alpha1.ConditionCannotPage)
-	if known != nil && !w.Forced() && (known.Message == nobody.Message || known.Message == unmanaged.Message) {
-		return *known, nil
-	}
-	policy, err := at.Policy(ctx, access.Recorded(team).ID, true)
-	if err == nil && len(policy.Levels) > 0 {
-		return unmanaged, nil
-	}
-	return nobody, err
-}
-
-// missingRule returns why a team with an alert source has no rule that applies, or "". A rule that is on its way counts as one.
-func (r *Reconciler) missingRule(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam) (cause, advice string, err error) {
+// pagingCondition returns the condition, or nil for a team that gets no alerts or has a rule that may reach somebody.
+func (r *Reconciler) pagingCondition(
+	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target,
+) (*metav1.Condition, error) {
 	sources, err := r.Access.OthersOfTeam(ctx, team, &v1alpha1.TerdutAlertSourceList{}, team.Name)
 	if err != nil || len(sources) == 0 {
-		return "", "", err
+		return nil, err
+	}
+	if notify := notifySettings(at.Object); notify != nil && notify.NtfyURL == "" {
+		return nobodyToPage(team, "is on a server without ntfy",
+			fmt.Sprintf("ask the owner of TerdutServer %s to set spec.notify.ntfyURL", access.ServerOf(team))), nil
 	}
 	rules, err := r.Access.OthersOfTeam(ctx, team, &v1alpha1.TerdutEscalationRuleList{}, team.Name)
-	if err != nil || slices.ContainsFunc(rules, func(rule access.Resource) bool { return !access.IsStuck(rule) }) {
-		return "", "", err
+	if err != nil {
+		return nil, err
+	}
+	for _, other := range rules {
+		if rule, ok := other.(*v1alpha1.TerdutEscalationRule); ok && !access.IsStuck(rule) {
+			return ruleCondition(ctx, w, team, at, rule)
+		}
 	}
 	switch leaving, leavingErr := r.Access.RuleIsLeaving(ctx, team); {
 	case leavingErr != nil || leaving:
 		w.RequeueAfter(policyRetry) // no event of that rule leads to this team
-		return "", "", leavingErr
+		return nil, leavingErr
 	case len(rules) == 0:
-		return "has no TerdutEscalationRule", "create one", nil
+		return policyCondition(ctx, w, team, at, "has no TerdutEscalationRule", "create one")
 	}
-	return "has a TerdutEscalationRule that is not applied", "see kubectl -n " + team.Namespace + " get tesc", nil
+	return policyCondition(ctx, w, team, at,
+		"has a TerdutEscalationRule that is not applied", "see kubectl -n "+team.Namespace+" get tesc")
+}
+
+// ruleCondition returns the condition if a rule is applied and reaches nobody, or else nil.
+func ruleCondition(
+	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target, rule *v1alpha1.TerdutEscalationRule,
+) (*metav1.Condition, error) {
+	if rule.Status.ObservedGeneration != rule.Generation {
+		return nil, nil
+	}
+	reached, err := recipientsOfRule(rule).reach(ctx, w, at)
+	if err != nil || reached != nobody {
+		return nil, err
+	}
+	return nobodyToPage(team, "has no user with an ntfy topic in its escalation",
+		"give one of them a topic on the server, or set spec.fallbackTopic of TerdutEscalationRule "+rule.Name), nil
+}
+
+// policyCondition returns the condition for a team to which no rule applies, from the policy on the server. A team without a
+// policy is read once for each cause, and when a reconcile is forced.
+func policyCondition(
+	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target, cause, advice string,
+) (*metav1.Condition, error) {
+	noPolicy := nobodyToPage(team, cause, advice)
+	known := meta.FindStatusCondition(team.Status.Conditions, v1alpha1.ConditionCannotPage)
+	fresh := known == nil || w.Forced() || !strings.Contains(known.Message, cause)
+	if !fresh && known.Message == noPolicy.Message {
+		return noPolicy, nil
+	}
+	policy, err := at.Policy(ctx, access.Recorded(team).ID, fresh)
+	if err != nil || len(policy.Levels) == 0 {
+		return noPolicy, err
+	}
+	reached, err := recipientsOfPolicy(policy).reach(ctx, w, at)
+	if err != nil {
+		return nil, err
+	}
+	if reached == nobody {
+		return nobodyToPage(team, cause+", and its policy on the server has no user with an ntfy topic", advice), nil
+	}
+	unmanaged := status.False(v1alpha1.ConditionCannotPage, v1alpha1.ReasonUnmanagedPolicy,
+		fmt.Sprintf("TerdutTeam %q %s. The server has an escalation policy for it", team.Name, cause))
+	if reached == unknown {
+		unmanaged.Status = metav1.ConditionUnknown
+		unmanaged.Message += ", and only a test alert shows whether that reaches anybody"
+	}
+	return &unmanaged, nil
+}
+
+func nobodyToPage(team *v1alpha1.TerdutTeam, cause, advice string) *metav1.Condition {
+	return new(status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage,
+		fmt.Sprintf("TerdutTeam %q %s, so its alerts page nobody: %s", team.Name, cause, advice)))
 }

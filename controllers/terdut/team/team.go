@@ -2,6 +2,7 @@
 package team
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -79,7 +80,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	defer at.Share()()
 	found, err := r.sync(ctx, w, team, at)
 	if !down && access.Recorded(team) != nil {
-		found = append(found, r.observePolicy(ctx, w, team, at)...)
+		found = append(found, r.observePaging(ctx, w, team, at)...)
 	}
 	if !down && terdut.IsOutage(err) { // such as a rejected key: Finish would not write that the server is back
 		err = errors.Join(err, w.Save(ctx))
@@ -184,6 +185,11 @@ func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
 func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
 	if len(o.Differs) > 0 {
 		now, err := k.answer(k.At.SetTeamGroups(ctx, o.ID, k.groups()))
+		if status.HasReason(err, v1alpha1.ReasonUnexpectedAnswer) && !remote.SameName(o.Name, name) {
+			// The server may handle groups differently than assumed. The team gets its name all the same.
+			renamed, renameErr := k.answer(k.At.RenameTeam(ctx, o.ID, name))
+			return renamed, cmp.Or(renameErr, err)
+		}
 		if err != nil || now.Name == name {
 			return now, err
 		}

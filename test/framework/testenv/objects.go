@@ -24,6 +24,7 @@ func NewServer(namespace string) *v1alpha1.TerdutServer {
 	s := &v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: ServerName}}
 	s.Spec.Database.DSN = "postgres://terdut@db:5432/terdut"
 	s.Spec.Database.PasswordSecretRef = &v1alpha1.SecretKeyRef{Name: DatabaseSecret}
+	s.Spec.Notify = &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com", FallbackTopic: "oncall"}
 	s.Spec.AllowedTeams.Namespaces = v1alpha1.AllowedNamespaces{
 		From: v1alpha1.FromSelector, Selector: &metav1.LabelSelector{MatchLabels: map[string]string{Admitted: "true"}},
 	}

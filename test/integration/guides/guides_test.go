@@ -69,7 +69,7 @@ func installPrograms() (err error) {
 func TestTerdut(t *testing.T) {
 	t.Parallel()
 	follow(t, startCluster(t), "docs/start/on-call.md",
-		"DATABASE_DSN=postgres://terdut@db.example.com:5432/terdut?sslmode=require", "DATABASE_PASSWORD=two words")
+		"DATABASE_DSN=postgres://terdut@db.example.com:5432/terdut?sslmode=require", "DATABASE_PASSWORD=two words", "SERVER_TAG=v0.10.2")
 }
 
 func TestSteward(t *testing.T) {

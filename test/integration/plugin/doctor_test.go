@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
@@ -130,9 +129,7 @@ type finding struct{ Resource, Problem, Command string }
 
 // TestDoctor wants no finding for a healthy installation, and then one for each mistake, with a command that works.
 func TestDoctor(t *testing.T) {
-	x := env.Install(t, refserver.Options{}, func(spec *v1alpha1.TerdutServerSpec) {
-		spec.Notify = &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com"}
-	})
+	x := env.Install(t, refserver.Options{})
 	x.Full()
 	outside := x.Namespace("outside", nil)
 	written := func(text string) string { return strings.ReplaceAll(text, "OUTSIDE", outside) }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
@@ -167,6 +168,76 @@ func TestTeamSaysThatNobodyIsPaged(t *testing.T) {
 		playOnce(t, settled("OperatorOnly", apply(aTeam, "payments", "orders", "Orders"), passes(time.Second),
 			patch(theirRule, "spec: {teamRef: {name: orders}}"), passes(time.Minute), says(theirTeam, "CannotPage", nobodyToPage))...)
 	})
+}
+
+// onUser calls the server about a user.
+func onUser(name string, do func(api *terdutapi.Client, id int64) error) step {
+	return onServer(func(s *refserver.Server) error {
+		users, err := s.Admin().ListUsers(ctx)
+		must(err)
+		i := slices.IndexFunc(users, func(user terdutapi.User) bool { return user.Username == name })
+		return do(s.Admin(), users[i].ID)
+	})
+}
+
+func TestTeamCountsWhoCanBeReached(t *testing.T) {
+	const alice, bob, onCall = "{kind: user, username: alice}", "{kind: user, username: bob}", "{kind: oncall}"
+	joins := func(name string) step {
+		return onServer(func(s *refserver.Server) error {
+			_, _, err := s.AddUser(name)
+			return err
+		})
+	}
+	getsTopic := func(name string) step {
+		return onUser(name, func(api *terdutapi.Client, id int64) error { return api.SetUserNotify(ctx, id, name) })
+	}
+	leaves := func(name string) step {
+		return together(onUser(name, func(api *terdutapi.Client, id int64) error { return api.DeleteUser(ctx, id) }), passes(3*resync))
+	}
+	targets := func(all ...string) step {
+		return patch(theirRule, "spec: {levels: [{timeout: 5m, targets: ["+strings.Join(all, ", ")+"]}]}")
+	}
+	cannotPage := func(want string) step { return together(passes(70*time.Second), says(theirTeam, "CannotPage", want)) }
+
+	for name, story := range map[string]steps{
+		"the only user leaves": {
+			getsTopic("alice"), getsTopic("bob"), targets(alice), cannotPage(""),
+			leaves("alice"), cannotPage(nobodyToPage), explains(theirRule, "remove that target"),
+			targets(alice, bob), cannotPage(nobodyToPage), targets(bob), cannotPage(""),
+		},
+		"two users leave in turn": {
+			getsTopic("alice"), getsTopic("bob"), targets(alice, bob), cannotPage(""),
+			leaves("alice"), cannotPage("False UnmanagedPolicy"), leaves("bob"), cannotPage(nobodyToPage),
+		},
+		"only the schedule is left": {
+			getsTopic("bob"), targets(alice, onCall), cannotPage(""), leaves("alice"), cannotPage("Unknown UnmanagedPolicy"),
+		},
+		"no topic": {
+			getsTopic("bob"), cannotPage(""), targets(alice), cannotPage(nobodyToPage), ready(allOfThem...),
+			writesTo(passes(resync), map[string]int{theirTeam: 0}), getsTopic("alice"), cannotPage(""),
+		},
+		"no topic for anybody on call": {
+			targets(onCall), cannotPage(nobodyToPage), patch(theirRule, "spec: {fallbackTopic: payments}"), cannotPage(""),
+		},
+		"no ntfy": {
+			getsTopic("alice"), targets(alice), patch(theServer, "spec: {notify: null}"), cannotPage(nobodyToPage),
+			patch(theServer, "spec: {extraEnv: [{name: NTFY_SERVER, value: 'https://ntfy.example.com'}]}"), cannotPage(""),
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			start := settled("OperatorOnly", joins("alice"), joins("bob"), patch(theServer, "spec: {notify: {fallbackTopic: null}}"))
+			playOnce(t, start.and(story...)...)
+		})
+	}
+}
+
+func TestServerReportsAnInvalidSelector(t *testing.T) {
+	label := func(value string) step {
+		return patch(theServer, "spec: {allowedTeams: {namespaces: {selector: {matchLabels: {terdut.ryuvia.com/allowed: '"+value+"'}}}}}")
+	}
+	playOnce(t, settled("OperatorOnly", label("platform/terdut"), passes(time.Minute),
+		says(theServer, "Ready", "False Invalid"), says(theServer, "Available", "True Available"), explains(theServer, "spec.allowedTeams"),
+		writesTo(passes(resync), map[string]int{theServer: 0}), label("true"), passes(time.Minute), ready(allOfThem...))...)
 }
 
 func TestChangedTeamRefLosesNoAlert(t *testing.T) {

@@ -106,6 +106,7 @@ metadata: {name: terdut, namespace: platform}
 spec:
   database: {` + withoutPassword + `}
   credentials: {mode: %s}
+  notify: {ntfyURL: "https://ntfy.example.com", fallbackTopic: oncall}
   allowedTeams:
     namespaces:
       from: Selector

@@ -69,6 +69,15 @@ func TestWrongAssumptions(t *testing.T) {
 	}
 }
 
+func TestTeamIsNamedAlthoughGroupsAreIgnored(t *testing.T) {
+	meet(t, everything, onRoute(putGroups, ignored), explains(theirTeam, `"member_group"`), onServer(func(s *refserver.Server) error {
+		if name := s.Teams()[0].Name; name != "Payments" {
+			return fmt.Errorf("the team is named %q", name)
+		}
+		return nil
+	}))
+}
+
 func ignored(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
 	w.WriteHeader(http.StatusNoContent)
 }
