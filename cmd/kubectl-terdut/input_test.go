@@ -76,8 +76,8 @@ func TestWarnings(t *testing.T) {
 			"a.yaml:8: Application shop: spec.database has nothing under it, and counts as absent: write `database: {}`, or remove the line",
 		},
 		"one with required fields": {
-			app + "  onCall: ~\n",
-			"a.yaml:8: Application shop: spec.onCall has nothing under it, and counts as absent: set teamRef, or remove the line",
+			app + "  onCall: {teamRef: ~}\n",
+			"a.yaml:8: Application shop: spec.onCall.teamRef has nothing under it, and counts as absent: set name, or remove the line",
 		},
 		"one in a list":       {app + "  workers:\n  - name: mail\n    healthCheck:\n", "a.yaml:10: Application shop: spec.workers[0].healthCheck has nothing"},
 		"one by a merge key":  {app + "  <<: {cache: null}\n", "a.yaml:8: Application shop: spec.cache has nothing"},

@@ -18,8 +18,9 @@ func (p *plugin) testAlert() *cobra.Command {
 		Use: "test-alert APPLICATION", ValidArgsFunction: p.completeApplication,
 		Annotations: map[string]string{onlyText: "leave it out"},
 		Short:       "Page the team of an Application with a test alert",
-		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager to the team in onCall.\n" +
-			"It pages whoever a real one would, and ends by itself after five minutes.",
+		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager. The Application needs onCall.\n" +
+			"It pages whoever a real one would, and ends by itself after five minutes.\n" +
+			"Without onCall.teamRef, the command waits only for the alert's rule: look at your pager to see it arrive.",
 		Example: `  # Page the team, and wait until terdut-server has notified somebody
   kubectl terdut test-alert shop -n payments
 
@@ -42,13 +43,21 @@ func (p *plugin) testAlert() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			p.say("requested the alert %s for team %s; it ends by itself at %s UTC", v1alpha1.TestAlertName(live.app.Name, begin),
-				live.app.Spec.OnCall.TeamRef.Name, begin.Add(alerts.TestDuration).Format(time.TimeOnly))
+			p.say("requested the alert %s; it ends by itself at %s UTC",
+				v1alpha1.TestAlertName(live.app.Name, begin), begin.Add(alerts.TestDuration).Format(time.TimeOnly))
 			if !waits {
 				return nil
 			}
 			ctx, stop := untilSignal(cmd.Context())
 			defer stop()
+			if live.app.Spec.OnCall.TeamRef.Name == "" {
+				if err = testalert.AwaitRule(ctx, live.client, live.app, begin, timeout, terminal.New(p.errOut)); err != nil {
+					return err
+				}
+				p.say("The operator has written its rule. This command cannot see the delivery: look at your pager within 3 minutes.\n"+
+					"If it is silent, ask the platform team where Alertmanager routes namespace=%s, severity=critical.", live.app.Namespace)
+				return nil
+			}
 			outcome, err := testalert.Await(ctx, live.client, live.app, begin, timeout, terminal.New(p.errOut))
 			if err != nil {
 				return err
@@ -58,7 +67,7 @@ func (p *plugin) testAlert() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&waits, "wait", true, "wait until terdut-server has notified somebody")
+	cmd.Flags().BoolVar(&waits, "wait", true, "wait until terdut-server has notified somebody or, without a team, until the rule exists")
 	cmd.Flags().DurationVar(&timeout, "timeout", 6*time.Minute, "time to wait for that")
 	cmd.Flags().BoolVar(&force, "force", false, "send it although no Prometheus or Alertmanager is seen to select the Application")
 	return cmd

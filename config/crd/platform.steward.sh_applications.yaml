@@ -1843,10 +1843,12 @@ spec:
                     type: object
                 type: object
               onCall:
-                description: onCall sends the alerts to a team's escalation.
+                description: onCall makes urgent alerts critical in any tier. Write
+                  {} to leave their routing to the site's Alertmanager.
                 properties:
                   teamRef:
                     description: teamRef is a TerdutTeam in the namespace of the Application.
+                      The operator routes critical alerts to it.
                     properties:
                       name:
                         description: name of the Secret.
@@ -1856,8 +1858,6 @@ spec:
                     required:
                     - name
                     type: object
-                required:
-                - teamRef
                 type: object
               owner:
                 description: owner is a person or a mailing list to ask about the

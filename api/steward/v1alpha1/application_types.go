@@ -132,7 +132,7 @@ type ApplicationSpec struct {
 	// observability configures metrics and alerts.
 	// +optional
 	Observability *Observability `json:"observability,omitempty"`
-	// onCall sends the alerts to a team's escalation.
+	// onCall makes urgent alerts critical in any tier. Write {} to leave their routing to the site's Alertmanager.
 	// +optional
 	OnCall *OnCall `json:"onCall,omitempty"`
 }
@@ -312,10 +312,11 @@ type Objectives struct {
 	LatencyP99 string `json:"latencyP99,omitempty"`
 }
 
-// OnCall sends the alerts of an application to a team's escalation.
+// OnCall says that the urgent alerts of an application page somebody.
 type OnCall struct {
-	// teamRef is a TerdutTeam in the namespace of the Application.
-	TeamRef SecretRef `json:"teamRef"`
+	// teamRef is a TerdutTeam in the namespace of the Application. The operator routes critical alerts to it.
+	// +optional
+	TeamRef SecretRef `json:"teamRef,omitzero"`
 }
 
 // ApplicationStatus is the observed state of an Application.

@@ -102,6 +102,20 @@ tests:
 	}
 }
 
+func TestKeywordsAsNames(t *testing.T) {
+	const test = `
+rule_files: [rules.yaml]
+tests:
+  - interval: 1m
+    input_series: [{series: '{__name__="on",namespace="shop",job="payments",by="503"}', values: 0+200x10}]
+    promql_expr_test:
+      - {expr: 'round(sum(application:http_failures:increase1m))', eval_time: 10m, exp_samples: [{labels: '{}', value: 200}]}`
+	app, file := payments(), filepath.Join(t.TempDir(), "test.yaml")
+	app.Spec.Observability.Metrics = &v1alpha1.Metrics{RequestCounter: "on", StatusLabel: "by", DurationHistogram: "bool"}
+	NewWithT(t).Expect(os.WriteFile(file, []byte(test), 0o600)).To(Succeed())
+	run(t, app, file)
+}
+
 func TestBucketsChange(t *testing.T) { run(t, payments(), "testdata/buckets.yaml") }
 
 // The input of promtool 2 cannot have a label with dots. The rules load there all the same, and read the underscores.

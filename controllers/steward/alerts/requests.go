@@ -80,13 +80,9 @@ func spellings(name string) []string { return slices.Compact([]string{underscore
 
 func underscored(name string) string { return strings.ReplaceAll(name, ".", "_") }
 
-// series returns a selector for a metric of the workload. Prometheus 2 can parse a name with dots only as a value.
+// series returns a selector for a metric of the workload. The name is quoted, because it may have dots or be a keyword of PromQL.
 func series(name string, matchers ...string) string {
-	all := strings.Join(append([]string{"$target"}, matchers...), ",")
-	if name != underscored(name) {
-		return fmt.Sprintf("{__name__=%q,%s}", name, all)
-	}
-	return name + "{" + all + "}"
+	return fmt.Sprintf("{__name__=%q,%s}", name, strings.Join(append([]string{"$target"}, matchers...), ","))
 }
 
 // anyStatus is the pattern of all statuses.

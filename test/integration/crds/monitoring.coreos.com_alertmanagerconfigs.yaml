@@ -23,6 +23,7 @@ spec:
                   type: object
                   properties:
                     receiver: {type: string}
+                    repeatInterval: {type: string}
                     groupBy: {type: array, items: {type: string}}
                     matchers:
                       type: array

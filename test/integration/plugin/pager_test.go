@@ -71,3 +71,27 @@ func TestTenantSeesItsPager(t *testing.T) {
 	x.Expect(source.Status.Remote.TeamID).NotTo(Equal(f.Team.Status.TeamID))
 	x.Expect(source.Status.Former).To(ConsistOf(HaveField("TeamID", f.Team.Status.TeamID)))
 }
+
+// TestPagerOfTheSite removes the team from onCall with a typed update, and then asks for a test alert.
+func TestPagerOfTheSite(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	x.Full()
+	x.Create(parse(x, application("TENANT", "shop", "workload: {image: 'example.com/shop:1'}, onCall: {teamRef: {name: payments}}")))
+	app := &steward.Application{}
+	app.Namespace, app.Name = x.Tenant, "shop"
+	x.Ready(app)
+
+	x.Eventually(func() error {
+		x.Expect(x.Read(app)).To(Succeed())
+		app.Spec.OnCall = &steward.OnCall{}
+		return env.Admin.Update(t.Context(), app)
+	}).Should(Succeed())
+	x.Is(app, steward.ConditionOnCallReady, "True Ready: urgent alerts are critical")
+	x.Ready(app)
+	kubectl(t, "wait -n %s --for=delete tsrc/shop", x.Tenant)
+	kubectl(t, "wait -n %s --for=delete alertmanagerconfig/shop", x.Tenant)
+
+	x.Expect(terdut(t, nil, 0, "test-alert --force -n %s shop", x.Tenant)).To(ContainSubstring("cannot see the delivery"))
+	rules, _, _ := shell(t, "kubectl get prometheusrule shop -o yaml -n "+x.Tenant)
+	x.Expect(rules).To(ContainSubstring("alert: TestAlert-shop-"))
+}

@@ -47,7 +47,7 @@ type ApplicationSpecApplyConfiguration struct {
 	Queue *QueueApplyConfiguration `json:"queue,omitempty"`
 	// observability configures metrics and alerts.
 	Observability *ObservabilityApplyConfiguration `json:"observability,omitempty"`
-	// onCall sends the alerts to a team's escalation.
+	// onCall makes urgent alerts critical in any tier. Write {} to leave their routing to the site's Alertmanager.
 	OnCall *OnCallApplyConfiguration `json:"onCall,omitempty"`
 }
 

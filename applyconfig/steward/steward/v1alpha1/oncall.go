@@ -5,9 +5,9 @@ package v1alpha1
 // OnCallApplyConfiguration represents a declarative configuration of the OnCall type for use
 // with apply.
 //
-// OnCall sends the alerts of an application to a team's escalation.
+// OnCall says that the urgent alerts of an application page somebody.
 type OnCallApplyConfiguration struct {
-	// teamRef is a TerdutTeam in the namespace of the Application.
+	// teamRef is a TerdutTeam in the namespace of the Application. The operator routes critical alerts to it.
 	TeamRef *SecretRefApplyConfiguration `json:"teamRef,omitempty"`
 }
 

@@ -29,10 +29,13 @@ func (s *cluster) delivery() []Finding {
 	require(hasRules, "Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform)
 	require(hasRules, "kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
 		"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics"+forPlatform)
-	require(hasReceivers, "Alertmanager", alertmanager(s), "onCall pages nobody", "kubectl get alertmanager -A"+forPlatform)
-	if all := s.others["Prometheus"]; hasReceivers && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) {
+	// The routes to terdut-server need an Alertmanager of this cluster. Other alerts may go to any.
+	mayBeExternal := s.isForbidden("Prometheus") || slices.ContainsFunc(s.others["Prometheus"], hasExternalAlertmanager)
+	needsAlertmanager := hasReceivers || hasRules && !mayBeExternal
+	require(needsAlertmanager, "Alertmanager", alertmanager(s), "alerts page nobody", "kubectl get alertmanager -A"+forPlatform)
+	if all := s.others["Prometheus"]; hasRules && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) {
 		out = append(out, Finding{
-			"Prometheus", "none sends its alerts to an Alertmanager, so onCall pages nobody: set spec.alerting.alertmanagers",
+			"Prometheus", "none sends its alerts to an Alertmanager, so they page nobody: set spec.alerting.alertmanagers",
 			"kubectl get prometheus -A -o custom-columns='NAME:.metadata.name,ALERTING:.spec.alerting'" + forPlatform,
 		})
 	}
@@ -41,7 +44,16 @@ func (s *cluster) delivery() []Finding {
 
 func sendsAlerts(prometheus unstructured.Unstructured) bool {
 	receivers, _ := resource.At(&prometheus, "spec", "alerting", "alertmanagers").([]any)
-	return len(receivers) > 0 || resource.At(&prometheus, "spec", "additionalAlertManagerConfigs") != nil
+	return len(receivers) > 0 || hasExternalAlertmanager(prometheus)
+}
+
+func hasExternalAlertmanager(prometheus unstructured.Unstructured) bool {
+	return resource.At(&prometheus, "spec", "additionalAlertManagerConfigs") != nil
+}
+
+// isRoutedBySite reports whether a resource has onCall without a team.
+func isRoutedBySite(r *resource.Resource) bool {
+	return resource.At(r.Object, "spec", "onCall") != nil && resource.At(r.Object, "spec", "onCall", "teamRef") == nil
 }
 
 const siteLabels = ". Its labels are modules.steward.site.monitoringLabels of the chart"

@@ -81,6 +81,9 @@ func (s *cluster) gaps(version string) []string {
 			out = append(out, "not checked, because it is external: whether "+r.Key()+" has an ntfy server")
 		}
 	}
+	if slices.ContainsFunc(s.resources, isRoutedBySite) {
+		out = append(out, "not checked, because only a test alert shows it: where Alertmanager sends critical alerts")
+	}
 	for _, o := range s.operators {
 		if skew := o.Skew(version); skew != "" {
 			out = append(out, skew)

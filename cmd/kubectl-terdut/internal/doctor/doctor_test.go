@@ -113,7 +113,7 @@ func TestFindings(t *testing.T) {
 			"prometheus", monitor("Prometheus", "ruleSelector: {}, ruleNamespaceSelector: {}, "+alerting, "availableReplicas: 1"),
 			"PodMonitor payments/shop: no Prometheus selects it",
 		},
-		{"alertmanager", "", "Alertmanager: the cluster has none, so onCall pages nobody"},
+		{"alertmanager", "", "Alertmanager: the cluster has none, so alerts page nobody"},
 		{"metrics", "", "kube-state-metrics: the cluster has none"},
 		{"server", server(""), "TerdutServer oncall/terdut: it pages nobody"},
 		{"cnpg", deployment("cnpg", "cloudnative-pg@sha256:0", ""), "CloudNativePG: no pod of it is available"},
@@ -141,6 +141,7 @@ func TestFindings(t *testing.T) {
 // TestGaps wants neither a finding nor silence for what cannot be known.
 func TestGaps(t *testing.T) {
 	for _, c := range []struct{ name, replacement, want string }{
+		{"shop", strings.Replace(shop("", ""), "database: {}", "database: {}, onCall: {}", 1), "where Alertmanager sends critical alerts"},
 		{"cnpg", "", "whether CloudNativePG runs"},
 		{"server", server("external: {url: 'https://terdut.example.com'}"), "whether TerdutServer oncall/terdut has an ntfy server"},
 		{"shop", shop("generation: 2", ""), "has not handled its last change: Application payments/shop"},

@@ -1,7 +1,7 @@
 // Package testalert asks for a test alert of an Application, and follows it to the notification.
 //
 // The request is an annotation, since people may not write rules. The operator adds the rule, and reports in the status of the
-// alert source what terdut-server says about the incident.
+// alert source what terdut-server says about the incident. Without a team, nothing after the rule can be seen.
 package testalert
 
 import (
@@ -29,9 +29,8 @@ func Check(app *steward.Application) error {
 	case app.DeletionTimestamp != nil:
 		return fmt.Errorf("%s is being deleted, and its alerts with it", app.Name)
 	case app.Spec.OnCall == nil:
-		return fmt.Errorf(
-			"%s pages nobody: add onCall: {teamRef: {name: TEAM}} to its spec, with a team from kubectl -n %s get terdutteams",
-			app.Name, app.Namespace)
+		return fmt.Errorf("%s has no pager to test: add onCall: {} to its spec for the site's Alertmanager, "+
+			"or onCall: {teamRef: {name: TEAM}} for a TerdutTeam", app.Name)
 	case v1alpha1.IsOn(app, steward.Domain+"/paused"):
 		return fmt.Errorf("%s is paused, so the operator would add no alert: see kubectl terdut resume -n %s %[1]s",
 			app.Name, app.Namespace)

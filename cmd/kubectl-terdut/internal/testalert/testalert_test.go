@@ -64,7 +64,11 @@ func TestCheckPath(t *testing.T) {
 	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed())
 	c.Forbidden = nil
 	c.Put(prometheus + `{ruleSelector: {}}}`)
-	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed(), "the alert needs no kube-state-metrics")
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("none sends its alerts to an Alertmanager")))
+	c.Put(prometheus + `{ruleSelector: {}, alerting: {alertmanagers: [{name: main, port: web}]}}}`)
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("Alertmanager: the cluster has none")))
+	c.Put(prometheus + `{ruleSelector: {}, additionalAlertManagerConfigs: {name: central, key: config}}}`)
+	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed(), "the alert needs no kube-state-metrics, and Alertmanager may run elsewhere")
 }
 
 func TestRequestHasTheTimeOfTheCluster(t *testing.T) {
@@ -87,6 +91,18 @@ func TestRequestHasTheTimeOfTheCluster(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Request(t.Context(), c, shop(), "plugin")).To(Equal(later))
 	g.Expect(stored).To(ConsistOf(`plugin {"metadata":{"annotations":{"platform.steward.sh/test-alert":"2026-12-03T10:12:00Z"}}}`))
+}
+
+func TestAwaitRule(t *testing.T) {
+	c := clustertest.New(t).Put(`{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule, metadata: {namespace: payments, name: shop},
+		spec: {groups: [{name: shop, rules: [{alert: TestAlert-shop-091200}]}]}}`)
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		progress := terminal.New(&strings.Builder{})
+		g.Expect(AwaitRule(t.Context(), c, shop(), begin, time.Minute, progress)).To(Succeed())
+		g.Expect(AwaitRule(t.Context(), c, shop(), begin.Add(time.Hour), time.Minute, progress)).
+			To(MatchError(ContainSubstring("has not written the alert's rule")))
+	})
 }
 
 func TestAwait(t *testing.T) {

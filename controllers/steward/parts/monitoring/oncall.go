@@ -14,15 +14,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
+// repeatInterval is how often Alertmanager sends a firing alert again. terdut-server expires an alert that is not repeated, and
+// the root route, which would apply otherwise, often has 12 hours.
+const repeatInterval = "1h"
+
 type alertmanagerConfigSpec struct {
 	Route     alertRoute `json:"route"`
 	Receivers []receiver `json:"receivers"`
 }
 
 type alertRoute struct {
-	Receiver string    `json:"receiver"`
-	GroupBy  []string  `json:"groupBy"`
-	Matchers []matcher `json:"matchers"`
+	Receiver       string    `json:"receiver"`
+	GroupBy        []string  `json:"groupBy"`
+	Matchers       []matcher `json:"matchers"`
+	RepeatInterval string    `json:"repeatInterval"`
 }
 
 type matcher struct {
@@ -40,9 +45,14 @@ type webhook struct {
 	URLSecret *corev1ac.SecretKeySelectorApplyConfiguration `json:"urlSecret"`
 }
 
+// hasTeam reports whether onCall names a TerdutTeam. Without a team, the site's Alertmanager routes the alerts.
+func hasTeam(app *steward.Application) bool {
+	return app.Spec.OnCall != nil && app.Spec.OnCall.TeamRef.Name != ""
+}
+
 // RenderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
 func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
-	if app.Spec.OnCall == nil {
+	if !hasTeam(app) {
 		return nil
 	}
 	name := app.Name
@@ -61,7 +71,7 @@ func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
 	return []child.Child{
 		{Ref: kinds.AlertSource.Named(app.Name), Object: alertSource},
 		child.Custom(app, kinds.AlertmanagerConfig.Named(app.Name), objectMeta(app, snap), alertmanagerConfigSpec{
-			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: matchers},
+			Route:     alertRoute{Receiver: "team", GroupBy: []string{"alertname"}, Matchers: matchers, RepeatInterval: repeatInterval},
 			Receivers: []receiver{{Name: "team", Webhooks: []webhook{{address}}}},
 		}, kinds.AlertSource.Named(app.Name)),
 	}
@@ -71,7 +81,7 @@ func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
 func testAlertStart(app *steward.Application, snap *live.Snapshot) (begin time.Time, warnings []string) {
 	const annotation = "the annotation " + steward.AnnotationTestAlert
 	value := app.Annotations[steward.AnnotationTestAlert]
-	// Without onCall, Alertmanager would send the alert to its default receiver.
+	// Without onCall, a real outage may be only a warning, so a critical test alert would prove nothing.
 	if value == "" || app.Spec.OnCall == nil {
 		return time.Time{}, nil
 	}

@@ -10,6 +10,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
+func TestOnCallWithoutTeam(t *testing.T) {
+	f := stewardtest.New(t, stewardtest.Web+"onCall: {}")
+	f.Expect(f.Field("PrometheusRule shop", `{.spec.groups[0].rules[?(@.alert=="NoReadyPod")].labels.severity}`)).To(Equal("critical"))
+	f.Expect(f.Field("TerdutAlertSource shop", "{.kind}")).To(BeEmpty())
+	f.Expect(f.Field("AlertmanagerConfig shop", "{.kind}")).To(BeEmpty())
+}
+
+func TestRouteRepeatsAlerts(t *testing.T) {
+	f := stewardtest.New(t, stewardtest.Web+"onCall: {teamRef: {name: payments}}")
+	f.Expect(f.Field("AlertmanagerConfig shop", "{.spec.route.repeatInterval}")).To(Equal("1h"))
+}
+
 func TestTestAlert(t *testing.T) {
 	const (
 		onCall = stewardtest.Web + "onCall: {teamRef: {name: payments}}\n"
@@ -21,6 +33,7 @@ func TestTestAlert(t *testing.T) {
 		"another zone":   {onCall, "2026-12-03T10:12:00.5+01:00", expr, now, ""},
 		"development":    {onCall + "tier: development", now, expr, now, ""},
 		"suspended":      {onCall + "suspended: true", now, expr, now, ""},
+		"no team":        {stewardtest.Web + "onCall: {}", now, expr, "", ""},
 		"no request":     {onCall, "", "", "", ""},
 		"no onCall":      {stewardtest.Web, now, "", "", ""},
 		"a query":        {onCall, now + " or vector(1)", "", "", "is ignored"},

@@ -10,5 +10,5 @@ import (
 
 // Read adds the TerdutAlertSource to the snapshot.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	return reader.LoadChild(ctx, app, snap, kinds.AlertSource.Named(app.Name), app.Spec.OnCall != nil)
+	return reader.LoadChild(ctx, app, snap, kinds.AlertSource.Named(app.Name), hasTeam(app))
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -70,10 +71,14 @@ func ScrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *Endpoint
 	i := slices.IndexFunc(ports, func(p v1alpha1.Port) bool { return wanted == p.Name || wanted == fmt.Sprint(p.ContainerPort) })
 	return &Endpoint{
 		Port:     ports[max(i, 0)].Name,
-		Path:     cmp.Or(metrics.Path, "/metrics"),
+		Path:     withoutVariables(cmp.Or(metrics.Path, "/metrics")),
 		Interval: spec.Effective(app).ScrapeInterval,
 	}
 }
+
+// withoutVariables escapes $(NAME) in a path. The Prometheus operator would replace it in the configuration of all teams, or fail.
+// Any other $ stays, because Prometheus would escape the escape.
+func withoutVariables(path string) string { return strings.ReplaceAll(path, "$(", "%24(") }
 
 // renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper
 // Content-Type, as Prometheus 2 does. The exporter of a database always sends one.

@@ -108,3 +108,10 @@ func TestClusterOwnsRetainedMonitoring(t *testing.T) {
 	}
 	f.Expect(names).To(Equal([]string{"PodMonitor shop-db.retained", "PrometheusRule shop-db.retained"}))
 }
+
+func TestMetricsPathHasNoVariable(t *testing.T) {
+	for path, want := range map[string]string{"/$(FOO)": "/%24(FOO)", "/$/metrics": "/$/metrics"} {
+		f := stewardtest.New(t, stewardtest.Web+"observability: {metrics: {path: '"+path+"'}}")
+		f.Expect(f.Field("ServiceMonitor shop", "{.spec.endpoints[0].path}")).To(Equal(want))
+	}
+}

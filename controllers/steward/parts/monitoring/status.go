@@ -37,6 +37,9 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 		return "", status.Waiting("", steward.ReasonNotReady,
 			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
 	}
+	if !hasTeam(app) {
+		return "urgent alerts are critical; the site's Alertmanager must route them, which the operator cannot see", nil
+	}
 	ref := kinds.AlertSource.Named(app.Name)
 	var source *kinds.Object[struct{}, alertSourceStatus]
 	if err := live.Decode(snap.Owned(ref), &source); err != nil || source == nil {

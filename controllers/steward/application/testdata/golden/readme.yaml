@@ -347,35 +347,35 @@ spec:
   - interval: 1m
     name: shop
     rules:
-    - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+    - expr: sum(increase({__name__="http_server_request_duration_seconds_count",namespace="prod",job="shop",http_response_status_code!=""}[5m]))
         / 5 or sum(label_replace(increase({__name__="http.server.request.duration_seconds_count",namespace="prod",job="shop"}[5m]),
         "matches", "yes", "http.response.status_code", ".+") unless on (matches) vector(1))
-        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code!=""}[5m]))
-        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code!=""}[5m]))
-        / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code!=""}[5m]))
+        / 5 or sum(increase({__name__="http_requests_total",namespace="prod",job="shop",code!=""}[5m]))
+        / 5 or sum(increase({__name__="http_request_duration_seconds_count",namespace="prod",job="shop",code!=""}[5m]))
+        / 5 or sum(increase({__name__="http_server_request_duration_count",namespace="prod",job="shop",http_response_status_code!=""}[5m]))
         / 5 or sum(label_replace(increase({__name__="http.server.request.duration_count",namespace="prod",job="shop"}[5m]),
         "matches", "yes", "http.response.status_code", ".+") unless on (matches) vector(1))
-        / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status!=""}[5m]))
-        / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status!=""}[5m]))
-        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code!=""}[5m]))
-        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",status!=""}[5m]))
+        / 5 or sum(increase({__name__="http_server_requests_seconds_count",namespace="prod",job="shop",status!=""}[5m]))
+        / 5 or sum(increase({__name__="django_http_responses_total_by_status_total",namespace="prod",job="shop",status!=""}[5m]))
+        / 5 or sum(increase({__name__="http_request_duration_seconds_count",namespace="prod",job="shop",status_code!=""}[5m]))
+        / 5 or sum(increase({__name__="http_requests_total",namespace="prod",job="shop",status!=""}[5m]))
         / 5
       labels:
         application: shop
         namespace: prod
       record: application:http_requests:increase1m
-    - expr: sum(increase(http_server_request_duration_seconds_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
+    - expr: sum(increase({__name__="http_server_request_duration_seconds_count",namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
         / 5 or sum(label_replace(increase({__name__="http.server.request.duration_seconds_count",namespace="prod",job="shop"}[5m]),
         "matches", "yes", "http.response.status_code", "5..") unless on (matches)
-        vector(1)) / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",code=~"5.."}[5m]))
-        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",code=~"5.."}[5m]))
-        / 5 or sum(increase(http_server_request_duration_count{namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
+        vector(1)) / 5 or sum(increase({__name__="http_requests_total",namespace="prod",job="shop",code=~"5.."}[5m]))
+        / 5 or sum(increase({__name__="http_request_duration_seconds_count",namespace="prod",job="shop",code=~"5.."}[5m]))
+        / 5 or sum(increase({__name__="http_server_request_duration_count",namespace="prod",job="shop",http_response_status_code=~"5.."}[5m]))
         / 5 or sum(label_replace(increase({__name__="http.server.request.duration_count",namespace="prod",job="shop"}[5m]),
         "matches", "yes", "http.response.status_code", "5..") unless on (matches)
-        vector(1)) / 5 or sum(increase(http_server_requests_seconds_count{namespace="prod",job="shop",status=~"5.."}[5m]))
-        / 5 or sum(increase(django_http_responses_total_by_status_total{namespace="prod",job="shop",status=~"5.."}[5m]))
-        / 5 or sum(increase(http_request_duration_seconds_count{namespace="prod",job="shop",status_code=~"5.."}[5m]))
-        / 5 or sum(increase(http_requests_total{namespace="prod",job="shop",status=~"5.."}[5m]))
+        vector(1)) / 5 or sum(increase({__name__="http_server_requests_seconds_count",namespace="prod",job="shop",status=~"5.."}[5m]))
+        / 5 or sum(increase({__name__="django_http_responses_total_by_status_total",namespace="prod",job="shop",status=~"5.."}[5m]))
+        / 5 or sum(increase({__name__="http_request_duration_seconds_count",namespace="prod",job="shop",status_code=~"5.."}[5m]))
+        / 5 or sum(increase({__name__="http_requests_total",namespace="prod",job="shop",status=~"5.."}[5m]))
         / 5
       labels:
         application: shop
