@@ -193,11 +193,12 @@ func (u upgrade) change(before, after *unstructured.Unstructured) string {
 		return difference(before, after, "spec.schedule", "spec.timeZone", "spec.suspend") + cmp.Diff(u.image(before), u.image(after))
 	case "PrometheusRule": // better alerts restart nothing
 		return ""
-	case "AlertmanagerConfig": // before 0.4, its route gains the namespace, and nothing else
+	case "AlertmanagerConfig": // its route gains the interval and, before 0.4, the namespace, and nothing else
+		before = before.DeepCopy()
+		u.Expect(unstructured.SetNestedField(before.Object, "1h", "spec", "route", "repeatInterval")).To(Succeed())
 		if u.isAtLeast("0.4") {
 			return difference(before, after, "spec")
 		}
-		before = before.DeepCopy()
 		matchers, _ := field(before, "spec", "route", "matchers").([]any)
 		matchers = append(matchers, map[string]any{"name": "namespace", "matchType": "=", "value": before.GetNamespace()})
 		u.Expect(unstructured.SetNestedSlice(before.Object, matchers, "spec", "route", "matchers")).To(Succeed())
