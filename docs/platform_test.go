@@ -49,7 +49,7 @@ func TestWhatTheNodeSuitesRead(t *testing.T) {
 	g.Expect(read(t, "docs/operate/monitoring.md")).To(MatchRegexp("(?s)## The prober.+```yaml\nmodules:\n  steward:\n    prober: http"))
 
 	commands := strings.Join(commandsOf(t, read(t, "docs/start/production.md"), 0), "\n")
-	g.Expect(commands).To(MatchRegexp(`(?s)terdut-first-user.+feeds --wait.+doctor.+test-alert[^\n]+$`))
+	g.Expect(commands).To(MatchRegexp(`(?s)feeds --wait.+test-alert.+terdut-first-user.+feeds --wait.+doctor.+test-alert[^\n]+$`))
 }
 
 // TestPlatformInstallsTheTestedVersions compares the page and its files with what the tests run, and with the table of versions.

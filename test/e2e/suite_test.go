@@ -54,7 +54,7 @@ var steps = []struct {
 	{"what was changed by hand is restored", changeByHand, false},
 	{"rolling updates and a renamed port drop no request", rollOutUnderLoad, false},
 	{"the database is kept without its block, and taken back", removeDatabase, true},
-	{"a failing application calls its team, through Prometheus and Alertmanager", onCall, true},
+	{"outages and a test alert reach a team and a webhook, through Prometheus and Alertmanager", onCall, true},
 	{"Helm uninstalls the operator, and no resource is changed", uninstall, false},
 	{"the full removal leaves nothing", remove, false},
 	{"the operator works with Roles in two namespaces", namespaced, false},

@@ -26,12 +26,12 @@ kind: Alertmanager
 metadata: {name: main, namespace: monitoring}
 spec:
   version: v0.31.1
-  # Without both, onCall pages nobody.
+  # Without both, onCall.teamRef pages nobody.
   alertmanagerConfigSelector: {matchLabels: {release: prometheus}}
   alertmanagerConfigNamespaceSelector: {}
   secrets: [slack] # the key url has the address of an incoming webhook
 ---
-# All alerts go to Slack. Each Application with onCall adds a route that also sends its critical alerts to terdut-server.
+# All alerts go to Slack. Each Application with onCall.teamRef adds a route that also sends its critical alerts to terdut-server.
 apiVersion: v1
 kind: Secret
 metadata: {name: alertmanager-main, namespace: monitoring}

@@ -14,6 +14,7 @@ apiVersion: terdut.ryuvia.com/v1alpha1
 kind: TerdutServer
 metadata: {name: terdut, namespace: oncall}
 spec:
+  image: {tag: v0.10.2} # replace it: this version probably has no teams, and no version with teams was verified
   database:
     cnpgClusterRef: {name: terdut-db}
   networking:

@@ -1,4 +1,5 @@
 # Pages the team when no alert with these labels has arrived for 15 minutes.
+# Alertmanager must repeat that alert more often: docs/on-call/alert-sources.md has the route.
 apiVersion: terdut.ryuvia.com/v1alpha1
 kind: TerdutDeadmanSwitch
 metadata:

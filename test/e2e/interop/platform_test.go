@@ -36,11 +36,19 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 	var reader *pageReader
 
 	BeforeAll(func(ctx SpecContext) {
+		slack := cluster.StartWebhook()
 		reader = newPageReader(ctx, "docs/start/production.md", "payments",
-			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test", "SLACK_URL=http://slack.invalid/")
+			"REGISTRY=git.ryuvia.com/niklas", "S3_KEY_ID=test", "S3_KEY=only-for-this-test", "SLACK_URL="+slack.URL)
 		Expect(reader.shells[page.Administrator].fail(ctx, 2, "kubectl terdut doctor -A")).To(MatchRegexp(`CloudNativePG +no `))
 		installPlatformNeighbours(ctx)
+		reader.followUntil(ctx, "feeds --wait")
+		awaitBackup(ctx, feeds)
+		reader.followUntil(ctx, "test-alert")
+		Eventually(ctx, slack.Received).WithTimeout(5 * time.Minute).Should(ContainElement(MatchRegexp(`\[FIRING:1\] TestAlert-feeds-`)))
+
 		reader.followUntil(ctx, "terdut-first-user")
+		// While the first test alert fires, it would page the team of the second step too.
+		Eventually(ctx, slack.Received).WithTimeout(9 * time.Minute).Should(ContainElement(MatchRegexp(`\[RESOLVED\] TestAlert-feeds-`)))
 
 		server := serverClient(ctx, "oncall")
 		users, err := server.ListUsers(ctx)

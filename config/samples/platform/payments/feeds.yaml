@@ -23,3 +23,4 @@ spec:
   observability:
     metrics: {enabled: false} # Miniflux serves none by default
   route: {hostnames: [feeds.example.com]}
+  onCall: {} # an outage is a critical alert

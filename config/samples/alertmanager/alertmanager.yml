@@ -1,0 +1,33 @@
+# A configuration of Alertmanager for Applications with onCall: {}. See docs/services/paging.md.
+# It routes by namespace, because anybody can write any team into an Application.
+# With the Prometheus operator, list the Secrets pagerduty, slack and smtp in the Alertmanager's spec.secrets.
+global:
+  smtp_smarthost: smtp.example.com:587
+  smtp_from: alertmanager@example.com
+  smtp_auth_username: alertmanager
+  smtp_auth_password_file: /etc/alertmanager/secrets/smtp/password
+route:
+  receiver: platform-email # namespaces without a route
+  group_by: [namespace, application, alertname]
+  routes:
+    - matchers: [severity = none] # watchdogs always fire
+      receiver: nobody
+    - matchers: [namespace = payments]
+      receiver: payments-slack
+      routes:
+        - matchers: [severity = critical]
+          receiver: payments-pagerduty
+receivers:
+  - name: nobody
+  - name: payments-pagerduty
+    pagerduty_configs:
+      - routing_key_file: /etc/alertmanager/secrets/pagerduty/payments # the key of an Events API v2 integration
+        severity: critical
+  - name: payments-slack
+    slack_configs:
+      - api_url_file: /etc/alertmanager/secrets/slack/url # the URL of an incoming webhook
+        text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}"
+        send_resolved: true
+  - name: platform-email
+    email_configs:
+      - to: platform@example.com
