@@ -100,8 +100,9 @@ func expectKept(f *stewardtest.Fixture, want *unstructured.Unstructured) {
 	got := apply.As[unstructured.Unstructured](c.Object)
 	switch want.GetKind() {
 	case kinds.PrometheusRule.Kind, kinds.ScheduledBackup.Kind, kinds.Job.Kind, kinds.CronJob.Kind:
-	case kinds.AlertmanagerConfig.Kind: // its route gains the namespace, and nothing else
+	case kinds.AlertmanagerConfig.Kind: // its route gains the namespace and the interval, and nothing else
 		want = want.DeepCopy()
+		f.Expect(unstructured.SetNestedField(want.Object, "1h", "spec", "route", "repeatInterval")).To(Succeed())
 		matchers, _, _ := unstructured.NestedSlice(want.Object, "spec", "route", "matchers")
 		namespace := map[string]any{"name": "namespace", "matchType": "=", "value": f.App.Namespace}
 		f.Expect(unstructured.SetNestedSlice(want.Object, append(matchers, namespace), "spec", "route", "matchers")).To(Succeed())
