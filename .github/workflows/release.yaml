@@ -1,10 +1,12 @@
 # Publishes a release when a version is tagged. Image and chart go to the registry of the variable REGISTRY, with the secrets
 # REGISTRY_USER and REGISTRY_PASSWORD. Without these, they go to the packages of the repository's owner.
+# Started by hand, it runs the checks and publishes nothing.
 name: release
 
 on:
   push:
     tags: ["v*"]
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -15,13 +17,15 @@ jobs:
     timeout-minutes: 150
     container:
       image: golang:1.26-bookworm
-      options: --privileged # the tests start a Kubernetes node
+      # The tests start a Kubernetes node. With cgroup v2, runc cannot nest containers below a cgroup that has processes.
+      options: --privileged --cgroupns=host
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # make verify compares with earlier releases
           persist-credentials: false
       - name: Compare the tag with the chart
+        if: github.event_name == 'push'
         run: |
           grep -qFx "appVersion: $GITHUB_REF_NAME" charts/terdut-operator/Chart.yaml ||
             { echo "the tag $GITHUB_REF_NAME is not the appVersion in Chart.yaml: change one of them"; exit 1; }
@@ -37,6 +41,7 @@ jobs:
 
   publish:
     needs: check
+    if: github.event_name == 'push'
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     permissions:
@@ -48,7 +53,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26" # the latest patch release, as in the job check
+          check-latest: true
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
