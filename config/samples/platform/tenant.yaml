@@ -14,6 +14,10 @@ kind: ObjectStore
 metadata: {name: backups, namespace: payments}
 spec:
   retentionPolicy: 30d
+  instanceSidecarConfiguration:
+    env: # some S3 services refuse the checksums that the plugin sends by default
+      - {name: AWS_REQUEST_CHECKSUM_CALCULATION, value: when_required}
+      - {name: AWS_RESPONSE_CHECKSUM_VALIDATION, value: when_required}
   configuration:
     # The team can read the Secret s3, so give each team a bucket and a key of its own.
     destinationPath: s3://payments-backups/
@@ -21,5 +25,5 @@ spec:
     s3Credentials:
       accessKeyId: {name: s3, key: id}
       secretAccessKey: {name: s3, key: key}
-    data: {compression: gzip}
+    data: {compression: gzip, immediateCheckpoint: true} # or a backup may wait minutes to begin
     wal: {compression: gzip}

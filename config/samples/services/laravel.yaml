@@ -37,6 +37,7 @@ spec:
               location ~ \.php$ { try_files /no-source-code @php; }
               location @php {
                 include fastcgi_params;
+                fastcgi_param HTTPS on; # TLS ends at the Gateway; without this, links begin with http://
                 fastcgi_param SCRIPT_NAME /index.php;
                 fastcgi_param SCRIPT_FILENAME /var/www/public/index.php;
                 fastcgi_pass 127.0.0.1:9000;

@@ -34,7 +34,7 @@ spec:
       media: /opt/netbox/netbox/media
       reports: /opt/netbox/netbox/reports
       scripts: /opt/netbox/netbox/scripts
-  database: {type: postgres}
+  database: {type: postgres, version: "16"} # this release predates PostgreSQL 18
   cache: {storage: 1Gi}
   route: {hostnames: [netbox.example.com]}
   observability: {metrics: {enabled: false}}
