@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
@@ -39,8 +40,11 @@ func Status(
 	case choice.RollbackTo != 0:
 		return "", choice.RollbackProblem(app)
 	case attempt.Stuck != nil:
-		problem := status.Waiting("", attempt.Stuck.Reason,
-			"the migration does not start: %s. %s", attempt.Stuck.Message, HowToRetry(app))
+		advice, err := stuckAdvice(ctx, reader, app, attempt.Stuck)
+		if err != nil {
+			return "", err
+		}
+		problem := status.Waiting("", attempt.Stuck.Reason, "the migration does not start: %s. %s", attempt.Stuck.Message, advice)
 		return "", status.RetryAfter(problem, live.PollInterval)
 	}
 	why, err := whyFailed(ctx, reader, app, snap)
@@ -48,6 +52,21 @@ func Status(
 		return "", err
 	}
 	return "", failureProblem(app, why)
+}
+
+// stuckAdvice returns what to do about a migration that does not start.
+func stuckAdvice(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, stuck *status.Error) (string, error) {
+	if stuck.Reason != pods.Unschedulable || !spec.IsPinned(&app.Spec) {
+		return HowToRetry(app), nil
+	}
+	members, err := live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
+	for i := range members {
+		if pod := &members[i]; pod.Spec.NodeName != "" && !pods.HasEnded(pod) {
+			return fmt.Sprintf("It must run on node %s, which has the volume, so more nodes do not help: "+
+				"if that node is full, lower the requests in spec.migration.resources", pod.Spec.NodeName), nil
+		}
+	}
+	return HowToRetry(app), err
 }
 
 // Announce records an Event for the success of a migration that the status still has as running.
