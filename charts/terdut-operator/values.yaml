@@ -44,6 +44,8 @@ modules:
       gatewayListener: ""
       # -- IngressClass of new routes, if neither they nor `gateway` name a Gateway. See docs/operate/site-settings.md.
       ingressClass: ""
+      # -- Annotations for the Ingresses of `ingressClass`, or for all without it, including existing ones. See docs/operate/clouds.md.
+      ingressAnnotations: {}
       # -- ClusterIssuer of cert-manager for Ingresses that name none. Default: no certificates.
       certificateIssuer: ""
       # -- Pods that may connect to Applications with `network`, by role: `gateway`, `prometheus`, `databaseOperator`,
@@ -61,6 +63,12 @@ modules:
       redisOperatorGroup: ""
       # -- ObjectStore of the barman-cloud plugin, which must exist in each namespace with a database. Default: no backups.
       backupStore: ""
+      # -- ServiceAccount with which new databases and restic reach the bucket, such as by an IAM role. It must exist in each namespace
+      # with either. See docs/operate/clouds.md.
+      backupServiceAccount: ""
+      # -- Gives all pods of a volume one SELinux level, as Bottlerocket needs. Backups of an existing volume wait until its workload
+      # has restarted. Not for OpenShift. See docs/operate/clouds.md.
+      selinux: false
       # -- Secret with the key `password`, which must exist in each namespace with a volume. With it and `backupStore`, the tiers back
       # up volumes. Keep a copy outside the cluster. Default: no backups of volumes.
       volumeBackupSecret: ""

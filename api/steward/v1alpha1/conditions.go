@@ -80,6 +80,8 @@ const (
 	ReasonKeyLost = "KeyLost"
 	// ReasonBackupFailed: the last backup of the volume has failed, or cannot start.
 	ReasonBackupFailed = "BackupFailed"
+	// ReasonRestartRequired: backups of the volume wait until the workload has restarted with its SELinux level.
+	ReasonRestartRequired = "RestartRequired"
 	// ReasonRestoreFailed: the database or the volume cannot be filled from its backup.
 	ReasonRestoreFailed = "RestoreFailed"
 	// ReasonArchiveIncomplete: the restore of a drill has ended before the WAL file that was archived last.

@@ -9,12 +9,16 @@
 {{- $flags := dict "gateway" .gateway "image-catalog" .imageCatalog "backup-store" .backupStore "storage-class" .storageClass
       "ingress-class" .ingressClass "certificate-issuer" .certificateIssuer
       "volume-backup-secret" .volumeBackupSecret "restic-image" .resticImage "shared-storage-class" .sharedStorageClass
+      "backup-service-account" .backupServiceAccount "selinux" .selinux
       "cache-image" .cacheImage "redis-operator-group" .redisOperatorGroup
       "gateway-listener" .gatewayListener "monitoring-labels" (join "," $labels) -}}
 {{- range $flag, $value := $flags }}
 {{- with $value }}
 - --steward-{{ $flag }}={{ . }}
 {{- end }}
+{{- end }}
+{{- range $key, $value := .ingressAnnotations }}
+- {{ printf "--steward-ingress-annotation=%s=%s" $key $value | quote }}
 {{- end }}
 {{- end -}}
 {{- include "terdut.site.network" . }}

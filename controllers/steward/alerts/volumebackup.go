@@ -12,6 +12,8 @@ type VolumeBackups struct {
 	// Since is the time of the last backup, or of the creation of the claim.
 	Since  time.Time
 	Failed bool
+	// NeedsRestart is true while backups wait for the workload to take its SELinux level.
+	NeedsRestart bool
 }
 
 // volumeBackupAlerts returns the alerts on the backups, which may be nil. They leave time for a retry, and for the backup that
@@ -28,6 +30,14 @@ func volumeBackupAlerts(backups *VolumeBackups) []rule {
 		summary:     fmt.Sprintf("the volume of $app has no backup of the last %d hours", hours),
 		description: describe,
 	}}
+	if backups.NeedsRestart {
+		return append(rules, rule{
+			name: "VolumeBackupNeedsRestart", severity: warning, lasting: "10m", expr: "vector(1)",
+			summary: "the volume of $app is not backed up until its workload restarts",
+			description: "A backup would lock it out of the volume, because it has no SELinux level yet. " +
+				"Run kubectl terdut restart -n $namespace $app.",
+		})
+	}
 	if !backups.Failed {
 		return rules
 	}

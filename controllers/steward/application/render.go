@@ -66,6 +66,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	cutover.Hold(app, snap, choice, &facts.Cutover, children)
 	children = volume.StopForNewVolume(app, snap, choice, children)
 	limitWarnings(children)
+	volume.SetSELinuxLevel(app, snap, running, children)
 	return guard.SkipSavedSecrets(app, snap, children)
 }
 

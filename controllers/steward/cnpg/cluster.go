@@ -64,9 +64,17 @@ type ClusterSpec struct {
 	Plugins          []Plugin          `json:"plugins,omitempty"`
 	Bootstrap        bootstrap         `json:"bootstrap,omitzero"`
 	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
-	// ServiceAccountName is only read, and passed on to the copy of a drill. Without it, the account has the name of
-	// the Cluster.
-	ServiceAccountName string `json:"serviceAccountName,omitempty"`
+	// ServiceAccountName cannot change. Without it, CloudNativePG creates an account with the name of the Cluster.
+	ServiceAccountName     string                  `json:"serviceAccountName,omitempty"`
+	ServiceAccountTemplate *ServiceAccountTemplate `json:"serviceAccountTemplate,omitempty"`
+}
+
+// ServiceAccountTemplate has the metadata of the account that CloudNativePG creates, such as its IAM role.
+type ServiceAccountTemplate struct {
+	Metadata struct {
+		Labels      map[string]string `json:"labels,omitempty"`
+		Annotations map[string]string `json:"annotations,omitempty"`
+	} `json:"metadata"`
 }
 
 // CatalogRef selects the image of a major version from a catalog.

@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -50,6 +51,7 @@ func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
 	if !p.siteKnown {
 		store, _ := cnpg.Archive(snap.Database)
 		snap.Site.BackupStore = cmp.Or(store, "unknown")
+		snap.Site.SELinux = volume.UsesSELinux(p.stored, snap)
 	}
 	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore)) {
 		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)

@@ -15,6 +15,15 @@ locking() {
 run timeout "$PATIENCE" restic init >/dev/null 2>&1  # it fails for a repository that exists
 reach
 
+# A snapshot reuses data without reading it, so the check comes first. Failed runs then displace no intact snapshot either.
+run restic --no-lock check --quiet --with-cache 2>"$TMPDIR/errors"
+result=$?
+cat "$TMPDIR/errors" >&2
+if [ $result != 0 ]; then
+	grep -q 'repository contains errors' "$TMPDIR/errors" && exit 25
+	exit $result
+fi
+
 locking backup --host volume --exclude "${PWD%/}/data/lost+found" --exclude "${PWD%/}/data/.restore" data >"$TMPDIR/log"
 result=$?
 cat "$TMPDIR/log"

@@ -35,6 +35,7 @@ func TestEachExitNamesItsRemedy(t *testing.T) {
 		{22, "Error", "correct spec.volume.restore"},
 		{23, "Error", "save them, and delete the claim"},
 		{24, "Error", "raise spec.volume.storage"},
+		{25, "Error", "rename its folder in the bucket"},
 		{137, "OOMKilled", "raise spec.workload.resources.limits.memory"},
 		{137, "Error", "restic has ended with exit code 137"},
 	} {

@@ -14,11 +14,17 @@ cat "$TMPDIR/table"
 
 mkdir -p data/.restore && echo "$SOURCE" >data/.restore/begun && sync || exit 1
 # Without a lock, it writes nothing into the repository, which may be that of a running original.
-run restic --no-lock restore "$snapshot:/data" --target data --sparse --delete \
+run restic --no-lock restore "$snapshot:/data" --target data --sparse --delete --json --quiet \
 	--exclude /lost+found --exclude /.restore --include-xattr 'user.*' 2>"$TMPDIR/errors"
 result=$?
-cat "$TMPDIR/errors" >&2
-if [ $result != 0 ]; then
+# EFS and NFS with root_squash refuse chown. restic goes on after each error, and counts them when it has reached the end.
+refusal='"message":"lchown .*: (operation not (permitted|supported)|permission denied|invalid argument)"[}]'
+refused=$(grep -cE "$refusal" "$TMPDIR/errors")
+if [ $result = 1 ] && tail -n 1 "$TMPDIR/errors" | grep -q "There were $refused errors"; then
+	echo "the storage has refused the owners of $refused files"
+	printf owners-refused >"$REPORT"
+elif [ $result != 0 ]; then
+	grep -vE "$refusal" "$TMPDIR/errors" >&2
 	grep -q -e 'no space left on device' -e 'quota exceeded' "$TMPDIR/errors" && exit 24
 	exit $result
 fi

@@ -22,7 +22,11 @@ const (
 	ExitNoSnapshot    = 22
 	ExitHasFiles      = 23
 	ExitNoRoom        = 24
+	exitDamaged       = 25
 )
+
+// OwnersRefused is the termination message of a restore that has succeeded, except that the storage has refused chown.
+const OwnersRefused = "owners-refused"
 
 // The scripts. A pod runs CommonScript, followed by one of the other two.
 var (
@@ -51,7 +55,8 @@ func ExplainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) 
 	case exitUnreadFiles:
 		return "some files could not be read: make them readable for spec.workload.runAsUser"
 	case ExitNoRepository:
-		return "the store has no such repository: check its name, and that the bucket can be written"
+		return "the store has no such repository: check its name, that the bucket can be written, " +
+			"and that no lifecycle rule expires its objects"
 	case exitLocked:
 		return "somebody else has locked the repository: end that use of restic"
 	case ExitWrongPassword:
@@ -65,6 +70,9 @@ func ExplainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) 
 		return "the claim has other files, which are never overwritten: save them, and delete the claim"
 	case ExitNoRoom:
 		return "the snapshot is larger than the claim: raise spec.volume.storage, and delete the claim if it cannot grow"
+	case exitDamaged:
+		return "the repository is damaged, and its snapshots may lack files: ask the platform team to remove any lifecycle rule " +
+			"that matches it, and to rename its folder in the bucket, so that the next backup starts a new repository"
 	}
 	if exit.Reason == "OOMKilled" {
 		return "restic is out of memory: raise spec.workload.resources.limits.memory"

@@ -27,3 +27,6 @@ func (s Store) Address(repository string) string {
 	folder := strings.Trim(strings.TrimPrefix(s.DestinationPath, "s3://"), "/")
 	return fmt.Sprintf("s3:%s/%s/%s", endpoint, folder, repository)
 }
+
+// IsOnS3 reports whether the scripts can use the store.
+func (s Store) IsOnS3() bool { return strings.HasPrefix(s.DestinationPath, "s3://") }

@@ -21,6 +21,9 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 		"IngressClass of new routes, if neither they nor --steward-gateway name a Gateway")
 	flags.StringVar(&s.CertificateIssuer, "steward-certificate-issuer", "",
 		"ClusterIssuer of cert-manager for Ingresses that name none; no certificates when empty")
+	flags.Func("steward-ingress-annotation",
+		"`annotation` for the Ingresses of --steward-ingress-class, or for all without it, as key=value; may be repeated",
+		s.addIngressAnnotation)
 	flags.Var(&s.Peers, "steward-peer", peersUsage)
 	flags.StringVar(&s.WaitImage, "steward-wait-image", "",
 		"image of the operator, with which migrations and jobs wait until NetworkPolicies admit them; they do not wait when empty")
@@ -32,6 +35,10 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 		"OPERATOR_GROUP_ID of the Redis operator; a highly available cache gets no pods without it")
 	flags.StringVar(&s.BackupStore, "steward-backup-store", "",
 		"ObjectStore for backups, which must exist in each namespace with a database; no backups when empty")
+	flags.StringVar(&s.BackupServiceAccount, "steward-backup-service-account", "",
+		"ServiceAccount with which new databases and restic reach the bucket, which must exist in each namespace with either")
+	flags.BoolVar(&s.SELinux, "steward-selinux", false,
+		"give all pods of a volume one SELinux level, from the next restart of its workload; its backups wait until then")
 	flags.StringVar(&s.VolumeBackupSecret, "steward-volume-backup-secret", "",
 		"Secret with the key password for the backups of volumes, which must exist in each namespace with one; "+
 			"no such backups when empty")
@@ -59,6 +66,18 @@ func (s *Settings) setMonitoringLabels(value string) error {
 	return nil
 }
 
+func (s *Settings) addIngressAnnotation(text string) error {
+	key, value, found := strings.Cut(text, "=")
+	if !found || len(validation.IsQualifiedName(key)) > 0 {
+		return fmt.Errorf("--steward-ingress-annotation is %q: write key=value, such as kubernetes.io/ingress.class=gce", text)
+	}
+	if key == "cert-manager.io/cluster-issuer" {
+		return fmt.Errorf("--steward-ingress-annotation is %q: set --steward-certificate-issuer instead", text)
+	}
+	s.IngressAnnotations = labels.Merge(s.IngressAnnotations, labels.Set{key: value})
+	return nil
+}
+
 // Validate returns an error that begins with the flag whose value cannot be used.
 func (s *Settings) Validate() error {
 	return cmp.Or(
@@ -73,6 +92,7 @@ func (s *Settings) Validate() error {
 		checkName("--steward-certificate-issuer", s.CertificateIssuer),
 		checkImage("--steward-cache-image", s.CacheImage, DefaultCacheImage),
 		checkImage("--steward-restic-image", s.ResticImage, DefaultResticImage),
+		checkServiceAccount(s.BackupServiceAccount),
 		checkOperatorGroup(s.RedisOperatorGroup),
 		s.Prober.Check(),
 	)
@@ -98,6 +118,14 @@ func checkName(flagName, value string) error {
 func checkImage(flagName, value, example string) error {
 	if _, err := imageref.ParseNormalizedNamed(value); err != nil && value != "" {
 		return fmt.Errorf("%s is %q: write an image such as %s", flagName, value, example)
+	}
+	return nil
+}
+
+// checkServiceAccount refuses a name with a dot too, as CloudNativePG does.
+func checkServiceAccount(value string) error {
+	if value != "" && len(validation.IsDNS1123Label(value)) > 0 {
+		return fmt.Errorf("--steward-backup-service-account is %q: write a name of up to 63 lowercase letters, digits and dashes", value)
 	}
 	return nil
 }

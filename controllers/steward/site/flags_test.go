@@ -32,12 +32,14 @@ func TestStewardSite(t *testing.T) {
 		}
 	}
 	for name, arguments := range map[string]string{
-		"--steward-gateway":              "--steward-gateway=public",
-		"--steward-backup-store":         "--steward-backup-store=s3://backups",
-		"--steward-monitoring-labels":    "--steward-monitoring-labels=release",
-		"--steward-cache-image":          "--steward-cache-image=https://example.com/Valkey",
-		"--steward-prober-address":       "--steward-prober-module=steward",
-		"--steward-redis-operator-group": "--steward-redis-operator-group=a/b",
+		"--steward-backup-service-account": "--steward-backup-service-account=a.b",
+		"--steward-ingress-annotation":     "--steward-ingress-annotation=internal",
+		"--steward-gateway":                "--steward-gateway=public",
+		"--steward-backup-store":           "--steward-backup-store=s3://backups",
+		"--steward-monitoring-labels":      "--steward-monitoring-labels=release",
+		"--steward-cache-image":            "--steward-cache-image=https://example.com/Valkey",
+		"--steward-prober-address":         "--steward-prober-module=steward",
+		"--steward-redis-operator-group":   "--steward-redis-operator-group=a/b",
 	} {
 		if _, err := parse(arguments); err == nil || !strings.Contains(err.Error(), name+" is ") {
 			t.Errorf("%s: %v", name, err)
@@ -52,5 +54,15 @@ func TestLastLabelsWin(t *testing.T) {
 	}
 	if want := (map[string]string{"a": "1", "b": "2"}); !maps.Equal(settings.MonitoringLabels, want) {
 		t.Errorf("got %v, want %v", settings.MonitoringLabels, want)
+	}
+}
+
+func TestIngressAnnotationsAddUp(t *testing.T) {
+	settings, err := parse("--steward-ingress-annotation=example.com/tags=a=1,b=2 --steward-ingress-annotation=empty=")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if want := (map[string]string{"example.com/tags": "a=1,b=2", "empty": ""}); !maps.Equal(settings.IngressAnnotations, want) {
+		t.Errorf("got %v, want %v", settings.IngressAnnotations, want)
 	}
 }

@@ -10,6 +10,8 @@ type Settings struct {
 	IngressClass string
 	// CertificateIssuer is the ClusterIssuer for Ingresses that name none.
 	CertificateIssuer string
+	// IngressAnnotations are for the Ingresses of IngressClass, or for all if that is "".
+	IngressAnnotations map[string]string
 	// Peers are the programs that isolated Applications admit.
 	Peers Peers
 	// WaitImage is an image of the operator, with which migrations and jobs wait until NetworkPolicies admit them.
@@ -22,6 +24,10 @@ type Settings struct {
 	RedisOperatorGroup string
 	// BackupStore is the name of the barman-cloud plugin's ObjectStore in each namespace.
 	BackupStore string
+	// BackupServiceAccount is the ServiceAccount in each namespace with which new databases and restic reach the bucket.
+	BackupServiceAccount string
+	// SELinux gives all pods of a volume the same SELinux level.
+	SELinux bool
 	// VolumeBackupSecret is the Secret in each namespace with the password of restic. With it, the tiers back up volumes.
 	VolumeBackupSecret string
 	// ResticImage is the image that backs up and restores volumes, in place of [DefaultResticImage].

@@ -121,7 +121,7 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 		cluster.DeleteNamespace(ctx, namespace)
 
 		archives := listArchives(ctx, bucket)
-		Expect(archives).To(ConsistOf(HavePrefix("backups-shop-db-")))
+		Expect(archives).To(ConsistOf(HavePrefix("backups.shop-db-")))
 		cluster.Kubectl(ctx, "create namespace", namespace)
 		applyStore(ctx)
 		begin := time.Now()

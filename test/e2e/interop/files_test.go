@@ -103,14 +103,14 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 
 		folders := listArchives(ctx, bucket)
 		slices.Sort(folders)
-		Expect(folders).To(HaveExactElements(HavePrefix("gitea-gitea-data-"), HavePrefix("gitea-gitea-db-")))
+		Expect(folders).To(HaveExactElements(HavePrefix("gitea.gitea-db-"), HavePrefix("restic_gitea.gitea-data-")))
 		cluster.Kubectl(ctx, "create namespace", namespace)
 		cluster.Apply(ctx, namespace, cluster.Read(testdata+"store.yaml", "BUCKET", bucket))
 		setPassword(ctx, password)
 		cluster.Kubectl(ctx, "create secret generic gitea.secret-key --from-literal=SECRET_KEY="+key, "-n", namespace)
 		begin := time.Now()
-		gitea.apply(ctx, volume, volume+"    restore: {repository: "+folders[0]+"}\n",
-			"{type: postgres}", "{type: postgres, restore: {archive: "+folders[1]+"}}")
+		gitea.apply(ctx, volume, volume+"    restore: {repository: "+folders[1]+"}\n",
+			"{type: postgres}", "{type: postgres, restore: {archive: "+folders[0]+"}}")
 		gitea.await(ctx, "VolumeReady", "Ready")
 		gitea.await(ctx, "Ready", "Ready")
 		gitea.page(ctx, repository)
@@ -121,7 +121,7 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 		Expect(lost).To(BeEmpty())
 		expectAll(ctx)
 		gitea.await(ctx, "VolumeBackupReady", "Ready")
-		Expect(gitea.get(ctx).Status.Volume.Repository).NotTo(Equal(folders[0]))
+		Expect(gitea.get(ctx).Status.Volume.Repository).NotTo(Equal(folders[1]))
 	})
 
 	It("reports a wrong password, keeps serving, and catches up", func(ctx SpecContext) {

@@ -69,6 +69,15 @@ spec:
                     podAntiAffinityType: {type: string}
                     additionalPodAntiAffinity: {type: object, x-kubernetes-preserve-unknown-fields: true}
                 serviceAccountName: {type: string}
+                serviceAccountTemplate:
+                  type: object
+                  required: [metadata]
+                  properties:
+                    metadata:
+                      type: object
+                      properties:
+                        labels: {type: object, additionalProperties: {type: string}}
+                        annotations: {type: object, additionalProperties: {type: string}}
                 enableSuperuserAccess: {type: boolean}
                 inheritedMetadata: {type: object, properties: {labels: {type: object, additionalProperties: {type: string}}}}
                 enablePDB: {type: boolean}

@@ -12,6 +12,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 )
 
 // tree has files of all sorts.
@@ -158,4 +160,42 @@ func TestRestoreResumes(t *testing.T) {
 	s.Expect(killed.exitCode()).To(Equal(-1))
 	s.Expect(v.restore("")).To(Equal(0))
 	s.Expect(v.content()).To(Equal(original.content()))
+}
+
+// largestPack expands to the pack with the data of a large file, in the directory of the testbed.
+const largestPack = `"$(ls -S repository/data/*/* | head -n 1)"`
+
+func TestDamageIsNoticed(t *testing.T) {
+	s := newSite(t, 0)
+	v := s.newVolume("mkdir media; head -c 1M /dev/urandom >media/large")
+	s.Expect(v.backup()).To(Equal(0))
+	for _, damage := range []string{"truncate -s 500K ", "rm "} {
+		s.shell(s.dir, damage+largestPack)
+		damaged := s.files(s.dir + "/repository")
+		s.Expect(v.backup()).To(Equal(25), damage)
+		s.Expect(s.files(s.dir+"/repository")).To(Equal(damaged), "what is left stays")
+	}
+	s.shell(s.dir, "mv repository damaged")
+	s.Expect(v.backup()).To(Equal(0), "after the advice")
+}
+
+func TestStorageRefusesChown(t *testing.T) {
+	s := newSite(t, 0)
+	original := s.newVolume(tree + "; head -c 1M /dev/urandom >media/large; touch 'media/two\n\"lines'; chown 33 media/two*")
+	s.Expect(original.backup()).To(Equal(0))
+	// From here on, restic is root without the right to change owners.
+	s.shell(s.dir, `setpriv=$(command -v setpriv); mv bin/restic bin/real
+		printf '#!/bin/sh\nexec %s --bounding-set=-chown --inh-caps=-chown real "$@"\n' "$setpriv" >bin/restic; chmod +x bin/restic`)
+
+	restored := s.newVolume("")
+	s.Expect(restored.restore("")).To(Equal(0))
+	s.Expect(restored.report()).To(ConsistOf(restic.OwnersRefused))
+	s.Expect(restored.root + "/data/.restore/done").To(BeAnExistingFile())
+	original.change("chown -Rh 0:0 media; chmod 2750 media/program")
+	s.Expect(restored.content()).To(Equal(original.content()))
+
+	s.shell(s.dir, "rm "+largestPack)
+	incomplete := s.newVolume("")
+	s.Expect(incomplete.restore("")).To(Equal(1), "another error among the refusals")
+	s.Expect(incomplete.root + "/data/.restore/done").NotTo(BeAnExistingFile())
 }

@@ -30,6 +30,16 @@ func backupRequests() []scenario {
 			},
 		},
 		{
+			name: "restore-tried-again-with-role",
+			before: empty.and(application("shop", "tier: development, database: {restore: {archive: missing}}"),
+				patch(theDatabase, "spec: {serviceAccountTemplate: {metadata: {annotations: {role: backups}}}}")),
+			steps: steps{
+				together(patch(theShop, "spec: {database: {restore: {archive: old}}}"), annotate(theShop, steward.AnnotationReconcile, "2")),
+				ready(theShop), created(theDatabase, 1), absent("ConfigMap platform/shop.db-account"),
+				shows(theDatabase, "{.spec.serviceAccountTemplate.metadata.annotations.role}", "backups"),
+			},
+		},
+		{
 			name:   "restore-with-data-not-tried-again",
 			before: empty.and(application("shop", "database: {restore: {archive: missing}}"), filledClaim),
 			steps:  steps{tryAgain, failed, created(theDatabase, 0)},

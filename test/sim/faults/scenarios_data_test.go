@@ -61,7 +61,7 @@ func copies() []scenario {
 	services := restoreCopies(theDatabase, theQueue)
 	waits := together(says(inCopy(theShop), "Stalled", "True DataNotRestored"), absent(inCopy(theDatabase), inCopy(thePods)))
 	separate := together(
-		ready(inCopy(theShop)), archivesAs(inCopy(theDatabase), "payments-shop-db-"), archivesAs(theDatabase, "platform-shop-db-"),
+		ready(inCopy(theShop)), archivesAs(inCopy(theDatabase), "payments.shop-db-"), archivesAs(theDatabase, "platform.shop-db-"),
 		leadsTo(inCopy(databaseSecret), "shop-db-rw.payments:5432/app"), leadsTo(inCopy(cacheSecret), "shop-cache.payments.svc:6379"),
 		leadsTo(cacheSecret, "shop-cache.platform.svc:6379"))
 	fromGit := apply("{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {name: shop, namespace: payments}, " +
@@ -82,7 +82,7 @@ func copies() []scenario {
 		}},
 		{name: "copy-given-up", before: original, steps: steps{restoreCopies(theShop), waits, giveUp, ready(inCopy(theShop))}},
 		{name: "copy-from-git", before: original.and(files), steps: steps{
-			fromGit, waits, restoreCopies(theDatabase), ready(inCopy(theShop)), archivesAs(inCopy(theDatabase), "payments-shop-db-"),
+			fromGit, waits, restoreCopies(theDatabase), ready(inCopy(theShop)), archivesAs(inCopy(theDatabase), "payments.shop-db-"),
 		}},
 		{name: "copy-of-a-database-is-renewed", before: disposable, steps: steps{
 			remove(theDatabase), restoredAgain(1),

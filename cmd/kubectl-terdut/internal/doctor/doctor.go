@@ -50,6 +50,7 @@ func (s *cluster) findings() []Finding {
 	}
 	for _, check := range []func() []Finding{
 		s.unavailable, s.outdated, s.unattended, s.conflicts, s.stopped, s.storage, s.databases, s.delivery, s.unselected,
+		s.selinux,
 	} {
 		out = append(out, check()...)
 	}

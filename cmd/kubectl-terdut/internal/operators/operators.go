@@ -30,6 +30,8 @@ type Operator struct {
 	Lease       client.ObjectKey
 	// StorageClass is that of new data, or "" for the default one.
 	StorageClass string
+	// SELinux is true if the pods of a volume get one SELinux level.
+	SELinux bool
 }
 
 // List returns the operators in all namespaces.
@@ -68,6 +70,7 @@ func New(d *appsv1.Deployment) Operator {
 	flags.StringVar(&o.Lease.Namespace, "leader-election-namespace", d.Namespace, "")
 	flags.StringVar(&leaseSuffix, "lease-suffix", "", "")
 	flags.StringVar(&o.StorageClass, "steward-storage-class", "", "")
+	flags.BoolVar(&o.SELinux, "steward-selinux", false, "")
 	o.Parse(flags)
 	o.Lease.Name = lease.Name(o.Modules, leaseSuffix)
 	return o

@@ -66,5 +66,5 @@ func needsPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	}
 	runs := currentSchedule(app, snap).Status
 	hasNews := len(runs.Active) > 0 || missedBackup(app, snap) || isAfterLastSnapshot(app, snap, runs.LastSuccessfulTime)
-	return snap.Volume.Backup != nil || hasNews && !app.Spec.Suspended
+	return snap.Volume.Backup != nil || hasNews && !isPaused(app, snap)
 }

@@ -46,7 +46,7 @@ func TestRequestedBackup(t *testing.T) {
 	f.Snap.Volume.Backup = f.EndedJob("shop.backup-now", batchv1.JobComplete)
 	f.Expect(f.YAML(f.AnswerBackupRequest())).To(MatchYAML(`{
     request: "1", startTime: "2026-12-03T10:12:00Z", completionTime: "2026-12-03T10:12:00Z",
-    database: {phase: Succeeded, completionTime: "2026-12-03T10:12:00Z", folder: prod-shop-db-20261203t091200-17,
+    database: {phase: Succeeded, completionTime: "2026-12-03T10:12:00Z", folder: prod.shop-db-20261203t091200-17,
       id: 20261203T101200, version: 17},
     volume: {phase: Succeeded, completionTime: "2026-12-03T10:12:00Z", folder: ` + f.App.Status.Volume.Repository + `}}`))
 	f.Expect(f.Child(requestedJob).Object).To(BeNil())

@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -39,7 +40,7 @@ func jobOfRequest(app *v1alpha1.Application, snap *live.Snapshot, request *v1alp
 // volumeProgress returns how far the backup of the volume is.
 func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1alpha1.BackupStatus) *v1alpha1.BackupPart {
 	job := jobOfRequest(app, snap, request)
-	switch noStore := lacksVolumeStore(snap); {
+	switch obstacle := cmp.Or(lacksVolumeStore(snap), volume.AwaitSELinuxLevel(app, snap)); {
 	case live.JobCondition(job, batchv1.JobComplete) != nil:
 		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), timestamp(snap))
 		return &v1alpha1.BackupPart{Phase: v1alpha1.BackupSucceeded, CompletionTime: ended, Folder: repositoryName(app, snap)}
@@ -47,8 +48,8 @@ func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1a
 		return failedPart(snap, "its backups were turned off")
 	case app.Spec.Suspended:
 		return failedPart(snap, "the Application is suspended: remove spec.suspended, and ask again")
-	case noStore != nil:
-		return failedPart(snap, "%s", noStore.Message)
+	case obstacle != nil:
+		return failedPart(snap, "%s", obstacle.Message)
 	case repositoryName(app, snap) == "", snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase != corev1.ClaimBound:
 		return failedPart(snap, "it has no files to back up, because it is new, lost or being restored: "+seeStatus,
 			app.Namespace, app.Name)

@@ -50,7 +50,7 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 		WithTimeZone("Etc/UTC").
 		WithConcurrencyPolicy(batchv1.ForbidConcurrent).
 		WithSuccessfulJobsHistoryLimit(1).
-		WithSuspend(app.Spec.Suspended || pausesForJob).
+		WithSuspend(isPaused(app, snap) || pausesForJob).
 		WithJobTemplate(template)
 	ref := spec.VolumeBackupCronJob(app)
 	schedule := child.Child{
@@ -61,7 +61,7 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 			WithSpec(desired),
 		Needs:     []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
 		SkipApply: lacksVolumeStore(snap),
-		Stopped:   app.Spec.Suspended,
+		Stopped:   isPaused(app, snap),
 		// Deleting it deletes its runs. A run that waits for a lost claim would back up the empty successor.
 		Obsolete: existing != nil && existing != currentSchedule(app, snap),
 		Warnings: volume.ResticWarnings(app, snap),
@@ -71,6 +71,11 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 	}
 	schedule.CheckSchedule("volume.backup", times)
 	return append([]child.Child{schedule}, jobs...)
+}
+
+// isPaused reports whether no backup may start.
+func isPaused(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return app.Spec.Suspended || volume.AwaitSELinuxLevel(app, snap) != nil
 }
 
 // dueSubject returns the subject of a backup that does not wait for the schedule, or "".
@@ -94,7 +99,7 @@ func dueSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
 func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) []child.Child {
 	existing := snap.Volume.Backup
 	isBound := snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase == corev1.ClaimBound
-	canRun := isBound && repositoryName(app, snap) != "" && lacksVolumeStore(snap) == nil && !app.Spec.Suspended
+	canRun := isBound && repositoryName(app, snap) != "" && lacksVolumeStore(snap) == nil && !isPaused(app, snap)
 	if subject == "" || !canRun || existing == nil && len(currentSchedule(app, snap).Status.Active) > 0 {
 		return nil
 	}
@@ -114,7 +119,6 @@ func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, subject string) *ba
 	variables := map[string]string{
 		"KEEP":            fmt.Sprint(keep),
 		"CLAIM_NAMESPACE": app.Namespace,
-		"REPORT":          corev1.TerminationMessagePathDefault,
 	}
 	if strings.HasPrefix(subject, requestPrefix) {
 		// Snapshots are counted for each set of tags, so a pipeline's requests displace no scheduled snapshot.
@@ -125,16 +129,13 @@ func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, subject string) *ba
 		WithActiveDeadlineSeconds(int64(runTimeout.Seconds()))
 }
 
-// repositoryName returns the repository of the claim, or "" if the claim is missing, being deleted or being restored. The
-// name follows from the claim alone, so a recreated or copied claim gets a new repository, and a retained claim keeps its
-// own.
+// repositoryName returns the repository of the claim, or "" if the claim is missing, being deleted or being restored.
 func repositoryName(app *v1alpha1.Application, snap *live.Snapshot) string {
 	claim := snap.Claims[spec.Volume(app).Name]
 	if claim == nil || claim.DeletionTimestamp != nil || guard.AwaitsFiles(claim) {
 		return ""
 	}
-	created := claim.CreationTimestamp.UTC().Format("20060102t150405")
-	return fmt.Sprintf("%s-%s-%s-%.6s", app.Namespace, claim.Name, created, spec.Digest([]byte(claim.UID)))
+	return volume.Repository(app, claim)
 }
 
 // lastSnapshotTime returns when the last backup of this claim has ended according to the status, or nil.

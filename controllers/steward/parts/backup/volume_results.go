@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -86,17 +87,23 @@ func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alp
 	}
 }
 
-// VolumeAlerts returns what the alerts need to know, or nil if the volume neither has backups nor has had any.
+// VolumeAlerts returns what the alerts need to know, or nil if backups are off, or were never set up in the namespace.
 func VolumeAlerts(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
 	times := spec.VolumeBackupSchedule(app, snap.Site)
 	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" {
 		return nil
 	}
-	if lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil {
+	hasWrongStore := snap.Volume.Store != nil && !snap.Volume.Store.IsOnS3()
+	if lastSnapshotTime(app, snap) == nil && lacksVolumeStore(snap) != nil && !hasWrongStore {
 		return nil
 	}
 	since := cmp.Or(lastSnapshotTime(app, snap), &snap.ClaimOrEmpty(spec.Volume(app)).CreationTimestamp)
-	return &alerts.VolumeBackups{Schedule: times, Since: since.Time, Failed: reportedFailure(app) != nil}
+	return &alerts.VolumeBackups{
+		Schedule:     times,
+		Since:        since.Time,
+		Failed:       reportedFailure(app) != nil,
+		NeedsRestart: volume.AwaitSELinuxLevel(app, snap) != nil,
+	}
 }
 
 // volumeProblem returns why a volume that should have backups is not backed up, or nil.
@@ -109,6 +116,9 @@ func volumeProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 	}
 	if repositoryName(app, snap) == "" {
 		return spec.Progressing("%s to have its files", spec.Volume(app).Ref)
+	}
+	if problem := volume.AwaitSELinuxLevel(app, snap); problem != nil {
+		return problem
 	}
 	last := ptr.Deref(VolumeSummary(app, snap), v1alpha1.VolumeStatus{}).LastSuccessfulBackup
 	if isAfterLastSnapshot(app, snap, last) {
@@ -146,7 +156,7 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 			cause = restic.ExplainExit(snap.Site, exit)
 		}
 	}
-	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs -l %s=%s. "+
+	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs --tail=-1 -l %s=%s. "+
 		"It is tried again every %.0f minutes, or at once with %s",
 		cause, app.Namespace, v1alpha1.LabelApplication, spec.BackupLabel(app),
 		volumeRetryInterval.Minutes(), spec.RetryCommand(app))

@@ -36,7 +36,7 @@ func TestFailedBackupIsRetried(t *testing.T) {
 	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(BeNil())
 	f.App.Status.Volume = backup.VolumeSummary(f.App, f.Snap)
 	f.Expect(f.YAML(f.App.Status.Volume)).To(MatchYAML(`{
-    repository: prod-shop-data-20261203t091200-` + spec.Digest([]byte("claim"))[:6] + `,
+    repository: restic_prod.shop-data-20261203t091200-` + spec.Digest([]byte("claim"))[:6] + `,
 		snapshots: 2, firstRecoverabilityPoint: "2026-12-03T09:12:30Z", lastSuccessfulBackup: "2026-12-03T09:17:00Z"}`))
 	f.Expect(f.Child("Job shop.backup-now").Object).To(BeNil())
 	existing.Backup = nil
@@ -63,4 +63,10 @@ func TestNewClaimLeavesTheOldRepository(t *testing.T) {
 	f.Snap.Claims["shop-data"].UID = "successor"
 	f.Expect(f.Child("CronJob shop.backup").Obsolete).To(BeTrue(), "it would add an empty snapshot to the old repository")
 	f.Expect(backup.VolumeSummary(f.App, f.Snap)).To(Equal(&v1alpha1.VolumeStatus{PreviousRepository: old}))
+}
+
+func TestStoreThatIsNotOnS3RaisesAnAlert(t *testing.T) {
+	f := stewardtest.WithVolume(t, "")
+	f.Snap.Volume.Store.DestinationPath = "gs://backups"
+	f.Expect(f.Field("PrometheusRule shop", "{..alert}")).To(ContainSubstring("VolumeBackupTooOld"))
 }

@@ -27,11 +27,6 @@ func HasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
 		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
 }
 
-// archivePrefix returns what the names of the archives of the database begin with.
-func archivePrefix(app *v1alpha1.Application) string {
-	return app.Namespace + "-" + spec.Database(app).Name
-}
-
 // isArchiveOfOriginal reports whether a restored Cluster still names the archive of the Cluster that was saved. Such an
 // archive is named after another namespace, or is older than the Cluster. The archiver may be nil.
 func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archiver *cnpg.Plugin) bool {
@@ -47,7 +42,9 @@ func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archive
 		return false
 	}
 	predatesCluster := snap.ClusterOrEmpty().CreationTimestamp.Sub(begun) > maxCreationDelay
-	return match[1] != archivePrefix(app) || predatesCluster
+	name := spec.Database(app).Name
+	hasOwnName := match[1] == spec.FolderName(app.Namespace, name) || match[1] == spec.FolderName04(app.Namespace, name)
+	return !hasOwnName || predatesCluster
 }
 
 // WritesToOriginal reports whether the Cluster is a copy that still writes to the archive of its original.
@@ -81,7 +78,7 @@ func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) strin
 	if created := snap.ClusterOrEmpty().CreationTimestamp; created.After(begun) { // our clock is behind
 		begun = created.Time
 	}
-	name := archivePrefix(app) + "-" + begun.UTC().Format("20060102t150405")
+	name := spec.FolderName(app.Namespace, spec.Database(app).Name) + "-" + begun.UTC().Format("20060102t150405")
 	if major != 0 {
 		name += "-" + strconv.Itoa(major)
 	}

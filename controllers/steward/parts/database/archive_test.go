@@ -52,7 +52,7 @@ status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created,
 }
 
 func TestCopyGetsItsOwnArchive(t *testing.T) {
-	const original = "prod-shop-db-20261203t091200-17"
+	const original = "prod.shop-db-20261203t091200-17"
 	for name, c := range map[string]struct {
 		namespace string
 		// created and now count from the creation of the original.
@@ -60,10 +60,10 @@ func TestCopyGetsItsOwnArchive(t *testing.T) {
 		want         string
 	}{
 		"the original":            {"prod", time.Second, time.Hour, original},
-		"another namespace":       {"test", time.Minute, time.Minute, "test-shop-db-20261203t091300-17"},
-		"a part of the namespace": {"pro", time.Minute, time.Minute, "pro-shop-db-20261203t091300-17"},
-		"another cluster":         {"prod", time.Hour, time.Hour, "prod-shop-db-20261203t101200-17"},
-		"our clock is behind":     {"prod", time.Hour, 0, "prod-shop-db-20261203t101200-17"},
+		"another namespace":       {"test", time.Minute, time.Minute, "test.shop-db-20261203t091300-17"},
+		"a part of the namespace": {"pro", time.Minute, time.Minute, "pro.shop-db-20261203t091300-17"},
+		"another cluster":         {"prod", time.Hour, time.Hour, "prod.shop-db-20261203t101200-17"},
+		"our clock is behind":     {"prod", time.Hour, 0, "prod.shop-db-20261203t101200-17"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, "database: {version: '17'}")
@@ -85,7 +85,7 @@ func TestCopyGetsItsOwnArchive(t *testing.T) {
 }
 
 func TestRetainedCopyGetsItsOwnArchive(t *testing.T) {
-	for namespace, want := range map[string]string{"prod": "", "test": "test-shop-db-20261203t091200-17"} {
+	for namespace, want := range map[string]string{"prod": "", "test": "test.shop-db-20261203t091200-17"} {
 		f := stewardtest.New(t, "database: {version: '17'}")
 		f.Applied()
 		f.ClusterReports("pgDataImageInfo: {majorVersion: 17}")
@@ -94,4 +94,12 @@ func TestRetainedCopyGetsItsOwnArchive(t *testing.T) {
 		_, archive := database.ArchiveForRetainedCopy(f.App, f.Snap)
 		f.Expect(archive).To(Equal(want), namespace)
 	}
+}
+
+func TestArchiveOfRelease04GoesOn(t *testing.T) {
+	const name = "prod-shop-db-20261203t091200-17"
+	f := stewardtest.New(t, "database: {version: '17'}")
+	f.Exists(f.Child(stewardtest.Cluster).Object)
+	f.Snap.Database.Spec.Plugins[0].Parameters.ServerName = name
+	f.Expect(f.Field(stewardtest.Cluster, archivePath)).To(Equal(name))
 }

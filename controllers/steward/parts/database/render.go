@@ -27,6 +27,7 @@ const (
 func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	return slices.Concat(
 		renderImageCheck(app, snap, facts),
+		renderAccountRecord(app, snap),
 		renderCluster(app, snap, facts),
 		renderLogicalDatabases(app, snap, facts),
 	)
@@ -111,6 +112,7 @@ func desiredSpec(
 	desired.Plugins = backupPlugins(app, snap, previous, existing.Major(), desired.Major())
 	desired.PostgreSQL.Parameters.TrackStatements = trackStatements(app, snap, previous)
 	desired.SetMaxConnections(maxConnections(app, snap))
+	setServiceAccount(app, snap, desired, previous)
 	setRecovery(app, snap, desired, previous)
 	desired.Bootstrap.InitDB = chooseLocale(app, snap, previous)
 

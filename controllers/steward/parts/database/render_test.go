@@ -79,10 +79,10 @@ func TestFields(t *testing.T) {
 		"no store":          {"database: {}", "backupStoreExists: false", "{.spec.plugins}", ""},
 		"the store is gone": {"database: {}", archiving + "backupStoreExists: false", archivePath, "first"},
 		"backups begin later": {
-			"database: {}", existing("{imageName: 'pg:17'}"), archivePath, "prod-shop-db-20261203t091200-17",
+			"database: {}", existing("{imageName: 'pg:17'}"), archivePath, "prod.shop-db-20261203t091200-17",
 		},
 		"a major upgrade": {
-			"database: {version: '18'}", archiving, archivePath, "prod-shop-db-20261203t091200-18",
+			"database: {version: '18'}", archiving, archivePath, "prod.shop-db-20261203t091200-18",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

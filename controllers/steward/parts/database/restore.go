@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"strconv"
-	"strings"
 	"time"
 
 	"k8s.io/utils/ptr"
@@ -109,7 +108,7 @@ func foreignArchiveWarnings(app *v1alpha1.Application, snap *live.Snapshot) []st
 	if restore == nil || !ptr.Equal(restore, guard.DatabaseSource(app, snap)) {
 		return nil
 	}
-	if !archiveName.MatchString(restore.Archive) || strings.HasPrefix(restore.Archive, app.Namespace+"-") {
+	if !archiveName.MatchString(restore.Archive) || spec.IsFolderOf(app.Namespace, restore.Archive) {
 		return nil
 	}
 	return []string{fmt.Sprintf("spec.database.restore.archive %s is of another namespace, whose data this one gets: "+

@@ -38,6 +38,8 @@ func TestArchiveOfAnotherNamespace(t *testing.T) {
 		"blue-shop-db-20261203t091200-17":  true,
 		"products-shop-db-20261203t091200": true,
 		"prod-shop-db-20261203t091200-17":  false,
+		"prod-two.shop-db-20261203t091200": true,
+		"prod.two-shop-db-20261203t091200": false,
 		"prod-other-db-20261203t091200-17": false,
 		"shop-db":                          false,
 	} {

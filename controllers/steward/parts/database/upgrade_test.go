@@ -47,7 +47,7 @@ func TestUpgradeWaitsForItsImage(t *testing.T) {
 	f.Edit("suspended: true")
 	f.Expect(f.Field(stewardtest.Cluster, state+" {.metadata.annotations.cnpg\\.io/hibernation}")).To(Equal(before + " on"))
 	f.Edit("suspended: false")
-	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal(imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal(imagePrefix + "18-standard-trixie prod.shop-db-20261203t091200-18"))
 	f.Applied()
 	f.ClusterReports(reported)
 	f.Expect(f.Child(imageCheck).Object).To(BeNil())
@@ -61,7 +61,7 @@ func TestUpgradeWaitsForItsImage(t *testing.T) {
 func TestUpgradeCompletesTheOldArchive(t *testing.T) {
 	const (
 		state      = `{.metadata.annotations.cnpg\.io/hibernation} {.spec.imageName} ` + archivePath
-		of17       = imagePrefix + "17-standard-trixie prod-shop-db-20261203t091200-17"
+		of17       = imagePrefix + "17-standard-trixie prod.shop-db-20261203t091200-17"
 		hibernates = "{instances: 1, currentPrimary: a, conditions: [{type: cnpg.io/hibernation, status: 'True'}]}"
 	)
 	f := stewardtest.New(t, "database: {version: '17'}")
@@ -79,7 +79,7 @@ func TestUpgradeCompletesTheOldArchive(t *testing.T) {
 
 	f.Edit("database: {version: '18'}")
 	f.ClusterReports(hibernates)
-	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal("off " + imagePrefix + "18-standard-trixie prod-shop-db-20261203t091200-18"))
+	f.Expect(f.Field(stewardtest.Cluster, state)).To(Equal("off " + imagePrefix + "18-standard-trixie prod.shop-db-20261203t091200-18"))
 }
 
 func TestUpgradeFromACatalog(t *testing.T) {

@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"maps"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -48,7 +49,7 @@ func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 		ImageCatalogRef:      original.ImageCatalogRef,
 		Resources:            original.Resources,
 		Storage:              original.Storage,
-		ServiceAccountName:   original.ServiceAccountName,
+		ServiceAccountName:   copyAccount(snap),
 		SmartShutdownTimeout: 1,
 	}}
 	desired.Inherited.Labels = markerLabels(app)
@@ -57,6 +58,16 @@ func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 	desired.SetMaxConnections(max(original.MaxConnections(), database.ArchivedMaxConnections(app, archive)))
 	desired.RecoverFrom(store, archive)
 	return desired
+}
+
+// copyAccount returns the ServiceAccount of the database if that may have an IAM role, or "". A copy of its template would
+// not do, because a role trusts an account by its name.
+func copyAccount(snap *live.Snapshot) string {
+	original := &snap.Database.Spec
+	if original.ServiceAccountTemplate != nil || snap.Site.BackupServiceAccount != "" {
+		return cmp.Or(original.ServiceAccountName, snap.Database.Name)
+	}
+	return original.ServiceAccountName
 }
 
 // copyRef returns the Cluster that a drill restores.

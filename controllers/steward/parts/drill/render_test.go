@@ -106,3 +106,18 @@ func TestDrillScript(t *testing.T) {
 		f.Expect(run(drill.CheckJob(f.App), 1, "secret")).To(Equal(want), query)
 	}
 }
+
+func TestCopyUsesTheAccountOfTheDatabase(t *testing.T) {
+	for inputs, want := range map[string]string{
+		"": "",
+		"database: {spec: {serviceAccountName: backups}}": "backups",
+		"database: {spec: {serviceAccountTemplate: {}}}":  "shop-db",
+		"site: {backupServiceAccount: later}":             "shop-db",
+	} {
+		f := newDrillFixture(t)
+		f.Given(inputs)
+		restored := apply.As[cnpg.Cluster](drill.Render(f.App, f.Snap, drill.CopyRef(f.App), "run"))
+		f.Expect(restored.Spec.ServiceAccountName).To(Equal(want), inputs)
+		f.Expect(restored.Spec.ServiceAccountTemplate).To(BeNil(), "CloudNativePG refuses both at once")
+	}
+}

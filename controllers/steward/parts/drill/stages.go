@@ -123,7 +123,7 @@ func (m *machine) restore() {
 	if restored.Failed || phases[corev1.PodFailed] >= restoreAttempts && phases[corev1.PodSucceeded] == 0 {
 		m.fail(v1alpha1.ReasonRestoreFailed, "%s cannot be restored. Check that the bucket answers. If it does, the last backup "+
 			"may be damaged: take a new one with kubectl terdut backup -n %s %s. "+
-			"While a drill runs, kubectl -n %[2]s logs -l cnpg.io/cluster=%[4]s --all-containers shows the cause",
+			"While a drill runs, kubectl -n %[2]s logs --tail=-1 -l cnpg.io/cluster=%[4]s --all-containers shows the cause",
 			m.Archive, m.app.Namespace, m.app.Name, restored.Name)
 	}
 }

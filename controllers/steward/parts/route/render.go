@@ -3,6 +3,7 @@ package route
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -127,6 +128,9 @@ func renderIngress(
 ) child.Child {
 	wanted := app.Spec.Route
 	ingress := route.RenderIngress(config, class)
+	if snap.Site.IngressClass == "" || snap.Site.IngressClass == class { // they could make an internal class public
+		ingress.WithAnnotations(snap.Site.IngressAnnotations)
+	}
 	if wanted.IngressClass == "" {
 		ingress.WithAnnotations(map[string]string{annotationSiteDefault: "true"})
 	}
@@ -143,6 +147,10 @@ func renderIngress(
 		c.Obsolete = *existing.Spec.IngressClassName != class
 	}
 	c.Warnings = ingressWarnings(wanted)
+	if !hasTLS(app, snap, facts) && slices.ContainsFunc(wanted.Hostnames, snap.Site.Prober.MayProbe) {
+		c.Warnings = append(c.Warnings, "the Ingress has no certificate, so the check from outside uses HTTP and takes a redirect "+
+			"for success: if TLS ends at a load balancer, probe the HTTPS address yourself, or set spec.route.certificateIssuer")
+	}
 	return c
 }
 

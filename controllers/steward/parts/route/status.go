@@ -83,6 +83,10 @@ func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	switch issuer := certificateIssuer(app, snap.Site); {
 	case facts.HasCertificate:
 		return fmt.Sprintf("%s, and its certificate is in Secret %s", message, secret), nil
+	case issuer != "" && snap.Network.Sandbox:
+		return "", status.Waiting("", v1alpha1.ReasonCertificateMissing,
+			"%s waits for Secret %s from ClusterIssuer %s: if that lasts, ask the platform team to check cert-manager. "+
+				"An HTTP-01 solver needs serviceType: ClusterIP, because a sandbox admits no NodePort", ref, secret, issuer)
 	case issuer != "":
 		return "", status.Waiting("", v1alpha1.ReasonCertificateMissing,
 			"%s waits for Secret %s from ClusterIssuer %s: if that lasts, "+

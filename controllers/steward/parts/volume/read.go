@@ -48,7 +48,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	}
 	hasStore := backsUp && snap.Volume.Store != nil && snap.Volume.HasPassword
 	snap.Volume.Schedule, _ = load(spec.VolumeBackupCronJob(app), hasStore).(*batchv1.CronJob)
-	pausedForJob := snap.Volume.Schedule != nil && live.IsStopped(snap.Volume.Schedule) && !app.Spec.Suspended
+	pausedForJob := snap.Volume.Schedule != nil && live.IsStopped(snap.Volume.Schedule) &&
+		!app.Spec.Suspended && AwaitSELinuxLevel(app, snap) == nil
 	snap.Volume.Backup, _ = load(spec.VolumeBackupJob(app), pausedForJob).(*batchv1.Job)
 	snap.Volume.Restore, _ = load(spec.VolumeRestoreJob(app), restores).(*batchv1.Job)
 	hasLostClaim := snap.Claims[spec.Volume(app).Name] == nil && app.Status.Volume != nil

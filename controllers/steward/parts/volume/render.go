@@ -3,6 +3,7 @@ package volume
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
@@ -25,12 +26,16 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		return nil
 	}
 	keys := guard.NextKeyAnnotations(app, snap, snap.ClaimOrEmpty(volume).Annotations)
-	claim := Claim(app, snap, volume, app.Spec.Volume.Storage, labels.Merge(keys, restoreAnnotations(app, snap)))
+	annotations := labels.Merge(keys, restoreAnnotations(app, snap))
+	if existing := snap.Claims[volume.Name]; existing == nil || existing.Annotations[annotationPrefixed] == "true" {
+		annotations[annotationPrefixed] = "true"
+	}
+	claim := Claim(app, snap, volume, app.Spec.Volume.Storage, annotations)
 	claim.SkipApply = cmp.Or(guard.LostVolume(app, snap), claim.SkipApply, cannotCreateClaim(app, snap, choice))
 	claim.SkipApply = cmp.Or(guard.WrongKey(app, snap, volume), claim.SkipApply)
 	claim.Warnings = append(claim.Warnings, guard.RestoredKeyWarnings(app, snap, volume)...)
 	claim.NotReady = guard.UnsharedClaim(app, snap)
-	claim.Warnings = append(claim.Warnings, restoreWarnings(app, snap)...)
+	claim.Warnings = slices.Concat(claim.Warnings, restoreWarnings(app, snap), ownerWarnings(app, snap))
 	return []child.Child{claim}
 }
 

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -38,7 +37,7 @@ func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
 		cause = "the operator is installed without backupStore or volumeBackupSecret"
 	case snap.Volume.Store == nil:
 		cause = fmt.Sprintf("the namespace has no ObjectStore %q", settings.BackupStore)
-	case !strings.HasPrefix(snap.Volume.Store.DestinationPath, "s3://"):
+	case !snap.Volume.Store.IsOnS3():
 		cause = fmt.Sprintf("ObjectStore %q is not on S3", settings.BackupStore)
 	case !snap.Volume.HasPassword:
 		cause = fmt.Sprintf("the namespace has no Secret %q with the key %q", settings.VolumeBackupSecret, site.ResticPasswordKey)
@@ -71,7 +70,7 @@ func ResticJob(
 		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", spec.AnnotationMadeFor: repository})
 	pod := template.Spec.
 		WithRestartPolicy(corev1.RestartPolicyNever).
-		WithServiceAccountName(app.Name).
+		WithServiceAccountName(cmp.Or(snap.Site.BackupServiceAccount, app.Name)).
 		WithImagePullSecrets(child.LocalReferences(workload.ImagePullSecrets)...).
 		WithVolumes(corev1ac.Volume().WithName("tmp").WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
 	user := resticUser(app, snap)
@@ -91,6 +90,7 @@ func ResticJob(
 	process := spec.Process{Ref: kinds.Job.Named(label), Application: app, Workload: workload}
 	child.SetScheduling(app, pod, process, defaults.Latest)
 	child.AttachVolume(app, template, spec.IsPinned(&app.Spec) || guard.UnsharedClaim(app, snap) != nil)
+	setLevel(template, cmp.Or(currentLevel(app, snap), wantedLevel(app, snap)))
 
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(child.IgnoreEvictions())
 }
@@ -134,7 +134,13 @@ func resticEnv(
 			env = append(env, child.SecretEnv(name, source.Name, source.Key))
 		}
 	}
-	values := map[string]string{"RESTIC_REPOSITORY": store.Address(repository), "TMPDIR": "/tmp", "PATIENCE": "30"}
+	values := map[string]string{
+		"RESTIC_REPOSITORY": store.Address(repository),
+		"TMPDIR":            "/tmp",
+		"PATIENCE":          "30",
+		"REPORT":            corev1.TerminationMessagePathDefault,
+		"GOMAXPROCS":        "2", // restic's memory grows with the cores that it uses
+	}
 	maps.Copy(values, variables)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		env = append(env, child.LiteralEnv(name, values[name]))
@@ -153,7 +159,8 @@ func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRe
 			limits[name] = limit
 		}
 	}
-	requests := corev1.ResourceList{corev1.ResourceMemory: resource.MustParse("128Mi")}
+	// The pod must fit on the node of the volume, however full that is. Without an explicit 0, a quota would refuse it.
+	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("0"), corev1.ResourceMemory: resource.MustParse("128Mi")}
 	return child.Requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, defaults.Latest)
 }
 
@@ -178,8 +185,15 @@ func OneShotJob(
 	}
 	if existing != nil {
 		hasSucceeded := live.JobCondition(existing, batchv1.JobComplete) != nil
-		isOutdated := existing.Annotations[defaults.AnnotationTemplateHash] != hash && !hasSucceeded
+		isOutdated := existing.Annotations[defaults.AnnotationTemplateHash] != hash && !hasSucceeded && !runsEarlierScript(existing, desired)
 		job.Obsolete = existing.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, existing)
 	}
 	return job
+}
+
+// runsEarlierScript reports whether a Job of an earlier release is under way. An upgrade does not interrupt it.
+func runsEarlierScript(existing *batchv1.Job, desired *batchv1ac.JobSpecApplyConfiguration) bool {
+	return !live.JobHasEnded(existing) && slices.ContainsFunc(existing.Spec.Template.Spec.Containers, func(c corev1.Container) bool {
+		return c.Name == restic.Container && !slices.Equal(c.Command, desired.Template.Spec.Containers[0].Command)
+	})
 }

@@ -52,3 +52,43 @@ s3Credentials: {accessKeyId: {name: bucket, key: id}}`)
 		f.Expect(f.Field("Job shop.restore", path)).To(Equal(want), path)
 	}
 }
+
+func TestResticUsesTheAccountOfTheSite(t *testing.T) {
+	f := stewardtest.WithVolume(t, "restore: {repository: prod-old}")
+	f.Snap.Site.BackupServiceAccount = "backups"
+	for name, want := range map[string]string{"Job shop.restore": "backups", "CronJob shop.backup": "backups", "Deployment shop": "shop"} {
+		f.Expect(f.Field(name, "{..serviceAccountName}")).To(Equal(want), name)
+	}
+}
+
+func TestUpgradeLetsARestoreEnd(t *testing.T) {
+	f := stewardtest.WithVolume(t, "restore: {repository: prod-old}")
+	job := f.EndedJob("shop.restore", batchv1.JobFailed)
+	job.Spec.Template.Spec.Containers[0].Command[2] = "an earlier script"
+	job.Annotations["platform.steward.sh/template-hash"] = "earlier"
+	f.Snap.Volume.Restore = job
+	f.Expect(f.Child("Job shop.restore").Obsolete).To(BeTrue(), "it has failed")
+	job.Status.Conditions = nil
+	f.Expect(f.Child("Job shop.restore").Obsolete).To(BeFalse(), "it runs")
+	f.Edit("volume: {restore: {repository: prod-other}}")
+	f.Expect(f.Child("Job shop.restore").Obsolete).To(BeTrue(), "it was corrected")
+}
+
+func TestRefusedOwnersAreReported(t *testing.T) {
+	f := stewardtest.WithVolume(t, "restore: {repository: restic_prod.old}")
+	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobComplete)
+	f.ResticExits(f.Snap.Volume.Restore, 0, restic.OwnersRefused)
+	f.Expect(f.Child("PersistentVolumeClaim shop-data").Warnings).To(ConsistOf(ContainSubstring("without their owners")))
+}
+
+func TestClaimKeepsItsRepository(t *testing.T) {
+	f := stewardtest.WithVolume(t, "")
+	claim := f.Snap.Claims["shop-data"]
+	repository := func() string {
+		claim.Annotations = apply.As[corev1.PersistentVolumeClaim](f.Child("PersistentVolumeClaim shop-data").Object).Annotations
+		return f.Field("CronJob shop.backup", `{..env[?(@.name=="RESTIC_REPOSITORY")].value}`)
+	}
+	f.Expect(repository()).To(HaveSuffix("/restic_prod.shop-data-20261203t091200-dd1b3c"))
+	claim.Annotations = nil
+	f.Expect(repository()).To(HaveSuffix("/prod-shop-data-20261203t091200-dd1b3c"), "a claim of 0.4")
+}

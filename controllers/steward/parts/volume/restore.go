@@ -62,7 +62,8 @@ func RenderRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child
 		job.SkipApply = noStore
 	case existing == nil:
 		job.SkipApply = awaitPodsEnded(app, false, snap.Volume.Pods)
-	case live.JobCondition(existing, batchv1.JobFailed) != nil && existing.Annotations[annotationClaimSize] != size:
+	case existing.Annotations[guard.AnnotationRestore] != guard.FormatRestore(source),
+		live.JobCondition(existing, batchv1.JobFailed) != nil && existing.Annotations[annotationClaimSize] != size:
 		job.Obsolete = true
 	}
 	return []child.Child{job}
@@ -120,7 +121,7 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	switch {
 	case restore == nil:
 		return nil
-	case guard.RestoresVolume(app, snap) && !strings.HasPrefix(restore.Repository, app.Namespace+"-"):
+	case guard.RestoresVolume(app, snap) && !spec.IsFolderOf(app.Namespace, strings.TrimPrefix(restore.Repository, repositoryPrefix)):
 		return []string{fmt.Sprintf("spec.volume.restore.repository %s is not of this namespace, which gets its files: "+
 			"unless that is intended, correct it", restore.Repository)}
 	case claim == nil, guard.RestoresVolume(app, snap):
@@ -133,4 +134,16 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	}
 	return []string{fmt.Sprintf("the volume was restored from %s: remove spec.volume.restore, which is not used again",
 		restore.Repository)}
+}
+
+// ownerWarnings returns a warning if the restore has ended without the owners of the files.
+func ownerWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
+	attempts := guard.RestoreAttempts(app, snap)
+	for i := range attempts {
+		if exit := restic.ExitOf(&attempts[i]); exit != nil && exit.Message == restic.OwnersRefused {
+			return []string{"the files were restored without their owners, because the storage refuses chown: " +
+				"check that the workload can read and write them"}
+		}
+	}
+	return nil
 }

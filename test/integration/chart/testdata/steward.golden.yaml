@@ -1157,6 +1157,7 @@ spec:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
             - --modules=steward
+            - --steward-backup-service-account=backups
             - --steward-backup-store=backups
             - --steward-cache-image=registry.example.com/valkey:9.1
             - --steward-certificate-issuer=letsencrypt
@@ -1165,8 +1166,10 @@ spec:
             - --steward-monitoring-labels=release=prometheus,team=platform
             - --steward-redis-operator-group=main
             - --steward-restic-image=registry.example.com/restic:0.18.1
+            - --steward-selinux=true
             - --steward-shared-storage-class=nfs
             - --steward-volume-backup-secret=restic
+            - "--steward-ingress-annotation=alb.ingress.kubernetes.io/listen-ports=[{\"HTTP\": 80}, {\"HTTPS\": 443}]"
             - --steward-peer=gateway:infra:app=traefik
             - --steward-peer=gateway:edge:app.kubernetes.io/name=envoy,tier=public
             - --steward-peer=prometheus:none

@@ -12,6 +12,9 @@ modules:
           - {namespace: edge, podLabels: {app.kubernetes.io/name: envoy, tier: public}}
         prometheus: none
       backupStore: backups
+      backupServiceAccount: backups
+      selinux: true
+      ingressAnnotations: {alb.ingress.kubernetes.io/listen-ports: '[{"HTTP": 80}, {"HTTPS": 443}]'}
       volumeBackupSecret: restic
       resticImage: registry.example.com/restic:0.18.1
       sharedStorageClass: nfs

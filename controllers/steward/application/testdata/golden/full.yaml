@@ -29,7 +29,7 @@ spec:
     name: barman-cloud.cloudnative-pg.io
     parameters:
       barmanObjectName: backups
-      serverName: prod-shop-db-20261203t091200-17
+      serverName: prod.shop-db-20261203t091200-17
   postgresql:
     parameters:
       shared_buffers: 512MB

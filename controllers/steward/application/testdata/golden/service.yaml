@@ -28,7 +28,7 @@ spec:
     name: barman-cloud.cloudnative-pg.io
     parameters:
       barmanObjectName: backups
-      serverName: prod-shop-db-20261203t091200
+      serverName: prod.shop-db-20261203t091200
   postgresql:
     parameters:
       pg_stat_statements.track: top
@@ -301,6 +301,7 @@ metadata:
   annotations:
     platform.steward.sh/defaults: "2"
     platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/prefixed-repository: "true"
     platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/managed-by: terdut-operator

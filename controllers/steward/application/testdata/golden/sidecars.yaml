@@ -5,6 +5,7 @@ metadata:
   annotations:
     platform.steward.sh/defaults: "2"
     platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/prefixed-repository: "true"
     platform.steward.sh/secret-filled: "true"
   labels:
     app.kubernetes.io/managed-by: terdut-operator

@@ -28,7 +28,7 @@ spec:
     name: barman-cloud.cloudnative-pg.io
     parameters:
       barmanObjectName: backups
-      serverName: prod-shop-db-20261203t091200
+      serverName: prod.shop-db-20261203t091200
   postgresql:
     parameters:
       shared_buffers: 128MB

@@ -32,7 +32,7 @@ apiVersion: postgresql.cnpg.io/v1
 kind: Backup
 metadata:
   annotations:
-    platform.steward.sh/made-for: backups/prod-shop-db-20261203t091200-17
+    platform.steward.sh/made-for: backups/prod.shop-db-20261203t091200-17
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -56,7 +56,7 @@ apiVersion: postgresql.cnpg.io/v1
 kind: Backup
 metadata:
   annotations:
-    platform.steward.sh/made-for: request 011ac006e95f049a backups/prod-shop-db-20261203t091200-17
+    platform.steward.sh/made-for: request 011ac006e95f049a backups/prod.shop-db-20261203t091200-17
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator

@@ -11,7 +11,7 @@ apiVersion: batch/v1
 kind: CronJob
 metadata:
   annotations:
-    platform.steward.sh/made-for: prod-shop-data-20261203t091200-dd1b3c
+    platform.steward.sh/made-for: restic_prod.shop-data-20261203t091200-dd1b3c
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -42,7 +42,7 @@ spec:
           annotations:
             linkerd.io/inject: disabled
             platform.steward.sh/defaults: "3"
-            platform.steward.sh/made-for: prod-shop-data-20261203t091200-dd1b3c
+            platform.steward.sh/made-for: restic_prod.shop-data-20261203t091200-dd1b3c
           labels:
             app.kubernetes.io/instance: shop
             app.kubernetes.io/managed-by: terdut-operator
@@ -82,10 +82,15 @@ spec:
               + 1))\n\tdone\n\treturn $code\n}\n\n[ \"$POD_NAMESPACE\" = \"$CLAIM_NAMESPACE\"
               ] || exit 20 # a copy of this Job must not touch the repository of the
               original\nrun timeout \"$PATIENCE\" restic init >/dev/null 2>&1  # it
-              fails for a repository that exists\nreach\n\nlocking backup --host volume
-              --exclude \"${PWD%/}/data/lost+found\" --exclude \"${PWD%/}/data/.restore\"
-              data >\"$TMPDIR/log\"\nresult=$?\ncat \"$TMPDIR/log\"\ncase $result
-              in\n0) locking tag --add \"${TAGS:-complete}\" \"$(awk '$1 == \"snapshot\"
+              fails for a repository that exists\nreach\n\n# A snapshot reuses data
+              without reading it, so the check comes first. Failed runs then displace
+              no intact snapshot either.\nrun restic --no-lock check --quiet --with-cache
+              2>\"$TMPDIR/errors\"\nresult=$?\ncat \"$TMPDIR/errors\" >&2\nif [ $result
+              != 0 ]; then\n\tgrep -q 'repository contains errors' \"$TMPDIR/errors\"
+              && exit 25\n\texit $result\nfi\n\nlocking backup --host volume --exclude
+              \"${PWD%/}/data/lost+found\" --exclude \"${PWD%/}/data/.restore\" data
+              >\"$TMPDIR/log\"\nresult=$?\ncat \"$TMPDIR/log\"\ncase $result in\n0)
+              locking tag --add \"${TAGS:-complete}\" \"$(awk '$1 == \"snapshot\"
               && $3 == \"saved\" { print $2 }' \"$TMPDIR/log\")\" || exit ;;\n3) ;;
               # a snapshot with unread files has no tag: it is never restored, and
               displaces no complete one\n*) exit $result ;;\nesac\nlocking forget
@@ -105,6 +110,8 @@ spec:
                   fieldPath: metadata.namespace
             - name: CLAIM_NAMESPACE
               value: prod
+            - name: GOMAXPROCS
+              value: "2"
             - name: KEEP
               value: "14"
             - name: PATIENCE
@@ -112,14 +119,14 @@ spec:
             - name: REPORT
               value: /dev/termination-log
             - name: RESTIC_REPOSITORY
-              value: s3:https://s3.amazonaws.com/unknown/prod-shop-data-20261203t091200-dd1b3c
+              value: s3:https://s3.amazonaws.com/unknown/restic_prod.shop-data-20261203t091200-dd1b3c
             - name: TMPDIR
               value: /tmp
             image: docker.io/restic/restic:0.18.1
             name: restic
             resources:
               requests:
-                cpu: 100m
+                cpu: "0"
                 memory: 128Mi
             securityContext:
               allowPrivilegeEscalation: false
@@ -164,8 +171,9 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
-    platform.steward.sh/made-for: prod-shop-data-20261203t091200-dd1b3c request 011ac006e95f049a
-    platform.steward.sh/template-hash: 9af48caa1de368d4
+    platform.steward.sh/made-for: restic_prod.shop-data-20261203t091200-dd1b3c request
+      011ac006e95f049a
+    platform.steward.sh/template-hash: b01448a8b7e98a4a
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -190,7 +198,7 @@ spec:
       annotations:
         linkerd.io/inject: disabled
         platform.steward.sh/defaults: "3"
-        platform.steward.sh/made-for: prod-shop-data-20261203t091200-dd1b3c
+        platform.steward.sh/made-for: restic_prod.shop-data-20261203t091200-dd1b3c
       labels:
         app.kubernetes.io/instance: shop
         app.kubernetes.io/managed-by: terdut-operator
@@ -229,15 +237,20 @@ spec:
           tries=$((tries + 1))\n\tdone\n\treturn $code\n}\n\n[ \"$POD_NAMESPACE\"
           = \"$CLAIM_NAMESPACE\" ] || exit 20 # a copy of this Job must not touch
           the repository of the original\nrun timeout \"$PATIENCE\" restic init >/dev/null
-          2>&1  # it fails for a repository that exists\nreach\n\nlocking backup --host
-          volume --exclude \"${PWD%/}/data/lost+found\" --exclude \"${PWD%/}/data/.restore\"
-          data >\"$TMPDIR/log\"\nresult=$?\ncat \"$TMPDIR/log\"\ncase $result in\n0)
-          locking tag --add \"${TAGS:-complete}\" \"$(awk '$1 == \"snapshot\" && $3
-          == \"saved\" { print $2 }' \"$TMPDIR/log\")\" || exit ;;\n3) ;; # a snapshot
-          with unread files has no tag: it is never restored, and displaces no complete
-          one\n*) exit $result ;;\nesac\nlocking forget --quiet --group-by tags --keep-last
-          \"$KEEP\" --prune || exit\nlist\nawk 'NR == 1 { first = $2 } END { print
-          NR, first }' \"$TMPDIR/list\" >\"$REPORT\"\nexit $result\n"
+          2>&1  # it fails for a repository that exists\nreach\n\n# A snapshot reuses
+          data without reading it, so the check comes first. Failed runs then displace
+          no intact snapshot either.\nrun restic --no-lock check --quiet --with-cache
+          2>\"$TMPDIR/errors\"\nresult=$?\ncat \"$TMPDIR/errors\" >&2\nif [ $result
+          != 0 ]; then\n\tgrep -q 'repository contains errors' \"$TMPDIR/errors\"
+          && exit 25\n\texit $result\nfi\n\nlocking backup --host volume --exclude
+          \"${PWD%/}/data/lost+found\" --exclude \"${PWD%/}/data/.restore\" data >\"$TMPDIR/log\"\nresult=$?\ncat
+          \"$TMPDIR/log\"\ncase $result in\n0) locking tag --add \"${TAGS:-complete}\"
+          \"$(awk '$1 == \"snapshot\" && $3 == \"saved\" { print $2 }' \"$TMPDIR/log\")\"
+          || exit ;;\n3) ;; # a snapshot with unread files has no tag: it is never
+          restored, and displaces no complete one\n*) exit $result ;;\nesac\nlocking
+          forget --quiet --group-by tags --keep-last \"$KEEP\" --prune || exit\nlist\nawk
+          'NR == 1 { first = $2 } END { print NR, first }' \"$TMPDIR/list\" >\"$REPORT\"\nexit
+          $result\n"
         env:
         - name: RESTIC_PASSWORD
           valueFrom:
@@ -251,6 +264,8 @@ spec:
               fieldPath: metadata.namespace
         - name: CLAIM_NAMESPACE
           value: prod
+        - name: GOMAXPROCS
+          value: "2"
         - name: KEEP
           value: "14"
         - name: PATIENCE
@@ -258,7 +273,7 @@ spec:
         - name: REPORT
           value: /dev/termination-log
         - name: RESTIC_REPOSITORY
-          value: s3:https://s3.amazonaws.com/unknown/prod-shop-data-20261203t091200-dd1b3c
+          value: s3:https://s3.amazonaws.com/unknown/restic_prod.shop-data-20261203t091200-dd1b3c
         - name: TAGS
           value: complete,requested
         - name: TMPDIR
@@ -267,7 +282,7 @@ spec:
         name: restic
         resources:
           requests:
-            cpu: 100m
+            cpu: "0"
             memory: 128Mi
         securityContext:
           allowPrivilegeEscalation: false

@@ -6,6 +6,7 @@ metadata:
   annotations:
     platform.steward.sh/defaults: "2"
     platform.steward.sh/deletion-policy: Retain
+    platform.steward.sh/prefixed-repository: "true"
     platform.steward.sh/restore: staging-old 2026-12-01T10:00:00+01:00
     platform.steward.sh/restore-state: pending
     platform.steward.sh/secret-filled: "true"
@@ -38,7 +39,7 @@ metadata:
     platform.steward.sh/claim-size: 1073741824 1073741824
     platform.steward.sh/made-for: claim
     platform.steward.sh/restore: staging-old 2026-12-01T10:00:00+01:00
-    platform.steward.sh/template-hash: 15561b2cf2cec970
+    platform.steward.sh/template-hash: db3c104969d03492
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -115,11 +116,18 @@ spec:
           && echo \"$SOURCE\" >data/.restore/begun && sync || exit 1\n# Without a
           lock, it writes nothing into the repository, which may be that of a running
           original.\nrun restic --no-lock restore \"$snapshot:/data\" --target data
-          --sparse --delete \\\n\t--exclude /lost+found --exclude /.restore --include-xattr
-          'user.*' 2>\"$TMPDIR/errors\"\nresult=$?\ncat \"$TMPDIR/errors\" >&2\nif
-          [ $result != 0 ]; then\n\tgrep -q -e 'no space left on device' -e 'quota
-          exceeded' \"$TMPDIR/errors\" && exit 24\n\texit $result\nfi\nsync && mv
-          data/.restore/begun data/.restore/done && sync\n"
+          --sparse --delete --json --quiet \\\n\t--exclude /lost+found --exclude /.restore
+          --include-xattr 'user.*' 2>\"$TMPDIR/errors\"\nresult=$?\n# EFS and NFS
+          with root_squash refuse chown. restic goes on after each error, and counts
+          them when it has reached the end.\nrefusal='\"message\":\"lchown .*: (operation
+          not (permitted|supported)|permission denied|invalid argument)\"[}]'\nrefused=$(grep
+          -cE \"$refusal\" \"$TMPDIR/errors\")\nif [ $result = 1 ] && tail -n 1 \"$TMPDIR/errors\"
+          | grep -q \"There were $refused errors\"; then\n\techo \"the storage has
+          refused the owners of $refused files\"\n\tprintf owners-refused >\"$REPORT\"\nelif
+          [ $result != 0 ]; then\n\tgrep -vE \"$refusal\" \"$TMPDIR/errors\" >&2\n\tgrep
+          -q -e 'no space left on device' -e 'quota exceeded' \"$TMPDIR/errors\" &&
+          exit 24\n\texit $result\nfi\nsync && mv data/.restore/begun data/.restore/done
+          && sync\n"
         env:
         - name: RESTIC_PASSWORD
           valueFrom:
@@ -131,8 +139,12 @@ spec:
             fieldRef:
               apiVersion: v1
               fieldPath: metadata.namespace
+        - name: GOMAXPROCS
+          value: "2"
         - name: PATIENCE
           value: "30"
+        - name: REPORT
+          value: /dev/termination-log
         - name: RESTIC_REPOSITORY
           value: s3:https://s3.amazonaws.com/unknown/staging-old
         - name: SOURCE
@@ -145,7 +157,7 @@ spec:
         name: restic
         resources:
           requests:
-            cpu: 100m
+            cpu: "0"
             memory: 128Mi
         securityContext:
           allowPrivilegeEscalation: false

@@ -152,7 +152,7 @@ spec:
       name: barman-cloud.cloudnative-pg.io
       parameters:
         barmanObjectName: backups
-        serverName: prod-shop-db-20261203t091200-17
+        serverName: prod.shop-db-20261203t091200-17
   imageName: ghcr.io/cloudnative-pg/postgresql:17-standard-trixie
   inheritedMetadata:
     labels:
