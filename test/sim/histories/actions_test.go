@@ -39,10 +39,16 @@ var actions = map[string]func(r *run, args []string){
 	"begin":     func(r *run, args []string) { r.cluster.conditions.Insert(args[0]) },
 	"end":       func(r *run, args []string) { r.cluster.conditions.Delete(args[0]) },
 	"crash":     func(r *run, args []string) { r.crashIn = atoi(args[0]) },
+	"config":    (*run).setConfig,
+	"strip":     (*run).stripAnnotations,
+	"uninstall": (*run).uninstall,
 	"cron":      func(r *run, _ []string) { r.cluster.startCronJobs() },
 }
 
 func (r *run) take(s step) {
+	if r.deleted {
+		return
+	}
 	r.log("STEP %s", s)
 	plan := r.planFor(s)
 	actions[s.verb](r, s.args)
@@ -105,6 +111,7 @@ func (r *run) revert(args []string) {
 // setSpec replaces the spec, unless the API server refuses it.
 func (r *run) setSpec(spec map[string]any) {
 	app := r.find("Application shop").DeepCopy()
+	r.oracle.specChanges(spec)
 	app.Object["spec"] = runtime.DeepCopyJSON(spec)
 	err := r.user.Update(ctx, app)
 	if apierrors.IsInvalid(err) {
@@ -128,6 +135,31 @@ func (r *run) annotate(name, value string) {
 	}
 	must(r.user.Update(ctx, app))
 	r.oracle.requests++
+	r.oracle.rejected = ""
+	r.oracle.cut = ""
+}
+
+// stripAnnotations removes all annotations of an object.
+func (r *run) stripAnnotations(args []string) {
+	o := r.find(args[0]).DeepCopy()
+	if o == nil {
+		return
+	}
+	o.SetAnnotations(nil)
+	must(r.user.Update(ctx, o))
+	r.oracle.requests++
+	r.oracle.rejected = ""
+	r.oracle.forgot = r.oracle.forgot || o.GetKind() == "Deployment"
+}
+
+// teamConfig is the name of a ConfigMap that people write.
+const teamConfig = "settings"
+
+// setConfig gives that ConfigMap a value.
+func (r *run) setConfig(args []string) {
+	config := r.find("ConfigMap " + teamConfig).DeepCopy()
+	config.Object["data"] = map[string]any{"MODE": args[0]}
+	must(r.user.Update(ctx, config))
 }
 
 func (r *run) askToReconcile() {

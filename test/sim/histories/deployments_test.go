@@ -50,6 +50,16 @@ func (s *replicaSet) count() (active, ready int32) {
 	return active, ready
 }
 
+// available returns the number of pods that have been ready for long enough.
+func (s *replicaSet) available() (n int32) {
+	for _, p := range s.pods {
+		if p.available && !p.terminates() && !p.gone {
+			n++
+		}
+	}
+	return n
+}
+
 func (d *deployment) replicas() int32 { return ptr.Deref(d.Spec.Replicas, 1) }
 
 func (d *deployment) recreates() bool {
@@ -101,6 +111,11 @@ func (c *cluster) syncDeployment(o *unstructured.Unstructured) {
 			d.current = &replicaSet{template: template, spec: &d.Spec.Template.Spec, hash: fmt.Sprint("t", len(d.sets))}
 			d.sets = append(d.sets, d.current)
 			d.setProgress(corev1.ConditionTrue, "NewReplicaSetCreated")
+		}
+	}
+	for _, s := range d.sets {
+		for _, p := range s.pods {
+			p.available = p.ready && c.elapsed(time.Duration(d.Spec.MinReadySeconds)*time.Second, p.readySince)
 		}
 	}
 	active, _ := d.active()
@@ -161,16 +176,15 @@ func (d *deployment) roll() {
 		d.resize(d.current, size)
 		return
 	}
-	_, newReady := d.current.count()
-	removable := total - least - (d.current.replicas - newReady)
+	removable := total - least - (d.current.replicas - d.current.available())
 	if removable <= 0 {
 		return
 	}
 	spare := -least
 	for _, s := range d.sets {
-		_, ready := s.count()
-		spare += ready
-		if unready := min(s.replicas-ready, removable); s != d.current && unready > 0 {
+		available := s.available()
+		spare += available
+		if unready := min(s.replicas-available, removable); s != d.current && unready > 0 {
 			d.resize(s, s.replicas-unready)
 			removable -= unready
 		}
@@ -198,6 +212,7 @@ func (c *cluster) syncReplicaSet(owner *unstructured.Unstructured, s *replicaSet
 	for _, ready := range []bool{false, true} {
 		for _, p := range slices.Backward(s.pods) {
 			if active > s.replicas && p.ready == ready && !p.terminates() {
+				c.oracle.checkPodEnds(p)
 				c.deletePod(p)
 				active--
 			}
@@ -224,21 +239,22 @@ func (c *cluster) reportDeployment(d *deployment, refusal string, scales bool) {
 		active, ready := s.count()
 		status.Replicas += active
 		status.ReadyReplicas += ready
+		status.AvailableReplicas += s.available()
 		if s == d.current {
 			status.UpdatedReplicas = active
 		}
 	}
 	_, total := d.active()
-	status.AvailableReplicas = status.ReadyReplicas
-	status.UnavailableReplicas = max(total-status.ReadyReplicas, 0)
+	status.UnavailableReplicas = max(total-status.AvailableReplicas, 0)
 	old := &d.Status
 	allUpdated := status.UpdatedReplicas == status.Replicas
 	deadline := time.Duration(ptr.Deref(d.Spec.ProgressDeadlineSeconds, 600)) * time.Second
 	switch {
 	case scales, allUpdated && d.progress.Reason == "NewReplicaSetAvailable":
-	case allUpdated && status.Replicas == d.replicas() && status.ReadyReplicas == d.replicas():
+	case allUpdated && status.Replicas == d.replicas() && status.AvailableReplicas == d.replicas():
 		d.setProgress(corev1.ConditionTrue, "NewReplicaSetAvailable")
 	case status.UpdatedReplicas > old.UpdatedReplicas, status.ReadyReplicas > old.ReadyReplicas,
+		status.AvailableReplicas > old.AvailableReplicas,
 		status.Replicas-status.UpdatedReplicas < old.Replicas-old.UpdatedReplicas:
 		d.setProgress(corev1.ConditionTrue, "ReplicaSetUpdated")
 	case d.progress.Status == corev1.ConditionTrue && d.progress.Reason != "NewReplicaSetAvailable" &&

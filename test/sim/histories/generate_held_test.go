@@ -30,6 +30,7 @@ func generateHeld(seed uint64) history {
 			create.args = append(create.args, block)
 		}
 	}
+	create.args = append(create.args, withConfig)
 	h = append(h, create)
 	for i := range 3 + g.IntN(5) {
 		s := g.heldEdit()
@@ -54,7 +55,7 @@ func (g *generator) heldEdit() step {
 }
 
 func (g *generator) heldEvent() step {
-	switch n := g.IntN(20); {
+	switch n := g.IntN(24); {
 	case n < 9:
 		return do("delete", pick(g, "Cluster shop-db", "Cluster shop-db", volumeClaim, "Pod", "Deployment shop", "ControllerRevision"))
 	case n < 13:
@@ -67,6 +68,8 @@ func (g *generator) heldEvent() step {
 		return do("secret", "late")
 	case n < 19:
 		return do("crash", fmt.Sprint(1+g.IntN(8)))
+	case n < 23:
+		return g.config()
 	}
 	return do("reconcile")
 }

@@ -62,6 +62,7 @@ var blocks = []string{
 	"database: {}", "database: {version: '17'}", "cache: {}", "queue: {}", "migration: {args: [migrate]}",
 	"volume: {storage: 1Gi, paths: {media: /media}}", "workers: [{name: mail}]", "jobs: [{name: tidy, schedule: '@daily'}]",
 	"workload.generate: [{name: SECRET_KEY}]", "workload.files: {/etc/shop: '1'}", "tier: development",
+	withConfig,
 }
 
 // removals take whole blocks away.
@@ -133,6 +134,9 @@ func generate(seed uint64) history {
 		s.pause = pick(g, pauses...)
 		h = append(h, s)
 	}
+	if g.IntN(8) == 0 { // the others are deleted once they have converged
+		h = append(h, do("uninstall", pick(g, "Background", "Foreground")))
+	}
 	return h
 }
 
@@ -149,6 +153,14 @@ func (g *generator) create() step {
 	}
 	if g.IntN(2) == 0 {
 		s.args = append(s.args, pick(g, variations...))
+	}
+	if g.IntN(5) < 2 {
+		s.args = append(s.args, withRoute)
+		for _, block := range []string{withAPI, "network: {}", "route.ingressClass: traefik"} {
+			if g.IntN(5) < 2 {
+				s.args = append(s.args, block)
+			}
+		}
 	}
 	g.has = slices.Clone(s.args)
 	return s
@@ -174,7 +186,10 @@ func (g *generator) secret() step {
 }
 
 func (g *generator) step() step {
-	switch n := g.IntN(100); {
+	if slices.Contains(g.has, withRoute) && g.IntN(3) == 0 {
+		return g.trafficEdit()
+	}
+	switch n := g.IntN(106); {
 	case n < 46:
 		return g.edit()
 	case n < 55:
@@ -197,9 +212,15 @@ func (g *generator) step() step {
 		return do("crash", fmt.Sprint(1+g.IntN(8)))
 	case n < 98:
 		return do("reconcile")
+	case n < 101:
+		return g.config()
+	case n < 104:
+		return do("strip", pick(g, annotated...))
 	}
 	return do("cron")
 }
+
+func (g *generator) config() step { return do("config", fmt.Sprint(g.IntN(100))) }
 
 func (g *generator) restore() step {
 	order := pick(g, veleroOrder, applicationLast, fmt.Sprint(g.IntN(100)), fmt.Sprint(g.IntN(100)))
@@ -209,7 +230,7 @@ func (g *generator) restore() step {
 // image returns an edit to a new image, which may have a flaw.
 func (g *generator) image() string {
 	g.images++
-	flaw := pick(g, "", "", "", "", neverReady, neverReady, unpullable, migrationFails, migrationHangs, migrationIsSlow)
+	flaw := pick(g, "", "", "", "", neverReady, neverReady, unpullable, migrationFails, migrationHangs, migrationIsSlow, workerDies)
 	return fmt.Sprintf("workload.image: %s%d%s", repository, g.images, flaw)
 }
 

@@ -151,6 +151,7 @@ func play(t *testing.T, h history) (r *run) {
 			r.take(s)
 		}
 		r.converge()
+		r.take(do("uninstall", "Background"))
 	})
 	return r
 }

@@ -21,6 +21,8 @@ type dataRecord struct {
 	expectsData bool
 	// forgot is true once a restore or people have removed what the operator recorded.
 	forgot bool
+	// restored is true after a restore of the namespace.
+	restored bool
 	// originals are the namespaces that were copied, and archives are what their databases write to.
 	originals []string
 	archives  sets.Set[string]
@@ -106,6 +108,8 @@ func (o *oracle) checkNewDatabase(database *unstructured.Unstructured) {
 // restoreBegins is called before a namespace is backed up and emptied.
 func (o *oracle) restoreBegins(elsewhere bool) {
 	o.forgot = true
+	o.restored = true
+	o.rejected = ""
 	o.expectsData = false // the status knew of the loss, and is not restored
 	o.requests++
 	if !elsewhere {

@@ -20,9 +20,26 @@ func (r *run) planFor(s step) map[string]preview.Action {
 	if s.verb != "edit" || s.pause < settled || r.app() == nil || !r.isAtRest() {
 		return nil
 	}
+	next := edited(field[map[string]any](r.find("Application shop"), "spec"), s.args...)
+	changes := r.preview(next)
+	if changes == nil {
+		return nil
+	}
+	plan := map[string]preview.Action{}
+	for i := range changes {
+		if waitsForResume := changes[i].AfterMigration && next["suspended"] == true; !waitsForResume { // no migration starts until then
+			plan[changes[i].Kind+" "+changes[i].Name] = changes[i].Action
+		}
+	}
+	clear(r.oracle.written)
+	return plan
+}
+
+// preview returns the plan of a spec, or nil if that is refused or no change.
+func (r *run) preview(spec map[string]any) []preview.Change {
 	stored := r.find("Application shop")
 	next := stored.DeepCopy()
-	next.Object["spec"] = edited(field[map[string]any](stored, "spec"), s.args...)
+	next.Object["spec"] = runtime.DeepCopyJSON(spec)
 	next.SetGeneration(stored.GetGeneration() + 1)
 	if admit(stored, next) != nil || world.Equal(stored.Object["spec"], next.Object["spec"]) {
 		return nil
@@ -33,14 +50,7 @@ func (r *run) planFor(s step) map[string]preview.Action {
 	view := preview.NewCluster(r.user, r.user.Scheme(), []*unstructured.Unstructured{next})
 	changes, err := plan.Preview(ctx, view, &plan.Settings{Site: settings}, r.app().DeepCopy(), desired)
 	must(err)
-	plan := map[string]preview.Action{}
-	for i := range changes {
-		if waitsForResume := changes[i].AfterMigration && desired.Spec.Suspended; !waitsForResume { // no migration starts until then
-			plan[changes[i].Kind+" "+changes[i].Name] = changes[i].Action
-		}
-	}
-	clear(r.oracle.written)
-	return plan
+	return changes
 }
 
 // isAtRest reports whether the Application is Ready, and nobody has anything left to do.

@@ -78,6 +78,9 @@ func (o *oracle) checkProcess(name string) {
 		if p.owner == world.IDOf(process) && !p.terminates() && !world.Equal(p.set.template, field[any](process, "spec", "template")) {
 			o.breaks(rule, "%s has an earlier template", p.id.Name)
 		}
+		if p.owner == world.IDOf(process) && !p.terminates() && p.diesLate() {
+			o.breaks("5 Ready with a pod that dies", "%s crashes within seconds of each start", p.id.Name)
+		}
 	}
 }
 
@@ -152,7 +155,7 @@ const (
 
 // converge ends the faults, and then does what the status says until the Application is Ready.
 func (r *run) converge() {
-	if r.app() == nil {
+	if r.app() == nil || r.deleted {
 		return
 	}
 	r.endFaults()
@@ -162,6 +165,7 @@ func (r *run) converge() {
 		if r.isReady() {
 			r.oracle.checkCopy()
 			r.oracle.checkDrillsEnded()
+			r.oracle.checkRouteArrived()
 			return
 		}
 		problem = r.condition("Stalled")

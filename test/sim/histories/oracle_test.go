@@ -31,6 +31,9 @@ import (
 //  6. Once the faults end, it gets Ready without a resync, or is Stalled with a message that leads there.
 //  7. The plan of an edit names the children that the operator then creates, restarts and deletes.
 //  8. A drill touches neither the database nor its archive, passes only with a copy of its own, and leaves nothing behind.
+//  9. A path that led to a ready pod, and that the spec still routes, leads to one after each write. A removed hostname goes at once.
+//  10. A deletion ends, and leaves exactly what its policy retains.
+//  11. No image, and no smaller number of pods, reaches a process unless the spec, the plan or a command has named it.
 type oracle struct {
 	*run
 	// broken has the first violation of each rule.
@@ -42,7 +45,10 @@ type oracle struct {
 	alone sets.Set[*replicaSet]
 	// written has what the operator has done to each child since the last plan.
 	written map[string]preview.Action
+	// answered is what led to a ready pod before the next write.
+	answered answers
 
+	expectations
 	migrations
 	dataRecord
 	filesRecord
@@ -52,6 +58,7 @@ func newOracle(r *run) *oracle {
 	return &oracle{
 		run: r, broken: map[string]string{}, alone: sets.New[*replicaSet](), written: map[string]preview.Action{},
 		migrations: newMigrations(), dataRecord: newDataRecord(), filesRecord: newFilesRecord(),
+		expectations: expectations{restarted: map[string]int64{}},
 	}
 }
 
@@ -66,6 +73,7 @@ func (o *oracle) breaks(rule, format string, args ...any) {
 func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 	o.recordWrite(before, after)
 	o.checkDrillWrite(before, after)
+	o.checkAnswers(cmp.Or(after, before))
 	if after == nil || after.GetDeletionTimestamp() != nil {
 		if before.GetDeletionTimestamp() == nil {
 			o.checkUnused(before)
@@ -85,7 +93,9 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		o.claimCreated(after)
 		o.checkNewClaim()
 	case kind == "Deployment" && after.GetName() != "shop-cache":
+		o.checkFewerPods(before, after)
 		if !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")) {
+			o.checkImage(before, after)
 			o.checkNewTemplate(after)
 		} else {
 			o.checkMorePods(before, after)
@@ -123,6 +133,7 @@ func (o *oracle) userDeletes(doomed *unstructured.Unstructured) {
 	case "ControllerRevision", "Deployment":
 		o.requests++
 		o.forgot = true
+		o.rejected = ""
 	case "Cluster":
 		if doomed.GetName() == "shop-db" {
 			o.databaseIsLost(doomed)

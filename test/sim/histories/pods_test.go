@@ -29,6 +29,8 @@ const (
 	migrationFails  = "-fails"
 	migrationHangs  = "-hangs"
 	migrationIsSlow = "-slow"
+	// workerDies crashes the pods without a probe, seconds after each start.
+	workerDies = "-dies"
 )
 
 // The conditions that a cluster can be in.
@@ -117,9 +119,10 @@ func (c *cluster) noticed(d time.Duration, facts ...any) bool {
 
 // pod is a pod of a Deployment or a Job.
 type pod struct {
-	id    world.ID
-	owner world.ID
-	spec  *corev1.PodSpec
+	id     world.ID
+	owner  world.ID
+	spec   *corev1.PodSpec
+	labels labels.Set
 	// set is nil for a pod of a Job.
 	set     *replicaSet
 	sidecar bool
@@ -128,6 +131,9 @@ type pod struct {
 	// env has the values that its container has started with.
 	env   map[string]string
 	ready bool
+	// readySince is when it last became ready, and available is true once that is minReadySeconds ago.
+	readySince time.Time
+	available  bool
 	// exit is how its container has ended, or nil.
 	exit *corev1.ContainerStateTerminated
 	gone bool
@@ -163,7 +169,8 @@ func (c *cluster) createPod(owner *unstructured.Unstructured, template map[strin
 	p.sidecar = c.conditions.Has(sidecars) && strings.HasPrefix(p.image(), repository)
 	from := &unstructured.Unstructured{Object: template}
 	o := object("v1", "Pod", p.id)
-	o.SetLabels(labels.Merge(from.GetLabels(), more))
+	p.labels = labels.Merge(from.GetLabels(), more)
+	o.SetLabels(p.labels)
 	o.SetAnnotations(from.GetAnnotations())
 	o.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(owner, owner.GroupVersionKind())})
 	o.SetFinalizers([]string{"example.com/kubelet"})
@@ -201,9 +208,34 @@ func (c *cluster) runPod(p *pod) {
 	case p.terminates(), p.exit != nil:
 	case p.set == nil:
 		c.runToEnd(p)
+	case p.diesLate() && !p.readySince.IsZero():
+		c.crashLoop(p)
 	case !p.ready && !strings.HasSuffix(p.image(), neverReady):
-		p.ready = true
-		c.report(p, nil)
+		c.setReady(p)
+	}
+}
+
+func (c *cluster) setReady(p *pod) {
+	p.ready = true
+	p.readySince = time.Now()
+	c.report(p, nil)
+}
+
+func (p *pod) diesLate() bool {
+	return strings.HasSuffix(p.image(), workerDies) && p.spec.Containers[0].ReadinessProbe == nil
+}
+
+// crashLoop ends a container after four seconds, and restarts it after the kubelet's longest backoff. To save time, the
+// restarts pause while the Application is Stalled.
+func (c *cluster) crashLoop(p *pod) {
+	switch {
+	case p.ready && c.elapsed(4*time.Second, p.readySince):
+		c.log("crashes: %s", p.id.Name)
+		p.ready = false
+		c.world.Report(p.id, new(workload.PodStatus(p.spec, p.created, workload.CrashLooping(1, 2))))
+	case p.ready, c.app() == nil, c.condition("Stalled").Status == metav1.ConditionTrue:
+	case c.elapsed(5*time.Minute, p.readySince):
+		c.setReady(p)
 	}
 }
 

@@ -1,6 +1,7 @@
 package histories
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -36,7 +37,7 @@ const resync = 1000 * time.Hour
 
 var (
 	ctx      = logf.IntoContext(context.Background(), logr.Discard())
-	settings = site.Settings{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: site.AssumedPeers()}
+	settings = site.Settings{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: sitePeers()}
 	// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
 	cacheOptions = controllers.ManagerOptions().Cache
 )
@@ -52,6 +53,8 @@ type run struct {
 	operator  *operator
 	// crashIn is the number of writes after which the operator crashes, or 0.
 	crashIn int
+	// deleted is true once people have deleted the Application.
+	deleted bool
 	// specs are those that the Application has had, the oldest first.
 	specs []map[string]any
 	// secrets has the last content of people's Secrets, also of those that are late or deleted.
@@ -74,6 +77,7 @@ func newRun() *run {
 	store := object("barmancloud.cnpg.io/v1", "ObjectStore", r.id("", settings.BackupStore))
 	store.Object["spec"] = map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups"}}
 	r.create(store)
+	r.create(object("v1", "ConfigMap", r.id("", teamConfig)))
 	r.secrets = map[string]map[string]string{"late": credentials("late")}
 	r.writeSecret("own", credentials("own"))
 	r.writeSecret("other", credentials("other"))
@@ -119,7 +123,10 @@ func (r *run) changed(before, after *unstructured.Unstructured) {
 	if isWatched(before) || isWatched(after) {
 		r.operator.due = time.Now()
 	}
-	if r.operator.working {
+	if cmp.Or(after, before).GetKind() == "Secret" {
+		r.oracle.secretChanged = r.world.Revision
+	}
+	if r.operator.working && !r.deleted {
 		r.oracle.operatorWrote(before, after)
 	}
 }
@@ -233,6 +240,7 @@ func (o *operator) work() {
 		return
 	}
 	o.due = time.Time{}
+	o.run.oracle.answered = o.run.oracle.answersNow()
 	o.working = true
 	result, err := o.controller.Reconcile(ctx, reconcile.Request{NamespacedName: o.run.id("", "shop").NamespacedName})
 	o.working = false
@@ -245,6 +253,8 @@ func (o *operator) work() {
 		o.due = earliest(o.due, time.Now().Add(min(time.Second<<min(o.failures, 10), 5*time.Minute)))
 		o.failures++
 	default:
+		o.run.oracle.checkHostnames()
+		o.run.oracle.checkCutIsReported()
 		o.failures = 0
 		o.due = earliest(o.due, withoutJitter(result.RequeueAfter))
 	}

@@ -1,0 +1,132 @@
+package histories
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// expectations is what people have been told about images and pods.
+type expectations struct {
+	// rejected is an image that was rolled back, and that neither the last edit nor its plan has named.
+	rejected string
+	// cut is a Deployment to which a rollback has given fewer pods than its spec has.
+	cut string
+	// secretChanged is the revision of the world at the last change of a Secret, and restarted has it for the last
+	// template of each Deployment.
+	secretChanged int64
+	restarted     map[string]int64
+}
+
+// specChanges is called before people replace the spec. During a rollback, they read the plan.
+func (o *oracle) specChanges(next map[string]any) {
+	o.rejected = ""
+	o.cut = ""
+	image := o.app().Spec.Workload.Image
+	isRolledBack := o.condition("Stalled").Reason == "RolledBack" && imageOf(o.find("Deployment shop")) != image
+	if !isRolledBack || next["workload"].(map[string]any)["image"] != image {
+		return
+	}
+	changes := o.preview(next)
+	namesImage := func(c preview.Change) bool { return strings.Contains(strings.Join(c.Notes, " "), image) }
+	if changes != nil && !slices.ContainsFunc(changes, namesImage) {
+		o.rejected = image
+	}
+}
+
+// imageOf returns the image of a Deployment, or "" if it is nil or has no template.
+func imageOf(d *unstructured.Unstructured) string {
+	containers := field[[]any](d, "spec", "template", "spec", "containers")
+	if len(containers) == 0 {
+		return ""
+	}
+	return containers[0].(map[string]any)["image"].(string)
+}
+
+// mayRollBack reports whether people have asked for a rollback, by the command or by the spec.
+func (o *oracle) mayRollBack() bool {
+	app := o.app()
+	return app.Annotations[annotationRollback] != "" || ptr.Deref(app.Spec.Rollout, steward.Rollout{}).OnFailure == steward.FailureRollback
+}
+
+// checkImage checks a Deployment that has got another template. before is nil for a new Deployment.
+func (o *oracle) checkImage(before, after *unstructured.Unstructured) {
+	name := after.GetName()
+	image := imageOf(after)
+	hasNewSecrets := o.secretChanged >= o.restarted[name]
+	o.restarted[name] = o.world.Revision
+	pod, _ := o.templateOf(world.IDOf(after))
+	switch {
+	case before == nil:
+	case name == "shop" && image == o.rejected && image != imageOf(before):
+		o.breaks("11 a rolled-back image returns unannounced", "neither the edit nor its plan names %s", image)
+	case o.differences(name, pod) != "images", o.mayRollBack():
+	case image != imageOf(before) && image != imageOf(o.find("Deployment shop")):
+		o.breaks("11 an image that nobody has named", "%s gets %s", name, image)
+	case image == imageOf(before) && !hasNewSecrets && !o.forgot && names(pod, "ConfigMap "+teamConfig):
+		o.breaks("11 restarts a held revision", "%s restarts with %s, and no Secret has changed", name, image)
+	}
+}
+
+// sizeInSpec returns what the spec says about the number of pods of a Deployment. Both may be nil.
+func (o *oracle) sizeInSpec(name string) (*int32, *steward.Scaling) {
+	spec := &o.app().Spec
+	for _, worker := range spec.GetWorkers() {
+		if "shop-"+string(worker.Name) == name {
+			return cmp.Or(worker.Replicas, ptr.To[int32](1)), worker.Scaling
+		}
+	}
+	if name != "shop" {
+		return nil, nil
+	}
+	ofTier := map[steward.Tier]int32{"development": 1, "standard": 2, "critical": 3}[spec.Tier]
+	if spec.Volume != nil && !spec.Volume.Shared {
+		ofTier = 1
+	}
+	return cmp.Or(spec.Workload.Replicas, &ofTier), spec.Scaling
+}
+
+// checkFewerPods checks that a Deployment loses pods only down to the number of its spec. Within a range, that is left
+// to the autoscaler.
+func (o *oracle) checkFewerPods(before, after *unstructured.Unstructured) {
+	replicas, scaling := o.sizeInSpec(after.GetName())
+	named := int64(ptr.Deref(replicas, 0))
+	if scaling != nil {
+		named = int64(scaling.MaxReplicas)
+	}
+	had := field[int64](before, "spec", "replicas")
+	switch has := field[int64](after, "spec", "replicas"); {
+	case has >= min(had, named), o.app().Spec.Suspended:
+	case has == 0 && o.app().Spec.Volume != nil && !o.hasFiles.Has(o.volume()): // a lost volume is prepared
+	case has == 1 && o.mayRollBack():
+		o.cut = after.GetName()
+	default:
+		o.breaks("11 fewer pods than the spec names", "%s goes from %d pods to %d", after.GetName(), had, has)
+	}
+}
+
+// checkCutIsReported checks that the status explains why a rollback has left a single pod, once that is ready.
+func (o *oracle) checkCutIsReported() {
+	if o.cut == "" || o.app() == nil || o.condition("Stalled").Reason != "RolledBack" {
+		return
+	}
+	condition := o.condition("WorkersReady")
+	if o.cut == "shop" {
+		condition = o.condition("WorkloadReady")
+	}
+	if condition.Status != metav1.ConditionTrue {
+		return
+	}
+	if !strings.Contains(condition.Message, "limited to 1 pod") {
+		o.breaks("11 a rollback cuts pods silently", "%s has one pod, and the status says: %s", o.cut, condition.Message)
+	}
+	o.cut = ""
+}

@@ -1,0 +1,146 @@
+package histories
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// requestPaths are the paths that users ask for: one for each path that a worker may have.
+var requestPaths = []string{"/", "/api", "/api/v2", "/stream"}
+
+type request struct{ host, path string }
+
+// answers is what leads to a ready pod at one moment.
+type answers struct {
+	requests []request
+	// ports are the ports of the workload's Service that lead to the same number, for callers in the cluster.
+	ports []int32
+}
+
+func (o *oracle) answersNow() (now answers) {
+	for host, tables := range o.routeTables() {
+		for _, path := range requestPaths {
+			reaches := func(t routeTable) bool { return slices.ContainsFunc(o.endpoints(t.lookup(path)), o.admitsGateway) }
+			if slices.ContainsFunc(tables, reaches) {
+				now.requests = append(now.requests, request{host, path})
+			}
+		}
+	}
+	if service := world.View[corev1.Service](o.world, o.id("Service", "shop")); service != nil {
+		for _, port := range service.Spec.Ports {
+			hasNumber := func(e endpoint) bool { return e.port.ContainerPort == port.Port }
+			if slices.ContainsFunc(o.endpoints(backend{"shop", port.Port}), hasNumber) {
+				now.ports = append(now.ports, port.Port)
+			}
+		}
+	}
+	return now
+}
+
+// checkAnswers checks that a write of the operator has cut off nothing that answered before it.
+func (o *oracle) checkAnswers(written *unstructured.Unstructured) {
+	kind := written.GetKind()
+	if !slices.Contains([]string{"Service", "Deployment", "HTTPRoute", "Ingress", "NetworkPolicy"}, kind) {
+		return
+	}
+	before := o.answered
+	o.answered = o.answersNow()
+	if o.app().Spec.Suspended || o.isForeign("Service shop") || o.isForeign("Deployment shop") || o.changesClass(written) {
+		return
+	}
+	for _, r := range before.requests {
+		if o.mustAnswer(r) && !slices.Contains(o.answered.requests, r) {
+			o.breaks("9 a write of a "+kind+" cuts off a path", "%s%s has no ready pod after %s", r.host, r.path, written.GetName())
+		}
+	}
+	for _, port := range before.ports {
+		if !slices.Contains(o.answered.ports, port) {
+			o.breaks("9 closes a port that pods serve", "port %d of Service shop has no ready pod after %s", port, world.IDOf(written))
+		}
+	}
+}
+
+func (o *oracle) isForeign(kindAndName string) bool {
+	found := o.find(kindAndName)
+	return found != nil && !isOurs(found)
+}
+
+// changesClass reports whether an object is an Ingress that gives way to another class, which is documented to have no overlap.
+func (o *oracle) changesClass(written *unstructured.Unstructured) bool {
+	route := o.app().Spec.Route
+	return written.GetKind() == "Ingress" && route != nil && route.IngressClass != "" &&
+		route.IngressClass != field[string](written, "spec", "ingressClassName")
+}
+
+// mustAnswer reports whether the spec routes a request to a process that should have pods.
+func (o *oracle) mustAnswer(r request) bool {
+	route := o.app().Spec.Route
+	if route == nil || !slices.Contains(route.Hostnames, r.host) {
+		return false
+	}
+	replicas, _ := o.sizeInSpec(o.wantedTable().lookup(r.path).service)
+	return ptr.Deref(replicas, 1) > 0
+}
+
+// wantedTable returns where a spec with a route sends requests.
+func (o *oracle) wantedTable() routeTable {
+	spec := &o.app().Spec
+	table := routeTable{"/": {"shop", spec.Workload.AllPorts()[0].ContainerPort}}
+	for _, worker := range spec.GetWorkers() {
+		if worker.Path != "" {
+			table[worker.Path] = backend{"shop-" + string(worker.Name), worker.Ports[0].ContainerPort}
+		}
+	}
+	return table
+}
+
+// checkPodEnds checks that the route has moved on before a rolling update ends the last pod that it leads to.
+func (o *oracle) checkPodEnds(p *pod) {
+	d := o.deployment("shop")
+	if o.deleted || o.app() == nil || d == nil || d.recreates() || d.replicas() == 0 || o.condition("RouteReady").Reason != "Ready" {
+		return
+	}
+	_, newReady := cmp.Or(d.current, &replicaSet{}).count()
+	for host, tables := range o.routeTables() {
+		left := o.endpoints(tables[0].lookup("/"))
+		if len(tables) == 1 && len(left) == 1 && left[0].pod == p && p.set != d.current && newReady > 0 {
+			o.breaks("9 the route moves too late", "%s ends, and %s leads to no other pod", p.id.Name, host)
+		}
+	}
+}
+
+// checkHostnames checks that a reconcile has left no hostname that the spec lacks.
+func (o *oracle) checkHostnames() {
+	app := o.app()
+	for _, name := range []string{"HTTPRoute shop", "Ingress shop"} {
+		if route := o.find(name); route != nil && len(route.GetOwnerReferences()) == 0 { // restored, and not taken over
+			return
+		}
+	}
+	for host := range o.routeTables() {
+		if app != nil && !o.deleted && (app.Spec.Route == nil || !slices.Contains(app.Spec.Route.Hostnames, host)) {
+			o.breaks("9 a removed hostname stays", "%s is still routed", host)
+		}
+	}
+}
+
+// checkRouteArrived checks that a route of a settled Application leads where its spec says.
+func (o *oracle) checkRouteArrived() {
+	route := o.app().Spec.Route
+	if route == nil {
+		return
+	}
+	for _, path := range requestPaths {
+		wanted := o.wantedTable().lookup(path)
+		tables := o.routeTables()[route.Hostnames[0]]
+		if !o.app().Spec.Suspended && !slices.ContainsFunc(tables, func(t routeTable) bool { return t.lookup(path) == wanted }) {
+			o.breaks("9 the route does not arrive", "%s should lead to %v, and the routes are %v", path, wanted, tables)
+		}
+	}
+}

@@ -1,0 +1,146 @@
+package histories
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// backend is a port of a Service.
+type backend struct {
+	service string
+	port    int32
+}
+
+// routeTable has the backend of each path prefix.
+type routeTable map[string]backend
+
+// lookup returns the backend of the longest prefix of a path.
+func (t routeTable) lookup(path string) backend {
+	best := ""
+	for prefix := range t {
+		if strings.HasPrefix(path, prefix) && len(prefix) > len(best) {
+			best = prefix
+		}
+	}
+	return t[best]
+}
+
+// httpRoute has the fields of an HTTPRoute that a Gateway routes by.
+type httpRoute struct {
+	Spec struct {
+		Hostnames []string `json:"hostnames"`
+		Rules     []struct {
+			Matches []struct {
+				Path struct {
+					Value string `json:"value"`
+				} `json:"path"`
+			} `json:"matches"`
+			BackendRefs []struct {
+				Name string `json:"name"`
+				Port int32  `json:"port"`
+			} `json:"backendRefs"`
+		} `json:"rules"`
+	} `json:"spec"`
+}
+
+// routeTables returns the tables of each hostname: one for the HTTPRoute, and one for the Ingress.
+func (r *run) routeTables() map[string][]routeTable {
+	tables := map[string][]routeTable{}
+	if o := r.find("HTTPRoute shop"); o != nil {
+		route := world.Decode[httpRoute](o)
+		table := routeTable{}
+		for _, rule := range route.Spec.Rules {
+			table[rule.Matches[0].Path.Value] = backend{rule.BackendRefs[0].Name, rule.BackendRefs[0].Port}
+		}
+		for _, host := range route.Spec.Hostnames {
+			tables[host] = append(tables[host], table)
+		}
+	}
+	if ingress := world.View[networkingv1.Ingress](r.world, r.id("Ingress", "shop")); ingress != nil && ingress.DeletionTimestamp == nil {
+		for _, rule := range ingress.Spec.Rules {
+			table := routeTable{}
+			for _, path := range rule.HTTP.Paths {
+				table[path.Path] = backend{path.Backend.Service.Name, path.Backend.Service.Port.Number}
+			}
+			tables[rule.Host] = append(tables[rule.Host], table)
+		}
+	}
+	return tables
+}
+
+// endpoint is a port of a ready pod. A pod listens on the ports that it declares.
+type endpoint struct {
+	pod  *pod
+	port corev1.ContainerPort
+}
+
+func (e endpoint) matches(target intstr.IntOrString) bool {
+	return target == intstr.FromString(e.port.Name) || target == intstr.FromInt32(e.port.ContainerPort)
+}
+
+// endpoints returns where a backend leads. The pods of a deleted Deployment do not count.
+func (r *run) endpoints(b backend) (all []endpoint) {
+	service := world.View[corev1.Service](r.world, r.id("Service", b.service))
+	d := r.deployment(b.service)
+	if service == nil || d == nil {
+		return nil
+	}
+	i := slices.IndexFunc(service.Spec.Ports, func(port corev1.ServicePort) bool { return port.Port == b.port })
+	for _, p := range r.cluster.pods {
+		if i < 0 || !p.ready || p.terminates() || !slices.Contains(d.sets, p.set) {
+			continue
+		}
+		for _, port := range p.spec.Containers[0].Ports {
+			if e := (endpoint{p, port}); e.matches(service.Spec.Ports[i].TargetPort) {
+				all = append(all, e)
+			}
+		}
+	}
+	return all
+}
+
+// sitePeers returns peers among which the Gateway can be told from the others.
+func sitePeers() site.Peers {
+	peers := site.AssumedPeers()
+	peers[site.RoleGateway][0].Namespace = "gateway"
+	return peers
+}
+
+// admitsGateway reports whether the NetworkPolicies let the Gateway connect to an endpoint.
+func (r *run) admitsGateway(e endpoint) bool {
+	gateway := settings.Peers[site.RoleGateway][0]
+	isGateway := func(peer networkingv1.NetworkPolicyPeer) bool {
+		return selects(peer.NamespaceSelector, labels.Set{corev1.LabelMetadataName: gateway.Namespace}) &&
+			selects(peer.PodSelector, gateway.Labels)
+	}
+	isPort := func(port networkingv1.NetworkPolicyPort) bool { return e.matches(*port.Port) }
+	isolated := false
+	for _, id := range r.world.IDs("NetworkPolicy") {
+		policy := &world.View[networkingv1.NetworkPolicy](r.world, id).Spec
+		if !selects(&policy.PodSelector, e.pod.labels) {
+			continue
+		}
+		isolated = true
+		for _, rule := range policy.Ingress {
+			if slices.ContainsFunc(rule.Ports, isPort) && slices.ContainsFunc(rule.From, isGateway) {
+				return true
+			}
+		}
+	}
+	return !isolated
+}
+
+func selects(selector *metav1.LabelSelector, set labels.Set) bool {
+	parsed, err := metav1.LabelSelectorAsSelector(selector)
+	must(err)
+	return parsed.Matches(set)
+}
