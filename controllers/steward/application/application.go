@@ -24,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/migration"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/volume"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
@@ -102,6 +103,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 		monitoring.MonitorRetained(ctx, r.reader, w, r.Applier, app, snap),
 		database.GrowDisks(ctx, w, app, snap, &facts.Database),
 		cutover.Stop(ctx, w, snap, &facts.Cutover),
+		route.RevokeHostnames(ctx, w, app, snap, done),
 		process.StopRuns(ctx, w, snap, done),
 		process.EndRuns(ctx, w, app, snap),
 		volume.Reschedule(ctx, r.reader, w, app, snap),

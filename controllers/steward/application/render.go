@@ -59,7 +59,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionMigrationReady, migration.Render(app, snap, choice, running)),
 		under(v1alpha1.ConditionWorkersReady, process.RenderWorkers(app, snap, choice, running)),
 		under(v1alpha1.ConditionJobsReady, process.RenderJobs(app, snap, choice, running)),
-		under(v1alpha1.ConditionRouteReady, route.Render(app, snap, running, &facts.Route)),
+		under(v1alpha1.ConditionRouteReady, route.Render(app, snap, choice, running, &facts.Route)),
 		under(v1alpha1.ConditionMonitoringReady, monitoring.Render(app, snap, choice, running, url)),
 		under(v1alpha1.ConditionOnCallReady, monitoring.RenderOnCall(app, snap)),
 	)

@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
 // Verb is what happens to a child.
@@ -83,9 +84,19 @@ func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 	leftovers := snap.Existing.Difference(rendered).UnsortedList()
 	slices.SortFunc(leftovers, func(a, b kinds.Ref) int { return strings.Compare(a.String(), b.String()) })
 	for _, ref := range leftovers {
-		steps = append(steps, Step{Verb: d.leftover(ref), Child: child.Child{Ref: ref}})
+		verb := d.leftover(ref)
+		if isOfRoutedWorker(app, snap, ref) && !rendered.Has(kinds.Deployment.Named(ref.Name)) {
+			verb = Drain
+		}
+		steps = append(steps, Step{Verb: verb, Child: child.Child{Ref: ref}})
 	}
 	return steps
+}
+
+// isOfRoutedWorker reports whether a child runs or exposes a process that a route still leads to.
+func isOfRoutedWorker(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
+	ofWorker := []*kinds.Kind{kinds.Deployment, kinds.Service, kinds.Autoscaler, kinds.DisruptionBudget}
+	return slices.Contains(ofWorker, ref.Kind) && slices.Contains(traffic.Backends(app, snap), ref.Name)
 }
 
 // DataSteps returns the steps on data alone. The garbage collector does the rest for a deleted Application.

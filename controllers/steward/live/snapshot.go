@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
@@ -38,6 +39,8 @@ type Snapshot struct {
 	Claims   map[string]*Claim
 	Database *cnpg.Cluster
 	Queue    *Queue
+	// Routes has the paths of each existing route, the wanted kind first. It is empty without spec.route.
+	Routes [][]route.Path
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[kinds.Ref]
 

@@ -17,7 +17,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
 // lifecycleAction returns the action for a child that is not simply applied, or "".
@@ -73,7 +75,7 @@ func isOldProblem(before, after error) bool {
 	return before != nil && after != nil && before.Error() == after.Error() && !status.IsStalled(after)
 }
 
-// consequences returns what a change means for the data in a child.
+// consequences returns what a change means for the data in a child, or for the requests of a route.
 func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes []string) {
 	if change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) &&
 		change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy] == string(v1alpha1.RetentionDelete) {
@@ -89,6 +91,10 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 		notes = append(notes, origin(change.Object))
 	case ref == spec.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
 		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
+	case slices.Contains(kinds.Routes, ref.Kind) && change.Touches("spec.rules"):
+		choice := rollout.Choose(c.after.app, c.after.end)
+		_, waits := traffic.Paths(c.after.app, c.after.snap, choice, choice.RunningProcesses(c.after.app, c.after.end))
+		notes = append(notes, waits...)
 	case restartsCache && (hasNoCacheStorage(c.stored) || hasNoCacheStorage(c.after.app)):
 		notes = append(notes, "the keys in its memory are lost")
 	}

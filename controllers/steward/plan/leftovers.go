@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
 // leftovers returns what happens to the children that the desired Application does not have, once it has rolled out.
@@ -99,6 +100,8 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 		change.Notes = []string{
 			"it serves until its successor is ready. If that has another address, DNS must lead there by then",
 		}
+	case step.Kind == kinds.Deployment && slices.Contains(traffic.Backends(c.after.app, c.after.snap), step.Name):
+		change.Notes = []string{"it serves until its path has moved"}
 	case step.Ref == spec.VolumeBackupJob(c.after.app):
 		return nil
 	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheckRef(c.after.app):

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -16,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
 // The ports of CloudNativePG's instances and of RabbitMQ.
@@ -51,7 +53,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Proce
 		return nil
 	}
 	all := slices.Concat(
-		isolatedProcesses(app, running),
+		isolatedProcesses(app, snap, running),
 		isolatedDatabase(app, snap),
 		isolatedDrill(app),
 		isolatedQueue(app, snap),
@@ -108,7 +110,7 @@ func allowedPeers(app *v1alpha1.Application) (peers []*child.PolicyPeer) {
 
 // isolatedProcesses returns the workload and each worker with ports, as the revision that runs has them. Then come all
 // processes but the workload, of any revision.
-func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all []isolatedPods) {
+func isolatedProcesses(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (all []isolatedPods) {
 	if len(running) == 0 {
 		return nil
 	}
@@ -118,17 +120,17 @@ func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all [
 		members: map[string]string{v1alpha1.LabelProcessOf: app.Name},
 		rules:   []*child.IngressRule{own},
 	}
-	for _, p := range running {
-		ports := spec.PortsOf(p)
+	for _, p := range withRoutedWorkers(app, snap, running) {
+		ports := withTargets(byNameAndNumber(spec.PortsOf(p)...), traffic.KeptPorts(app, snap, p))
 		if !p.IsWorkload() && len(ports) == 0 {
 			continue
 		}
 		pods := isolatedPods{
 			Ref:     kinds.NetworkPolicy.Named(app.Name + ".workload"),
 			members: spec.Selector(p.Label),
-			rules:   []*child.IngressRule{own, child.Admit(allowedPeers(app), byNameAndNumber(ports...)...)},
+			rules:   []*child.IngressRule{own, child.Admit(allowedPeers(app), ports...)},
 			sitePorts: map[site.Role][]intstr.IntOrString{
-				site.RoleGateway:    routedPort(app, p),
+				site.RoleGateway:    withTargets(routedPort(app, p), traffic.RoutedPorts(app, snap, p)),
 				site.RolePrometheus: scrapedPort(app, running, p),
 			},
 		}
@@ -141,6 +143,35 @@ func isolatedProcesses(app *v1alpha1.Application, running []spec.Process) (all [
 	return append(all, rest)
 }
 
+// withRoutedWorkers adds the workers that no revision runs any more, and that a route still leads to.
+func withRoutedWorkers(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) []spec.Process {
+	all := slices.Clip(running)
+	for _, name := range traffic.Backends(app, snap) {
+		ref := kinds.Deployment.Named(name)
+		if !slices.ContainsFunc(running, func(p spec.Process) bool { return p.Ref == ref }) {
+			label := app.Name + "." + strings.TrimPrefix(name, app.Name+"-")
+			all = append(all, spec.Process{Ref: ref, Application: app, Label: label})
+		}
+	}
+	return all
+}
+
+// withTargets adds what the ports of a Service target, now or once they are renamed.
+func withTargets(ports []intstr.IntOrString, ofService []corev1.ServicePort) []intstr.IntOrString {
+	for _, port := range ofService {
+		targets := []intstr.IntOrString{port.TargetPort}
+		if port.TargetPort.Type == intstr.String {
+			targets = append(targets, intstr.FromInt32(port.Port))
+		}
+		for _, target := range targets {
+			if !slices.Contains(ports, target) {
+				ports = append(ports, target)
+			}
+		}
+	}
+	return ports
+}
+
 // byNameAndNumber returns ports as a Service may target them. While a rollout changes one of the two, old pods match
 // the other.
 func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
@@ -150,14 +181,10 @@ func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 	return all
 }
 
-// routedPort returns the port of a process that the route leads to, or nil.
+// routedPort returns the port of a process that the route should lead to, or nil.
 func routedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString {
-	path := p.Path
-	if p.Workload == nil {
-		path = p.Earlier.Path
-	}
 	ports := spec.PortsOf(p)
-	if app.Spec.Route == nil || len(ports) == 0 || !p.IsWorkload() && path == "" {
+	if app.Spec.Route == nil || len(ports) == 0 || traffic.PathOf(p) == "" {
 		return nil
 	}
 	return byNameAndNumber(ports[0])

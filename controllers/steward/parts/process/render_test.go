@@ -107,7 +107,7 @@ func TestChangedFileRestartsThePods(t *testing.T) {
 
 func TestRenamedPort(t *testing.T) {
 	const ports = "{range .spec.ports[*]}{.name}:{.port}>{.targetPort} {end}"
-	const during = "http:80>80 web:65535>80 admin:81>admin "
+	const during = "http:80>80 admin:81>admin web:65535>80 "
 	f := stewardtest.New(t, stewardtest.Web)
 	rolledOut := appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 2}
 	f.Applied()
@@ -115,6 +115,7 @@ func TestRenamedPort(t *testing.T) {
 	f.App.Spec.Workload.Ports[0].Name = "web"
 	f.Expect(f.Field("Service shop", ports)).To(Equal(during))
 	f.Applied()
+	f.Snap.Workload.Deployment.Status = appsv1.DeploymentStatus{Replicas: 3, UpdatedReplicas: 1}
 	f.Expect(f.Field("Service shop", ports)).To(Equal(during))
 	f.Snap.Workload.Deployment.Status = rolledOut
 	f.Expect(f.Field("Service shop", ports)).To(Equal("web:80>web admin:81>admin "))

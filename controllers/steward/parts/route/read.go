@@ -3,12 +3,14 @@ package route
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	networkingv1 "k8s.io/api/networking/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
@@ -38,23 +40,39 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		}
 	}
 	kind := wantedKind(app, snap, facts)
-	if watched, err := reader.Watches.Ensure(ctx, kind); !watched {
+	watched, err := reader.Watches.Ensure(ctx, kind)
+	if err != nil {
 		return err
 	}
-	if snap.Objects[kind.Named(app.Name)] == nil {
-		if err := load(ctx, reader, app, snap, facts, kind, reader.API); err != nil {
+	if watched && snap.Objects[kind.Named(app.Name)] == nil {
+		if err = load(ctx, reader, app, snap, facts, kind, reader.API); err != nil {
 			return err
 		}
 	}
-	if kind != kinds.Ingress {
+	snap.Routes = existingPaths(app, snap, kind)
+	if !watched || kind != kinds.Ingress {
 		return nil
 	}
-	err := reader.Unlabeled.Get(ctx, live.Key(app, v1alpha1.CertificateSecretName(app.Name)), live.MetadataOf(kinds.Secret))
+	err = reader.Unlabeled.Get(ctx, live.Key(app, v1alpha1.CertificateSecretName(app.Name)), live.MetadataOf(kinds.Secret))
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the Secret of the certificate: %w", err)
 	}
 	facts.HasCertificate = err == nil
 	return nil
+}
+
+// existingPaths returns the paths of each loaded route, the wanted kind first.
+func existingPaths(app *v1alpha1.Application, snap *live.Snapshot, wanted *kinds.Kind) (all [][]route.Path) {
+	for _, kind := range kinds.Routes {
+		switch existing := snap.Owned(kind.Named(app.Name)); {
+		case existing == nil:
+		case kind == wanted:
+			all = slices.Insert(all, 0, route.PathsOf(existing))
+		default:
+			all = append(all, route.PathsOf(existing))
+		}
+	}
+	return all
 }
 
 // load adds the route of a kind to the snapshot, and to the facts if it is ours.

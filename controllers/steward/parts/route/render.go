@@ -19,8 +19,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
 const (
@@ -35,11 +37,12 @@ const (
 )
 
 // Render returns the HTTPRoute or the Ingress, which leads to the workload and to each worker with a path.
-func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, facts *Facts) []child.Child {
+func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts) []child.Child {
 	wanted := app.Spec.Route
 	if wanted == nil {
 		return nil
 	}
+	paths, _ := traffic.Paths(app, snap, choice, running)
 	config := &route.Route{
 		Namespace: app.Namespace,
 		Name:      app.Name,
@@ -48,18 +51,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Proce
 		Gateway:   gateway(app, snap.Site),
 		Section:   listener(app, snap.Site),
 		Timeout:   wanted.Timeout,
-		Port:      spec.PortsOf(running[0])[0].ContainerPort,
-	}
-	for _, p := range running {
-		path := p.Path
-		if p.Workload == nil {
-			path = p.Earlier.Path
-		}
-		ports := spec.PortsOf(p)
-		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
-		if path != "" && snap.PodsOf(app, p.Ref).Service != nil && len(ports) > 0 {
-			config.Paths = append(config.Paths, route.Path{Prefix: path, Service: p.Name, Port: ports[0].ContainerPort})
-		}
+		Port:      paths[0].Port,
+		Paths:     paths[1:],
 	}
 	if class := ingressClass(app, snap, facts); class != "" {
 		return []child.Child{renderIngress(app, snap, facts, config, class)}

@@ -16,13 +16,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
 // Status returns the message or the problem of the condition RouteReady. It adds a new conflict about a hostname to the
 // warnings of the report.
 func Status(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
-	facts *Facts, rep *report.Report,
+	choice *rollout.Choice, facts *Facts, rep *report.Report,
 ) (string, error) {
 	if app.Spec.Route == nil {
 		return "", nil
@@ -39,7 +41,8 @@ func Status(
 		problem.Message += formerRouteNote(app, snap, facts, kind)
 		return "", problem
 	}
-	message += formerRouteNote(app, snap, facts, kind)
+	_, waits := traffic.Paths(app, snap, choice, choice.RunningProcesses(app, snap))
+	message = strings.Join(append(waits, message), "; ") + formerRouteNote(app, snap, facts, kind)
 	warning, err := hostnameWarning(ctx, reader, app, snap.Owned(kind.Named(app.Name)))
 	if warning == "" {
 		return message, err

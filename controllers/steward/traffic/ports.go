@@ -1,0 +1,88 @@
+package traffic
+
+import (
+	"cmp"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// KeptPorts returns our ports in the existing Service of a process, while pods or a route may depend on a port that the
+// process no longer has. Afterwards it returns nil.
+func KeptPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []corev1.ServicePort {
+	existing := snap.PodsOf(app, p.Ref)
+	d := existing.Deployment
+	if snap.Settled || existing.Service == nil || d == nil {
+		return nil
+	}
+	wanted := spec.PortsOf(p)
+	inUse := d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas < d.Status.Replicas ||
+		slices.ContainsFunc(wanted, func(port v1alpha1.Port) bool { return !declares(d, port) })
+	var ours []corev1.ServicePort
+	for _, port := range existing.Service.Spec.Ports {
+		isFormer := !spec.HasPortNumber(wanted, port.Port)
+		isOurForm := port.Name != "" && cmp.Or(port.Protocol, corev1.ProtocolTCP) == corev1.ProtocolTCP
+		if !isOurForm || isFormer && wasAddedByOthers(existing.Service, port.Port) {
+			continue
+		}
+		ours = append(ours, port)
+		inUse = inUse || isFormer && (isRouted(snap, p.Name, port.Port) || spec.HasPortNumber(declaredPorts(d), port.Port))
+	}
+	if !inUse {
+		return nil
+	}
+	return ours
+}
+
+// RoutedPorts returns the ports in the existing Service of a process that a route leads to.
+func RoutedPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []corev1.ServicePort {
+	service := snap.PodsOf(app, p.Ref).Service
+	if snap.Settled || service == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(service.Spec.Ports), func(port corev1.ServicePort) bool {
+		return !isRouted(snap, p.Name, port.Port)
+	})
+}
+
+// DropsPort reports whether a process behind the route is giving up a port. Its old pods then have to outlive the move
+// of the route.
+func DropsPort(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
+	wanted := spec.PortsOf(p)
+	isDropped := func(port corev1.ServicePort) bool { return !spec.HasPortNumber(wanted, port.Port) }
+	return len(RoutedPorts(app, snap, p)) > 0 && slices.ContainsFunc(KeptPorts(app, snap, p), isDropped)
+}
+
+func isRouted(snap *live.Snapshot, service string, port int32) bool {
+	return slices.ContainsFunc(slices.Concat(snap.Routes...), func(path route.Path) bool {
+		return path.Service == service && path.Port == port
+	})
+}
+
+// wasAddedByOthers reports whether a port belongs to another field manager, as in an adopted Service.
+func wasAddedByOthers(service *corev1.Service, number int32) bool {
+	return apply.SetByOthers(service, "spec", "ports", fieldpath.KeyByFields("port", int(number), "protocol", "TCP"))
+}
+
+// declares reports whether the template of a Deployment has a port with this name and number.
+func declares(d *appsv1.Deployment, port v1alpha1.Port) bool {
+	return slices.Contains(declaredPorts(d), v1alpha1.Port{Name: port.Name, ContainerPort: port.ContainerPort})
+}
+
+func declaredPorts(d *appsv1.Deployment) (ports []v1alpha1.Port) {
+	containers := d.Spec.Template.Spec.Containers
+	for i := range containers {
+		for _, port := range containers[i].Ports {
+			ports = append(ports, v1alpha1.Port{Name: port.Name, ContainerPort: port.ContainerPort})
+		}
+	}
+	return ports
+}

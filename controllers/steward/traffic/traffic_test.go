@@ -1,0 +1,99 @@
+package traffic_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
+)
+
+const (
+	servicePorts = "{range .spec.ports[*]}{.name}:{.port}>{.targetPort} {end}"
+	front        = "[{name: front, containerPort: 80}]"
+)
+
+var rolledOut = appsv1.DeploymentStatus{Replicas: 4, UpdatedReplicas: 4, ReadyReplicas: 4}
+
+// changePorts returns an Application whose four pods serve on port 8080, and whose spec has other ports.
+func changePorts(t *testing.T, ports string) *stewardtest.Fixture {
+	t.Helper()
+	f := stewardtest.New(t, "{workload: {replicas: 4, ports: [{name: http, containerPort: 8080}]}, route: {hostnames: [a.example.com]}}")
+	f.Applied()
+	f.Snap.Workload.Deployment.Status = rolledOut
+	f.Snap.Routes = [][]route.Path{{{Prefix: "/", Service: "shop", Port: 8080}}}
+	f.Edit("workload: {ports: " + ports + "}")
+	return f
+}
+
+func TestServiceKeepsPorts(t *testing.T) {
+	for name, c := range map[string]struct{ ports, during, after string }{
+		"another port":   {front, "front:80>front http:8080>http ", "front:80>front "},
+		"another number": {"[{name: http, containerPort: 80}]", "during-rollout-80:80>http http:8080>http ", "http:80>http "},
+		"a proxy takes the name": {
+			"[{name: http, containerPort: 80}, {name: app, containerPort: 8080}]",
+			"during-rollout-80:80>http http:8080>8080 app:65535>8080 ", "http:80>http app:8080>app ",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := changePorts(t, c.ports)
+			f.Expect(f.Field("Service shop", servicePorts)).To(Equal(c.during))
+			f.Applied()
+			f.Snap.Routes[0][0].Port = 80
+			f.Snap.Workload.Deployment.Status = appsv1.DeploymentStatus{Replicas: 5, UpdatedReplicas: 4}
+			f.Expect(f.Field("Service shop", servicePorts)).To(Equal(c.during))
+			f.Snap.Workload.Deployment.Status = rolledOut
+			f.Expect(f.Field("Service shop", servicePorts)).To(Equal(c.after))
+		})
+	}
+}
+
+func TestPortOfOthersIsNotTakenOver(t *testing.T) {
+	f := changePorts(t, front)
+	service := f.Snap.Workload.Service
+	service.Spec.Ports = append(service.Spec.Ports, corev1.ServicePort{Name: "legacy", Port: 81})
+	for manager, port := range map[string]string{apply.FieldManager: "8080", "helm": "81"} {
+		service.ManagedFields = append(service.ManagedFields, metav1.ManagedFieldsEntry{
+			Manager:   manager,
+			Operation: metav1.ManagedFieldsOperationApply,
+			FieldsV1:  metav1.NewFieldsV1(`{"f:spec":{"f:ports":{"k:{\"port\":` + port + `,\"protocol\":\"TCP\"}":{".":{},"f:name":{}}}}}`),
+		})
+	}
+	f.Expect(f.Field("Service shop", servicePorts)).To(Equal("front:80>front http:8080>http "))
+}
+
+func TestRouteMovesWithHalfOfThePods(t *testing.T) {
+	f := changePorts(t, front)
+	f.Applied()
+	choice := rollout.Choose(f.App, f.Snap)
+	running := choice.RunningProcesses(f.App, f.Snap)
+
+	f.Snap.Workload.Deployment.Status = appsv1.DeploymentStatus{Replicas: 5, UpdatedReplicas: 2, ReadyReplicas: 4}
+	paths, waits := traffic.Paths(f.App, f.Snap, choice, running)
+	f.Expect(paths).To(ConsistOf(route.Path{Prefix: "/", Service: "shop", Port: 8080}))
+	f.Expect(waits).To(ConsistOf("/ stays on shop:8080 until the pods of shop:80 are ready"))
+
+	f.Snap.Workload.Deployment.Status.ReadyReplicas = 5
+	paths, waits = traffic.Paths(f.App, f.Snap, choice, running)
+	f.Expect(paths).To(ConsistOf(route.Path{Prefix: "/", Service: "shop", Port: 80}))
+	f.Expect(waits).To(BeEmpty())
+}
+
+func TestRouteDoesNotWait(t *testing.T) {
+	for name, arrange := range map[string]func(*stewardtest.Fixture){
+		"in a suspension":        func(f *stewardtest.Fixture) { f.Edit("suspended: true") },
+		"for a stopped process":  func(f *stewardtest.Fixture) { f.Edit("workload: {replicas: 0}") },
+		"on a Service of others": func(f *stewardtest.Fixture) { f.Snap.Routes[0][0].Service = "other" },
+	} {
+		f := changePorts(t, front)
+		arrange(f)
+		f.Expect(f.Field("HTTPRoute shop", "{..backendRefs[*].name}:{..backendRefs[*].port}")).To(Equal("shop:80"), name)
+	}
+}
