@@ -70,13 +70,21 @@ func (choice *Choice) HasTimedOut(app *v1alpha1.Application, snap *live.Snapshot
 func (choice *Choice) LacksDeadline(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	wanted := choice.Wanted
 	return !app.Spec.Suspended && !snap.Revisions.History.Find(wanted.Number).HasServed() &&
-		choice.anyDeployment(app, snap, wanted, pods.LacksDeadline)
+		choice.anyDeployment(app, snap, wanted, lacksDeadline)
+}
+
+// lacksDeadline also covers new pods of which none has stayed ready for minReadySeconds. Kubernetes counts each restart
+// of such a pod as progress, so its deadline may never pass.
+func lacksDeadline(d *appsv1.Deployment) bool {
+	hasNewPods := d.Status.ObservedGeneration >= d.Generation && d.Status.UpdatedReplicas > 0
+	oldPods := d.Status.Replicas - d.Status.UpdatedReplicas
+	return pods.LacksDeadline(d) || d.Spec.MinReadySeconds > 0 && hasNewPods && d.Status.AvailableReplicas <= oldPods
 }
 
 // IsOverdue reports whether a Deployment has passed the timeout of the wanted revision, in a rollout for which
 // Kubernetes keeps no deadline.
 func (choice *Choice) IsOverdue(app *v1alpha1.Application, snap *live.Snapshot, d *appsv1.Deployment) bool {
-	return pods.LacksDeadline(d) && choice.deadlinePassed(app, snap)
+	return lacksDeadline(d) && choice.deadlinePassed(app, snap)
 }
 
 // deadlinePassed reports whether the wanted revision has lacked pods for its whole timeout, by our own record.

@@ -65,6 +65,8 @@ func PodStatus(spec *corev1.PodSpec, since time.Time, main corev1.ContainerStatu
 	ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(since)}
 	if has(func(c corev1.ContainerStatus) bool { return !c.Ready }) {
 		ready.Status = corev1.ConditionFalse
+	} else { // backdated, so that no test waits for minReadySeconds
+		ready.LastTransitionTime = metav1.NewTime(since.Add(-time.Minute))
 	}
 	status.Conditions = []corev1.PodCondition{ready}
 	return status

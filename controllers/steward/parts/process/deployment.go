@@ -63,6 +63,7 @@ func renderDeployment(
 		seconds := int32(spec.TimeoutSeconds(timeout)) //nolint:gosec // admission allows less than 2^31
 		object.Spec.WithProgressDeadlineSeconds(seconds)
 	}
+	setMinReady(app, snap, choice, p, object.Spec)
 	deployment := runningChild(app, snap, choice, p, object)
 	deployment.Cause = cmp.Or(releaseCause(app, snap, choice, p, template), restartCause(app, snap, p, template))
 	deployment.Stopped = size.Replicas == 0

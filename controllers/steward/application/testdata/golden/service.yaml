@@ -765,6 +765,7 @@ metadata:
   name: shop-jobs
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 2
   selector:
     matchLabels:

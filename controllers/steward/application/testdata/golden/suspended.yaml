@@ -303,6 +303,7 @@ metadata:
   name: shop
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 0
   selector:
     matchLabels:

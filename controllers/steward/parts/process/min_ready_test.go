@@ -1,0 +1,33 @@
+package process_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+const minReady = "{.spec.minReadySeconds}"
+
+func TestMinReadyWithoutProbe(t *testing.T) {
+	for manifest, want := range map[string]string{
+		"workload: {image: shop}":                            "10",
+		"{workload: {image: shop}, rollout: {timeout: 10s}}": "5",
+		"workload: {healthCheck: {command: [check]}}":        "",
+		stewardtest.Web: "",
+	} {
+		f := stewardtest.New(t, manifest)
+		f.Expect(f.Field(stewardtest.Workload, minReady)).To(Equal(want), manifest)
+	}
+}
+
+func TestMinReadyComesWithNextRevision(t *testing.T) {
+	f := stewardtest.New(t, "workload: {image: 'shop:1'}")
+	f.Applied()
+	f.Snap.Workload.Deployment.Spec.MinReadySeconds = 0
+	f.Expect(f.Field(stewardtest.Workload, minReady)).To(BeEmpty())
+	f.Edit("workload: {image: 'shop:2'}")
+	f.Applied()
+	f.Expect(f.Field(stewardtest.Workload, minReady)).To(Equal("10"))
+}
