@@ -135,9 +135,9 @@ func inBackground(run func(context.Context)) (stop func()) {
 	return stop
 }
 
-// versionRequests asks a Service for its version 20 times a second. Its fields may be read after finish.
+// versionRequests asks for the version 20 times a second. Its fields may be read after finish.
 type versionRequests struct {
-	url        string
+	ask        func(context.Context) (string, error)
 	sent       int
 	errors     []error
 	versions   sets.Set[string]
@@ -149,7 +149,13 @@ type versionRequests struct {
 
 func (s releasedShop) startRequests(ctx context.Context) *versionRequests {
 	GinkgoHelper()
-	r := &versionRequests{url: s.url(ctx, "/version"), versions: sets.New[string]()}
+	url := s.url(ctx, "/version")
+	return startVersionRequests(ctx, func(ctx context.Context) (string, error) { return requestJSON[string](ctx, http.MethodGet, url) })
+}
+
+func startVersionRequests(ctx context.Context, ask func(context.Context) (string, error)) *versionRequests {
+	GinkgoHelper()
+	r := &versionRequests{ask: ask, versions: sets.New[string]()}
 	Eventually(ctx, r.request).Should(Succeed())
 	r.stop = inBackground(func(ctx context.Context) {
 		wait.UntilWithContext(ctx, func(ctx context.Context) {
@@ -165,7 +171,7 @@ func (s releasedShop) startRequests(ctx context.Context) *versionRequests {
 func (r *versionRequests) request(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
-	version, err := requestJSON[string](ctx, http.MethodGet, r.url)
+	version, err := r.ask(ctx)
 	if err != nil {
 		return err
 	}

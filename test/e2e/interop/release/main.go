@@ -5,10 +5,12 @@
 //	PUT /files/NAME    stores the parameter text in the directory of the variable DATA
 //	GET /files/NAME    answers a file of that directory, as a JSON string
 //
+// The variable PORT replaces 8080, and PREFIX goes before /version.
 // With DATA, it adds its version to the file starts, with the word "shared" if another process has the directory.
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -31,13 +33,13 @@ func main() {
 		}
 		serveFiles(data)
 	}
-	http.HandleFunc("GET /version", func(w http.ResponseWriter, _ *http.Request) { answer(w, version, nil) })
+	http.HandleFunc("GET "+os.Getenv("PREFIX")+"/version", func(w http.ResponseWriter, _ *http.Request) { answer(w, version, nil) })
 	http.HandleFunc("GET /ready", func(w http.ResponseWriter, _ *http.Request) {
 		if os.Getenv("BROKEN") != "" {
 			w.WriteHeader(http.StatusServiceUnavailable)
 		}
 	})
-	log.Fatal(http.ListenAndServe(":8080", nil))
+	log.Fatal(http.ListenAndServe(":"+cmp.Or(os.Getenv("PORT"), "8080"), nil))
 }
 
 // recordStart locks the file starts until the process ends, and adds a line to it.
