@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
@@ -12,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -36,7 +38,7 @@ func Paths(
 		to := lookup(wanted, path.Prefix)
 		target := running[slices.IndexFunc(running, func(p spec.Process) bool { return p.Name == to.Service })]
 		switch {
-		case from != to && mayStay(app, snap, from) && !takesOver(app, snap, choice, target):
+		case from != to && mayStay(app, snap, from) && !takesOver(app, snap, choice, target) && !turnsBack(app, snap, choice, from, to):
 			waits = append(waits, fmt.Sprintf("%s stays on %s:%d until the pods of %s:%d are ready",
 				path.Prefix, from.Service, from.Port, to.Service, to.Port))
 			if hasPrefix(current, path.Prefix) {
@@ -109,7 +111,26 @@ func takesOver(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 		return false
 	}
 	ready := d.Status.ReadyReplicas - (d.Status.Replicas - d.Status.UpdatedReplicas) // as if all old pods were ready
-	return d.Status.ObservedGeneration >= d.Generation && ready > 0 && 2*ready >= ptr.Deref(d.Spec.Replicas, 1)
+	return isHalf(d, ready)
+}
+
+// turnsBack reports whether the route has followed an unfinished rollout that is about to be undone, while half of the
+// pods are old and ready. The route then returns in the same reconcile, because Kubernetes ends the new pods at once.
+func turnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, from, to route.Path) bool {
+	ref := kinds.Deployment.Named(to.Service)
+	existing := snap.PodsOf(app, ref)
+	hasServed := slices.ContainsFunc(snap.Revisions.History, func(r revision.Record) bool { return r.ID == choice.Run.ID && r.HasServed() })
+	if from.Service != to.Service || !exposes(existing, to.Port) || !hasServed || choice.HasRevision(app, snap, ref, choice.Run) {
+		return false
+	}
+	d := existing.Deployment
+	ports := declaredPorts(d)
+	return len(ports) > 0 && ports[0].ContainerPort == from.Port && isHalf(d, d.Status.ReadyReplicas-d.Status.UpdatedReplicas)
+}
+
+// isHalf reports whether a number from the status of a Deployment is current, and at least half of its pods.
+func isHalf(d *appsv1.Deployment, pods int32) bool {
+	return d.Status.ObservedGeneration >= d.Generation && pods > 0 && 2*pods >= ptr.Deref(d.Spec.Replicas, 1)
 }
 
 // mayStay reports whether a backend is ours and may go on serving. It need not be ready: a restart of its pod must not
