@@ -81,7 +81,7 @@ func (o *oracle) sizeInSpec(name string) (*int32, *steward.Scaling) {
 	spec := &o.app().Spec
 	for _, worker := range spec.GetWorkers() {
 		if "shop-"+string(worker.Name) == name {
-			return cmp.Or(worker.Replicas, ptr.To[int32](1)), worker.Scaling
+			return withDefault(worker.Replicas, worker.Scaling, 1)
 		}
 	}
 	if name != "shop" {
@@ -91,7 +91,14 @@ func (o *oracle) sizeInSpec(name string) (*int32, *steward.Scaling) {
 	if spec.Volume != nil && !spec.Volume.Shared {
 		ofTier = 1
 	}
-	return cmp.Or(spec.Workload.Replicas, &ofTier), spec.Scaling
+	return withDefault(spec.Workload.Replicas, spec.Scaling, ofTier)
+}
+
+func withDefault(replicas *int32, scaling *steward.Scaling, usual int32) (*int32, *steward.Scaling) {
+	if scaling != nil {
+		return replicas, scaling
+	}
+	return cmp.Or(replicas, &usual), nil
 }
 
 // checkFewerPods checks that a Deployment loses pods only down to the number of its spec. Within a range, that is left
@@ -99,7 +106,7 @@ func (o *oracle) sizeInSpec(name string) (*int32, *steward.Scaling) {
 func (o *oracle) checkFewerPods(before, after *unstructured.Unstructured) {
 	replicas, scaling := o.sizeInSpec(after.GetName())
 	named := int64(ptr.Deref(replicas, 0))
-	if scaling != nil {
+	if scaling != nil && (replicas == nil || *replicas > scaling.MaxReplicas) {
 		named = int64(scaling.MaxReplicas)
 	}
 	had := field[int64](before, "spec", "replicas")
