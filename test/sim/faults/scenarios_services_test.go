@@ -158,8 +158,13 @@ func processes() []scenario {
 	}))
 	return []scenario{
 		{name: "worker-replaced", before: start, steps: steps{stream, ready(theShop), absent(theMailer), backends("shop shop-stream")}},
+		{name: "routed-worker-renamed", before: start.and(stream), steps: steps{
+			patch(theShop, "spec: {workers: [{name: live, path: /stream, ports: [{name: http, containerPort: 4000}]}]}"),
+			ready(theShop), backends("shop shop-live"), absent("Deployment platform/shop-stream"), noEvent("Drift"),
+		}},
 		{name: "worker-name-taken", before: start.and(application("shop-stream", web)), steps: steps{
-			stream, says(theShop, "WorkersReady", "False NameConflict"), says(theShop, "RouteReady", "True Ready"), backends("shop"), ready("Application platform/shop-stream"),
+			stream, says(theShop, "WorkersReady", "False NameConflict"), says(theShop, "RouteReady", "True Ready"), backends("shop"),
+			mentions("RouteReady", "/stream stays on shop:"), ready("Application platform/shop-stream"),
 		}},
 		{name: "worker-autoscaled", before: start, steps: steps{
 			apply("%s", strings.ReplaceAll(keda, "shop", "shop-mail")), shows(theMailer, "{.spec.replicas}", "6"),

@@ -3,6 +3,8 @@ package histories
 import (
 	"cmp"
 	"slices"
+	"testing"
+	"testing/synctest"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -143,4 +145,24 @@ func (o *oracle) checkRouteArrived() {
 			o.breaks("9 the route does not arrive", "%s should lead to %v, and the routes are %v", path, wanted, tables)
 		}
 	}
+}
+
+// TestPlanSaysWhatWaits checks the notes of a plan that renames a worker with a path.
+func TestPlanSaysWhatWaits(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := newRun()
+		r.take(step{verb: "create", args: []string{withRoute, withAPI}, pause: settled})
+		notes := map[string][]string{}
+		for _, change := range r.preview(edited(r.specs[0], "workers: [{name: rest, path: /api, "+apiPort+"}]")) {
+			notes[change.Kind+" "+change.Name] = change.Notes
+		}
+		for child, want := range map[string]string{
+			"HTTPRoute shop":      "/api stays on shop-api:4000 until the pods of shop-rest:4000 are ready",
+			"Deployment shop-api": "it serves until its path has moved",
+		} {
+			if !slices.Contains(notes[child], want) {
+				t.Errorf("%s has the notes %q, and lacks %q", child, notes[child], want)
+			}
+		}
+	})
 }
