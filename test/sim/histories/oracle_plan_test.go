@@ -32,6 +32,7 @@ func (r *run) planFor(s step) map[string]preview.Action {
 		}
 	}
 	clear(r.oracle.written)
+	clear(r.oracle.stopped)
 	return plan
 }
 
@@ -77,12 +78,21 @@ func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 		delete(o.written, name)
 	case after == nil, after.GetDeletionTimestamp() != nil:
 		o.written[name] = preview.Deleted
-	case kind == "Deployment" && field[int64](before, "spec", "replicas") == 0 && field[int64](after, "spec", "replicas") > 0:
+	case kind == "Deployment":
+		o.recordPods(name, before, after)
+	}
+}
+
+// recordPods records what a change of a Deployment does to its pods. A stop and a start are a restart.
+func (o *oracle) recordPods(name string, before, after *unstructured.Unstructured) {
+	switch {
+	case isStopped(before) && isStopped(after):
+	case isStopped(after):
+		o.stopped.Insert(name)
+	case isStopped(before) && !o.stopped.Has(name):
 		o.written[name] = cmp.Or(o.written[name], preview.Started)
-	case kind == "Deployment" && !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
-		if field[int64](before, "spec", "replicas") > 0 && field[int64](after, "spec", "replicas") > 0 {
-			o.written[name] = cmp.Or(o.written[name], preview.Restarted)
-		}
+	case isStopped(before), !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
+		o.written[name] = cmp.Or(o.written[name], preview.Restarted)
 	}
 }
 

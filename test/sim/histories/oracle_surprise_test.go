@@ -113,11 +113,26 @@ func (o *oracle) checkFewerPods(before, after *unstructured.Unstructured) {
 	switch has := field[int64](after, "spec", "replicas"); {
 	case has >= min(had, named), o.app().Spec.Suspended:
 	case has == 0 && o.app().Spec.Volume != nil && !o.hasFiles.Has(o.volume()): // a lost volume is prepared
+	case has == 0 && o.changesDatabase():
 	case has == 1 && o.mayRollBack():
 		o.cut = after.GetName()
 	default:
 		o.breaks("11 fewer pods than the spec names", "%s goes from %d pods to %d", after.GetName(), had, has)
 	}
+}
+
+// changesDatabase reports whether the spec or a rollback moves the workload to or from the managed database, for which
+// all pods stop.
+func (o *oracle) changesDatabase() bool {
+	if o.find("Deployment shop") == nil {
+		return false
+	}
+	pod, _ := o.templateOf(o.id("Deployment", "shop"))
+	hasOther := func(spec map[string]any) bool {
+		database, found := spec["database"].(map[string]any)
+		return found && (database["secretRef"] == nil) != names(pod, "Secret shop-db-app")
+	}
+	return hasOther(o.specs[len(o.specs)-1]) || o.mayRollBack() && slices.ContainsFunc(o.specs, hasOther)
 }
 
 // checkCutIsReported checks that the status explains why a rollback has left a single pod, once that is ready.

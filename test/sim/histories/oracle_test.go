@@ -45,6 +45,8 @@ type oracle struct {
 	alone sets.Set[*replicaSet]
 	// written has what the operator has done to each child since the last plan.
 	written map[string]preview.Action
+	// stopped has the Deployments that it has stopped since then.
+	stopped sets.Set[string]
 	// answered is what led to a ready pod before the next write.
 	answered answers
 
@@ -58,7 +60,7 @@ func newOracle(r *run) *oracle {
 	return &oracle{
 		run: r, broken: map[string]string{}, alone: sets.New[*replicaSet](), written: map[string]preview.Action{},
 		migrations: newMigrations(), dataRecord: newDataRecord(), filesRecord: newFilesRecord(),
-		expectations: expectations{restarted: map[string]int64{}},
+		expectations: expectations{restarted: map[string]int64{}}, stopped: sets.New[string](),
 	}
 }
 

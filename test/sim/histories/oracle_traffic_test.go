@@ -53,6 +53,9 @@ func (o *oracle) checkAnswers(written *unstructured.Unstructured) {
 	}
 	before := o.answered
 	o.answered = o.answersNow()
+	if isStopped(written) { // checkFewerPods judges a stop
+		return
+	}
 	if o.app().Spec.Suspended || o.isForeign("Service shop") || o.isForeign("Deployment shop") || o.changesClass(written) {
 		return
 	}

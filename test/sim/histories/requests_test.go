@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
@@ -87,11 +88,11 @@ func (e endpoint) matches(target intstr.IntOrString) bool {
 	return target == intstr.FromString(e.port.Name) || target == intstr.FromInt32(e.port.ContainerPort)
 }
 
-// endpoints returns where a backend leads. The pods of a deleted Deployment do not count.
+// endpoints returns where a backend leads. The pods of a deleted or stopped Deployment do not count.
 func (r *run) endpoints(b backend) (all []endpoint) {
 	service := world.View[corev1.Service](r.world, r.id("Service", b.service))
 	d := r.deployment(b.service)
-	if service == nil || d == nil {
+	if service == nil || d == nil || isStopped(r.find("Deployment "+b.service)) {
 		return nil
 	}
 	i := slices.IndexFunc(service.Spec.Ports, func(port corev1.ServicePort) bool { return port.Port == b.port })
@@ -106,6 +107,10 @@ func (r *run) endpoints(b backend) (all []endpoint) {
 		}
 	}
 	return all
+}
+
+func isStopped(o *unstructured.Unstructured) bool {
+	return field[any](o, "spec", "replicas") == int64(0)
 }
 
 // sitePeers returns peers among which the Gateway can be told from the others.
