@@ -218,7 +218,10 @@ func (k Keeper) annotate(ctx context.Context, s spec.DataService, data client.Ob
 	annotations := data.GetAnnotations()
 	change(annotations)
 	data.SetAnnotations(annotations)
-	if err := k.Status.Client.Patch(ctx, data, patch); err != nil {
+	switch err := k.Status.Client.Patch(ctx, data, patch); {
+	case apierrors.IsNotFound(err): // as when its namespace is being deleted
+		return status.Later(time.Second)
+	case err != nil:
 		return fmt.Errorf("annotate %s: %w", s.Ref, err)
 	}
 	return nil
