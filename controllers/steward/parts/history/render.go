@@ -140,7 +140,7 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 // setProgress records how far the rollout of the wanted revision has come.
 func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
 	key := choice.Wanted
-	if !choice.LacksDeadline(app, snap) || snap.Retry {
+	if !choice.LacksDeadline(app, snap) || snap.Retry && choice.HasTimedOut(app, snap, key) {
 		record.Unready = time.Time{}
 	} else if record.Unready.IsZero() {
 		record.Unready = snap.Now.UTC().Truncate(time.Second)
