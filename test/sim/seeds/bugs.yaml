@@ -361,9 +361,9 @@
   package: histories
   foundBy: Replay/^32$
   what: A new claim writes to the repository of its predecessor.
-  file: controllers/steward/parts/backup/volume.go
-  old: 'claim.Name, created, spec.Digest([]byte(claim.UID)))'
-  new: 'claim.Name, created[:0], "")'
+  file: controllers/steward/parts/volume/repository.go
+  old: 'name, created, spec.Digest([]byte(claim.UID)))'
+  new: 'name, created[:0], "")'
 - name: pods-on-an-empty-successor
   package: histories
   foundBy: Replay/^36$
