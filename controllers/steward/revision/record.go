@@ -43,7 +43,7 @@ type Facts struct {
 	// Failed is true if its rollout has timed out before it ever served.
 	Failed bool `json:"failed,omitempty"`
 	// RolledOut is true if the workload has had the revision, although it has never served. It is set only once the
-	// revision fails or is replaced, so that a good release costs no further write.
+	// revision is slow, fails or is replaced, so that a quick release costs no further write.
 	RolledOut bool `json:"rolledOut,omitempty"`
 	// Unready is since when it lacks pods in a rollout for which Kubernetes keeps no deadline.
 	Unready time.Time `json:"unready,omitzero"`

@@ -137,6 +137,9 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	return record
 }
 
+// slowRollout is the age at which an unfinished rollout is recorded. When it is replaced, there is only one attempt to do so.
+const slowRollout = 2 * time.Minute
+
 // setProgress records how far the rollout of the wanted revision has come.
 func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
 	key := choice.Wanted
@@ -158,7 +161,8 @@ func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	case !record.HasServed() && choice.HasTimedOut(app, snap, key):
 		record.Failed = true
 	}
-	if record.Failed || choice.RollbackTo != 0 {
+	isSlow := !record.Created.IsZero() && snap.Now.Sub(record.Created) > slowRollout
+	if record.Failed || choice.RollbackTo != 0 || isSlow {
 		markRolledOut(app, snap, choice, record)
 	}
 }
