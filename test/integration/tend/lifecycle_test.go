@@ -43,7 +43,7 @@ func TestCreatedAgain(t *testing.T) {
 	w.Expect(after.DeletionTimestamp).To(BeNil())
 }
 
-func TestRecordIsWrittenOnce(t *testing.T) {
+func TestResumeAfterScalingDown(t *testing.T) {
 	w := newWorld(t, alice).start().busy()
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.run(false)
@@ -51,7 +51,10 @@ func TestRecordIsWrittenOnce(t *testing.T) {
 	w.Change(web, func() { w.Expect(unstructured.SetNestedField(web.Object, int64(1), "spec", "replicas")).To(Succeed()) })
 	w.run(false)
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
-	w.run(true)
+	w.Eventually(func(g Gomega) {
+		g.Expect(w.Read(web)).To(Succeed())
+		g.Expect(web.Object["spec"]).To(HaveKeyWithValue("replicas", int64(1)))
+	}).Should(Succeed())
 }
 
 // An App that was stored with a list of names is converted. This test changes the definition, so it is not parallel.
