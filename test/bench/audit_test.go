@@ -30,8 +30,8 @@ type request struct {
 	ResponseStatus struct{ Code int }
 }
 
-// informerList matches the lists that fill a cache: by their page sizes, or by a version.
-var informerList = regexp.MustCompile(`\blimit=(20|250)\b|resourceVersion=`)
+// informerList matches the lists that fill a cache: by the page size of their kind, or by a version.
+var informerList = regexp.MustCompile(`/applications\?.*\blimit=20\b|\blimit=250\b|resourceVersion=`)
 
 // counts reports whether a request has a budget. A watch has none, and neither has the list that starts it.
 func (r request) counts() bool {
