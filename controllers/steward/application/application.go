@@ -134,11 +134,12 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 			return err
 		}
 	}
-	leftovers, err := decide.Read(ctx, r.reader, app, snap)
+	choice := rollout.Choose(app, snap)
+	leftovers, err := decide.Read(ctx, r.reader, app, snap, choice)
 	if err != nil {
 		return err
 	}
-	steps := decide.DataSteps(app, snap, rollout.Choose(app, snap), leftovers)
+	steps := decide.DataSteps(app, snap, choice, leftovers)
 	_, err = r.newExecutor(w, r.Applier.For(app), app, snap).execute(ctx, steps)
 	if waits := errors.Join(err, monitoring.MonitorRetained(ctx, r.reader, w, r.Applier, app, snap)); waits != nil {
 		return status.On(waits, v1alpha1.ConditionReady)

@@ -55,10 +55,11 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	if err = rollout.ReadEarlier(ctx, reader, app, snap); err != nil {
 		return nil, nil, err
 	}
-	if err = cutover.Read(ctx, reader, app, snap, &facts.Cutover); err != nil {
+	choice := rollout.Choose(app, snap)
+	if err = cutover.Read(ctx, reader, app, snap, choice, &facts.Cutover); err != nil {
 		return nil, nil, err
 	}
-	facts.Leftovers, err = decide.Read(ctx, reader, app, snap)
+	facts.Leftovers, err = decide.Read(ctx, reader, app, snap, choice)
 	facts.Leftovers.KeepsFormerRoute = route.KeepsFormerRoute(app, snap, &facts.Route)
 	return snap, facts, err
 }

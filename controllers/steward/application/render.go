@@ -63,7 +63,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		under(v1alpha1.ConditionMonitoringReady, monitoring.Render(app, snap, choice, running, url)),
 		under(v1alpha1.ConditionOnCallReady, monitoring.RenderOnCall(app, snap)),
 	)
-	cutover.Hold(app, snap, choice, &facts.Cutover, children)
+	cutover.Hold(app, snap, choice, running, &facts.Cutover, children)
 	children = volume.StopForNewVolume(app, snap, choice, children)
 	limitWarnings(children)
 	volume.SetSELinuxLevel(app, snap, running, children)

@@ -16,7 +16,9 @@ import (
 )
 
 // Read reads what decides about data and services that the spec no longer has.
-func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (Facts, error) {
+func Read(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice,
+) (Facts, error) {
 	facts := Facts{Data: map[kinds.Ref]metav1.Object{}, Users: map[kinds.Ref][]string{}}
 	for _, service := range spec.Persistent(app) {
 		data := snap.Owned(service.Ref)
@@ -33,7 +35,6 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		}
 		facts.Users[service.Ref] = users
 	}
-	choice := rollout.Choose(app, snap)
 	if app.DeletionTimestamp != nil || !needsPods(app, snap, choice, facts) {
 		return facts, nil
 	}

@@ -30,8 +30,9 @@ type Facts struct {
 }
 
 // Read fills in the facts. It sends requests only during a cutover.
-func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
-	choice := rollout.Choose(app, snap)
+func Read(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts,
+) error {
 	m := pendingMove(app, snap, choice)
 	if m == nil {
 		return nil

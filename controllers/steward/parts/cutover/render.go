@@ -29,6 +29,10 @@ func pendingMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	if app.Spec.Workload == nil || existing == nil || choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), choice.Run) {
 		return nil
 	}
+	from := databaseOf(app, &existing.Spec.Template.Spec)
+	if from == "" {
+		return nil
+	}
 	var next *child.PodTemplate
 	switch workload := choice.RunningProcesses(app, snap)[0]; {
 	case workload.Earlier != nil:
@@ -38,9 +42,8 @@ func pendingMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	default:
 		next, _ = process.WantedTemplate(app, snap, workload)
 	}
-	from := databaseOf(app, &existing.Spec.Template.Spec)
 	to := databaseOf(app, apply.As[corev1.PodSpec](next.Spec))
-	if from == to || from == "" || to == "" || spec.Provider(from) == "" && spec.Provider(to) == "" {
+	if from == to || to == "" || spec.Provider(from) == "" && spec.Provider(to) == "" {
 		return nil
 	}
 	return &move{from: from, to: to}
@@ -62,13 +65,16 @@ func databaseOf(app *v1alpha1.Application, pod *corev1.PodSpec) string {
 }
 
 // Hold keeps the processes from getting another database until none of their pods has the old database.
-func Hold(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts, children []child.Child) {
+func Hold(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
+	facts *Facts, children []child.Child,
+) {
 	m := pendingMove(app, snap, choice)
 	if m == nil {
 		return
 	}
 	workload := kinds.Deployment.Named(app.Name)
-	for _, p := range choice.RunningProcesses(app, snap) {
+	for _, p := range running {
 		c := &children[slices.IndexFunc(children, func(c child.Child) bool { return c.Ref == p.Ref })]
 		if !snap.Settled {
 			c.SkipApply = cmp.Or(c.SkipApply, obstacle(m, facts))
