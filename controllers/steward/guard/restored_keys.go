@@ -81,7 +81,7 @@ func doubtfulKeys(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSer
 		return nil
 	}
 	data, begun := parseFolder(folder)
-	hasOurName := strings.HasSuffix(data, app.Namespace+"."+s.Name) || data == app.Namespace+"-"+s.Name
+	hasOurName := strings.HasSuffix(data, spec.FolderName(app.Namespace, s.Name)) || data == spec.FolderName04(app.Namespace, s.Name)
 	return slices.DeleteFunc(GeneratedKeys(app, snap), func(key v1alpha1.GeneratedKey) bool {
 		generated := generatedAt(app, snap, key)
 		return generated.IsZero() || hasOurName && (begun.After(generated) || begun.After(app.CreationTimestamp.Time))
@@ -102,7 +102,7 @@ func parseFolder(folder string) (data string, begun time.Time) {
 	return match[1], begun.Add(clockSkew)
 }
 
-// generatedAt returns when we generated a key. It is zero if the key is missing, or somebody else has set its value.
+// generatedAt returns when the operator generated a key. It is zero if the key is missing, or has a value set by a user.
 func generatedAt(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) time.Time {
 	return ptr.Deref(snap.Versions[spec.KeySecret(app, key)], live.SourceVersion{}).Generated
 }

@@ -3,6 +3,7 @@ package retention
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -52,14 +53,9 @@ func (k Keeper) completeArchive(ctx context.Context, s spec.DataService, data cl
 		k.Status.Warning(v1alpha1.EventDataDeleted, "the archive %s may lack the last writes of %s: %s", archive, s.Ref, cause)
 		return true, nil
 	}
-	if err = k.markRetained(ctx, s, data); err != nil {
-		return false, err
-	}
-	k.App.Status.Retained = append(k.App.Status.Retained, s.String())
-	k.Status.Warning(v1alpha1.EventRetained, "kept %s despite its deletion policy, because its last WAL is not in ObjectStore %s: "+
-		"%s. To delete it, put spec.database back with deletionPolicy: Delete, wait for BackupReady or turn its backups off, "+
-		"and remove the block again", s.Ref, store, cause)
-	return false, nil
+	reason := fmt.Sprintf("its last WAL is not in ObjectStore %s: %s. To delete it, put spec.database back with "+
+		"deletionPolicy: Delete, wait for BackupReady or turn its backups off, and remove the block again", store, cause)
+	return false, k.retainInstead(ctx, s, data, reason)
 }
 
 // CancelDeletion wakes a database that hibernates for its deletion. cluster is nil if it does not exist.

@@ -91,8 +91,8 @@ func (k Keeper) markRetained(ctx context.Context, s spec.DataService, data clien
 	})
 }
 
-// retainWithoutCRD retains the data of an Application that is deleted along with its CRD.
-func (k Keeper) retainWithoutCRD(ctx context.Context, s spec.DataService, data client.Object) error {
+// retainInstead retains data whose deletion is not safe, and warns of that. reason completes "because".
+func (k Keeper) retainInstead(ctx context.Context, s spec.DataService, data client.Object, reason string) error {
 	k.App.Status.Retained = append(k.App.Status.Retained, s.String())
 	if IsRetained(data) {
 		return nil
@@ -100,8 +100,7 @@ func (k Keeper) retainWithoutCRD(ctx context.Context, s spec.DataService, data c
 	if err := k.markRetained(ctx, s, data); err != nil {
 		return err
 	}
-	k.Status.Warning(v1alpha1.EventRetained,
-		"kept %s despite its deletion policy, because the CRD of Applications is being deleted", s.Ref)
+	k.Status.Warning(v1alpha1.EventRetained, "kept %s despite its deletion policy, because %s", s.Ref, reason)
 	return nil
 }
 
@@ -116,7 +115,7 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	case err != nil:
 		return err
 	case definitionDeleted:
-		return k.retainWithoutCRD(ctx, s, data)
+		return k.retainInstead(ctx, s, data, "the CRD of Applications is being deleted")
 	}
 	if err := k.checkNotStale(ctx); err != nil {
 		return err

@@ -40,7 +40,7 @@ func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Sna
 		}
 	}
 	for _, e := range others {
-		label := app.Name + "." + strings.TrimPrefix(e.Name, app.Name+"-")
+		label := spec.ProcessLabel(app, e.Name)
 		all = append(all, spec.Process{Ref: e.Ref(), Application: app, Label: label, Earlier: e})
 	}
 	return all

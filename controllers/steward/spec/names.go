@@ -3,6 +3,7 @@ package spec
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"strings"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -18,6 +19,8 @@ const (
 	LabelFailover = "redisfailovers.databases.spotahome.com/name"
 	// AnnotationMadeFor is on a child that acts only once. It says for which database, archive or password.
 	AnnotationMadeFor = v1alpha1.Domain + "/made-for"
+	// AnnotationRestartedAt on a pod template says when a restart was last requested, by kubectl or by the plugin.
+	AnnotationRestartedAt = "kubectl.kubernetes.io/restartedAt"
 
 	// DataVolume is the name of a claim within a pod.
 	DataVolume = "data"
@@ -69,6 +72,12 @@ func VolumeBackupJob(app *v1alpha1.Application) kinds.Ref {
 // VolumeRestoreJob returns the Job that fills a new claim.
 func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".restore")
+}
+
+// ProcessLabel returns the value of LabelApplication on the pods of a worker, a job or the migration. object is the name of
+// its Deployment, CronJob or Job.
+func ProcessLabel(app *v1alpha1.Application, object string) string {
+	return app.Name + "." + strings.TrimPrefix(object, app.Name+"-")
 }
 
 // BackupLabel returns the value of LabelApplication on the pods of backups. It has two dots, so it cannot collide with

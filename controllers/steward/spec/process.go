@@ -138,10 +138,11 @@ func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, ow
 			workload.Env = append(workload.Env, e)
 		}
 	}
+	ref := kind.Named(app.Name + "-" + name)
 	p := Process{
-		Ref:         kind.Named(app.Name + "-" + name),
+		Ref:         ref,
 		Application: app,
-		Label:       app.Name + "." + name,
+		Label:       ProcessLabel(app, ref.Name),
 		Field:       field,
 		Workload:    &workload,
 	}

@@ -28,10 +28,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-const (
-	annotation   = "kubectl.kubernetes.io/restartedAt"
-	pollInterval = time.Second
-)
+const pollInterval = time.Second
 
 // Request starts the rollouts, and returns the names of their Deployments.
 func Request(ctx context.Context, c client.Client, app *steward.Application) (names []string, _ error) {
@@ -49,7 +46,7 @@ func Request(ctx context.Context, c client.Client, app *steward.Application) (na
 	for i := range all {
 		d := &all[i]
 		before := d.DeepCopy()
-		metav1.SetMetaDataAnnotation(&d.Spec.Template.ObjectMeta, annotation, now)
+		metav1.SetMetaDataAnnotation(&d.Spec.Template.ObjectMeta, spec.AnnotationRestartedAt, now)
 		if err = c.Patch(ctx, d, client.MergeFrom(before)); err != nil {
 			return names, fmt.Errorf("restart Deployment %s: %w", d.Name, err)
 		}

@@ -43,7 +43,7 @@ func restarted(t *testing.T, c client.Client) (names []string) {
 	list := &appsv1.DeploymentList{}
 	NewWithT(t).Expect(c.List(t.Context(), list)).To(Succeed())
 	for i := range list.Items {
-		if list.Items[i].Spec.Template.Annotations[annotation] != "" {
+		if list.Items[i].Spec.Template.Annotations["kubectl.kubernetes.io/restartedAt"] != "" {
 			names = append(names, list.Items[i].Name)
 		}
 	}

@@ -134,8 +134,12 @@ func archivingProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 	if failure == "" || cnpg.PluginPending(failure) {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonNotReady, "ContinuousArchiving: %s. %s",
-		status.Shorten(failure), howToCheckBackups(app, snap.Site))
+	return failedCondition(app, snap, "ContinuousArchiving", failure)
+}
+
+// failedCondition returns the problem for a condition of the Cluster that reports a failure of its backups.
+func failedCondition(app *v1alpha1.Application, snap *live.Snapshot, name, failure string) *status.Error {
+	return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s", name, status.Shorten(failure), howToCheckBackups(app, snap.Site))
 }
 
 // lacksDatabaseStore returns why the database has nowhere to be backed up, or nil.

@@ -55,8 +55,7 @@ func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending 
 		case cnpg.PluginPending(condition.Message) && snap.Window.LastBackup == nil:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
 		case condition.Status != metav1.ConditionTrue && condition.Reason != "BackupStarted":
-			return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s",
-				name, status.Shorten(condition.Message), howToCheckBackups(app, snap.Site))
+			return failedCondition(app, snap, name, condition.Message)
 		}
 	}
 	return pending

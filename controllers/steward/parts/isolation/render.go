@@ -149,8 +149,7 @@ func withRoutedWorkers(app *v1alpha1.Application, snap *live.Snapshot, running [
 	for _, name := range traffic.Backends(app, snap) {
 		ref := kinds.Deployment.Named(name)
 		if !slices.ContainsFunc(running, func(p spec.Process) bool { return p.Ref == ref }) {
-			label := app.Name + "." + strings.TrimPrefix(name, app.Name+"-")
-			all = append(all, spec.Process{Ref: ref, Application: app, Label: label})
+			all = append(all, spec.Process{Ref: ref, Application: app, Label: spec.ProcessLabel(app, name)})
 		}
 	}
 	return all

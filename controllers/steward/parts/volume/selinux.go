@@ -23,12 +23,9 @@ import (
 // With SELinux, each new pod has the files of a claim relabelled to its level, which is random by default. So all pods of
 // a claim need the same level. That depends on the site, and is no part of a revision.
 
-const (
-	// annotationLevelPending is on the Deployment of a workload whose level changes with its next restart. It has the hash
-	// of the rendered template and the time of the last requested restart. A change of either is a restart.
-	annotationLevelPending = v1alpha1.Domain + "/selinux-pending"
-	annotationRestartedAt  = "kubectl.kubernetes.io/restartedAt"
-)
+// annotationLevelPending is on the Deployment of a workload whose level changes with its next restart. It has the hash
+// of the rendered template and the time of the last requested restart. A change of either is a restart.
+const annotationLevelPending = v1alpha1.Domain + "/selinux-pending"
 
 // SetSELinuxLevel gives all processes that mount the claim one level, or none. They follow the site's setting when the
 // workload restarts anyway.
@@ -72,7 +69,7 @@ func detectRestart(existing *appsv1.Deployment, template *child.PodTemplate, p s
 		content, _ := json.Marshal(template) // an apply configuration has nothing that fails
 		hash = spec.Digest(content)
 	}
-	restart := existing.Spec.Template.Annotations[annotationRestartedAt]
+	restart := existing.Spec.Template.Annotations[spec.AnnotationRestartedAt]
 	return hash + "/" + restart, isRecorded && restart != lastRestart || lastHash != "" && hash != lastHash
 }
 

@@ -28,7 +28,7 @@ const bucketKey = "only-for-this-test"
 type team struct {
 	recoveryCase
 	logs *writerLogs
-	// home and env are those of its shell.
+	// home and env are the directory and the environment of the team's shell.
 	home string
 	env  []string
 
