@@ -168,10 +168,12 @@ e2e: ## Play the whole life of an installation on a real node. docs/development/
 	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
 	E2E=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes recovery velero registry platform
-# The parts isolation, nodes, registry and platform each need a cluster of their own, and recovery has one with velero. The others share one.
-SHARED_PARTS = $(filter-out isolation nodes recovery velero registry platform,$(PARTS))
+PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes recovery velero registry local platform
+# The parts isolation, nodes, registry and those of the guides each need a cluster of their own, and recovery has one with velero.
+# The others share one.
+GUIDE_PARTS = $(filter local platform,$(PARTS))
 RECOVERY_PARTS = $(filter recovery velero,$(PARTS))
+SHARED_PARTS = $(filter-out isolation nodes registry $(GUIDE_PARTS) $(RECOVERY_PARTS),$(PARTS))
 
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
@@ -189,10 +191,12 @@ ifneq ($(filter isolation,$(PARTS)),)
 	INTEROP=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=isolation
 endif
-ifneq ($(filter platform,$(PARTS)),)
+ifneq ($(GUIDE_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=platform
+	for part in $(GUIDE_PARTS); do \
+		INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
+			-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=$$part || exit; \
+	done
 endif
 ifneq ($(filter nodes,$(PARTS)),)
 	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \

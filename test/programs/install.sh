@@ -163,6 +163,7 @@ for group; do
 		build_static miniflux tool
 		./install.sh backups monitoring
 		;;
+	local) build_static miniflux tool ;;
 	scaling) build_static metrics-server tool ;;
 	routing) download traefik traefik=3.7.1 ;;
 	valkey) download valkey valkey-server=9.1.0 ;;

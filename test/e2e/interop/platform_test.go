@@ -166,15 +166,16 @@ func newPageReader(ctx context.Context, name, group string, variables ...string)
 	return r
 }
 
-// followUntil runs the next blocks, up to and including the one with a text, and compares their output.
-func (r *pageReader) followUntil(ctx context.Context, text string) {
+// followUntil runs the next blocks, up to and including the one with a text, and compares their output. It returns the
+// output of the last block.
+func (r *pageReader) followUntil(ctx context.Context, text string) (output string) {
 	GinkgoHelper()
 	last := slices.IndexFunc(r.steps, func(s page.Step) bool { return strings.Contains(s.Script, text) })
 	Expect(last).NotTo(Equal(-1), "no further block has %q", text)
 	due := r.steps[:last+1]
 	r.steps = r.steps[last+1:]
 	for _, s := range due {
-		var output string
+		output = ""
 		for _, command := range s.Commands() {
 			typed := r.shells[s.User].start(command)
 			Eventually(ctx, typed.Exited).WithTimeout(timeout+time.Minute).Should(BeClosed(), typed.text)
@@ -183,4 +184,5 @@ func (r *pageReader) followUntil(ctx context.Context, text string) {
 		}
 		Expect(output).To(MatchRegexp(page.OutputPattern(s.Output)), "line %d shows:\n%s", s.Line, s.Output)
 	}
+	return output
 }

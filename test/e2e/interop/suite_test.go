@@ -30,7 +30,7 @@ func TestInterop(t *testing.T) {
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster.Start(ctx, "interop")
-	if GinkgoLabelFilter() == platform {
+	if part := GinkgoLabelFilter(); part == platform || part == local { // their pages install the operator
 		return
 	}
 	cluster.InstallOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
