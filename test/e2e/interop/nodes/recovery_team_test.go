@@ -42,7 +42,10 @@ type team struct {
 func (t *team) createNamespace(ctx context.Context) {
 	namespace := t.app.namespace()
 	cluster.DeleteNamespace(ctx, namespace)
-	cluster.Apply(ctx, "", cluster.Read("config/samples/platform/tenant.yaml", "payments", namespace))
+	// Pods have no cgroups on these nodes, so a sidecar without a request would starve beside the instances.
+	const sidecar = "instanceSidecarConfiguration:"
+	cluster.Apply(ctx, "", cluster.Read("config/samples/platform/tenant.yaml",
+		"payments", namespace, sidecar, sidecar+"\n    resources: {requests: {cpu: 30m}}"))
 	cluster.Kubectl(ctx, "create secret generic s3 --from-literal=id=test --from-literal=key="+bucketKey, "-n", namespace)
 	t.home, t.env = cluster.UserHome(ctx, cluster.UserConfig(namespace, namespace))
 }
