@@ -2,6 +2,17 @@ apiVersion: v1
 kind: Namespace
 metadata: {name: velero}
 ---
+# The server runs as a process, but a restore reads the name of its image from here.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: velero}
+spec:
+  replicas: 0
+  selector: {matchLabels: {app: velero}}
+  template:
+    metadata: {labels: {app: velero}}
+    spec: {containers: [{name: velero, image: "docker.io/velero/velero:v1.18.3"}]}
+---
 apiVersion: velero.io/v1
 kind: BackupStorageLocation
 metadata: {name: default}
