@@ -76,3 +76,8 @@ func BackupHasFailed(backup *Backup) bool {
 
 // PluginPending reports whether a backup has failed only because the database has not restarted with the plugin yet.
 func PluginPending(failure string) bool { return strings.Contains(failure, "plugin is not available") }
+
+// PromotionPending reports whether archiving has failed only because the new primary has not taken over yet.
+func PromotionPending(failure string) bool {
+	return strings.Contains(failure, "switchover in progress")
+}

@@ -40,6 +40,19 @@ func TestFailoverIsFollowedByABackup(t *testing.T) {
 	f.Expect(f.Field("PrometheusRule shop", grace)).To(BeEmpty())
 }
 
+// CloudNativePG refuses to archive for a moment in each change of primary.
+func TestChangeOfPrimaryDoesNotBlameTheBucket(t *testing.T) {
+	for name, primaryAge := range map[string]time.Duration{"promoted": time.Second, "not yet promoted": 25 * time.Hour} {
+		f := afterFailover(t, primaryAge)
+		f.Snap.Database.Status.Conditions = append(f.Snap.Database.Status.Conditions,
+			metav1.Condition{Type: "ContinuousArchiving", Status: metav1.ConditionFalse, Message: "switchover in progress, refusing archiving"},
+			metav1.Condition{Type: "LastBackupSucceeded", Status: metav1.ConditionTrue},
+		)
+		_, err := backup.DatabaseStatus(f.App, f.Snap, &f.Facts.Backup)
+		f.Expect(err).To(MatchError(And(HavePrefix(v1alpha1.ReasonProgressing), Not(ContainSubstring("bucket")))), name)
+	}
+}
+
 func TestBackupsOfARollingDrainAreThrottled(t *testing.T) {
 	f := afterFailover(t, time.Minute)
 	f.Facts.Backup.FailoverBackup = apply.As[cnpg.Backup](f.Child(failoverBackup).Object)

@@ -131,7 +131,7 @@ func howToCheckBackups(app *v1alpha1.Application, settings site.Settings) string
 // archivingProblem returns why WAL is not archived, or nil. That may also be why the database is not ready.
 func archivingProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	failure := cnpg.ArchivingError(snap.ClusterOrEmpty())
-	if failure == "" || cnpg.PluginPending(failure) {
+	if failure == "" || cnpg.PluginPending(failure) || cnpg.PromotionPending(failure) {
 		return nil
 	}
 	return failedCondition(app, snap, "ContinuousArchiving", failure)

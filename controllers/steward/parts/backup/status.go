@@ -54,6 +54,8 @@ func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending 
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
 		case cnpg.PluginPending(condition.Message) && snap.Window.LastBackup == nil:
 			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the database to restart with the backup plugin")
+		case cnpg.PromotionPending(condition.Message):
+			pending = status.Waiting("", v1alpha1.ReasonProgressing, "waiting for the new primary to archive WAL")
 		case condition.Status != metav1.ConditionTrue && condition.Reason != "BackupStarted":
 			return failedCondition(app, snap, name, condition.Message)
 		}
