@@ -53,13 +53,15 @@ func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, 
 	full := slices.DeleteFunc(slices.Clone(disks), func(disk Disk) bool {
 		return !slices.ContainsFunc(members, func(pod corev1.Pod) bool { return pod.Name == disk.Claim.Name && lacksSpace(&pod) })
 	})
-	if len(full) == 0 { // their pods are starting
-		full = disks
-	}
-	problem := status.Stalled("", v1alpha1.ReasonDiskFull, "raise spec.database.storage above %s", cluster.Spec.Storage.Size)
 	var names []string
 	for _, disk := range full {
 		names = append(names, disk.Claim.Name)
+	}
+	if len(full) == 0 { // their pods are starting, so it may be any of them
+		full = disks
+	}
+	problem := status.Stalled("", v1alpha1.ReasonDiskFull, "raise spec.database.storage above %s", cluster.Spec.Storage.Size)
+	for _, disk := range full {
 		if growth := growthProblem(disk, cluster.Spec.Storage.Size, now); growth != nil {
 			problem = growth
 		}

@@ -46,3 +46,14 @@ func TestFullDisk(t *testing.T) {
 		NewWithT(t).Expect(problem.Stalled).To(Equal(c.stalled), name)
 	}
 }
+
+func TestFullDiskBlamesNoInstanceThatIsStarting(t *testing.T) {
+	cluster := &cnpg.Cluster{}
+	cluster.Name = "shop-db"
+	var disks []Disk
+	for _, instance := range []string{"shop-db-1", "shop-db-2"} {
+		disks = append(disks, Disk{Claim: &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Name: instance}}})
+	}
+	problem := fullDiskProblem(cluster, disks, nil, time.Now())
+	NewWithT(t).Expect(problem.Message).To(HavePrefix("the disk of shop-db is full"))
+}
