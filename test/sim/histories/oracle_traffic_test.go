@@ -60,7 +60,7 @@ func (o *oracle) checkAnswers(written *unstructured.Unstructured) {
 		return
 	}
 	for _, r := range before.requests {
-		if o.mustAnswer(r) && !slices.Contains(o.answered.requests, r) {
+		if o.mustAnswer(r) && !slices.Contains(o.answered.requests, r) && !o.leavesToSinglePod(written, r) {
 			o.breaks("9 a write of a "+kind+" cuts off a path", "%s%s has no ready pod after %s", r.host, r.path, written.GetName())
 		}
 	}
@@ -81,6 +81,19 @@ func (o *oracle) changesClass(written *unstructured.Unstructured) bool {
 	route := o.app().Spec.Route
 	return written.GetKind() == "Ingress" && route != nil && route.IngressClass != "" &&
 		route.IngressClass != field[string](written, "spec", "ingressClassName")
+}
+
+// leavesToSinglePod reports whether a route of the former kind is gone, and the other route sends a request to the
+// process of the spec, which runs alone. The former route had only hidden the gap of that process.
+func (o *oracle) leavesToSinglePod(written *unstructured.Unstructured, r request) bool {
+	isRoute := written.GetKind() == "HTTPRoute" || written.GetKind() == "Ingress"
+	if !isRoute || o.find(written.GetKind()+" shop") != nil {
+		return false
+	}
+	wanted := o.wantedTable().lookup(r.path)
+	tables := o.routeTables()[r.host]
+	d := o.deployment(wanted.service)
+	return len(tables) == 1 && tables[0].lookup(r.path) == wanted && d != nil && d.recreates()
 }
 
 // mustAnswer reports whether the spec routes a request to a process that should have pods.
