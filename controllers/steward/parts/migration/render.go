@@ -64,6 +64,9 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
 	case rollout.HasRecordedFailure(snap, id) && !snap.Retry:
 		job.SkipApply = failureProblem(app, "has failed, and its Job is gone")
+		if obstacle := guard.CannotStart(app, snap, spec.WorkloadOf(app)); obstacle != nil && obstacle.Stalled {
+			job.SkipApply = obstacle // no retry works until that is mended
+		}
 	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
 		job.SkipApply = spec.Progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
 	default: // until the workload can start, its revision has no record that could keep the result
