@@ -30,7 +30,7 @@ func (r *run) uninstall(args []string) {
 		switch o := r.world.Object(id); {
 		case expected && (o == nil || o.GetDeletionTimestamp() != nil):
 			r.oracle.breaks("10 the deletion takes a retained "+id.Kind, "%s is gone", id.Name)
-		case !expected && o != nil && !r.belongsToData(o):
+		case !expected && o != nil && !r.belongsToData(o) && !r.isHeldByOrphan(o):
 			r.oracle.breaks("10 the deletion leaves a "+id.Kind, "%s still exists", id.Name)
 		}
 	}
@@ -41,6 +41,16 @@ func (r *run) belongsToData(o *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(o.GetOwnerReferences(), func(owner metav1.OwnerReference) bool {
 		return (owner.Kind == "Cluster" || owner.Kind == "RabbitmqCluster") && r.find(owner.Kind+" "+owner.Name) != nil
 	})
+}
+
+// isHeldByOrphan reports whether an object is the deleted claim of the volume, and a restored Deployment that the
+// Application never took over still runs.
+func (r *run) isHeldByOrphan(o *unstructured.Unstructured) bool {
+	isOrphan := func(other *unstructured.Unstructured) bool {
+		return other.GetKind() == "Deployment" && len(other.GetOwnerReferences()) == 0 && isOurs(other)
+	}
+	isDeletedClaim := o.GetKind()+" "+o.GetName() == volumeClaim && o.GetDeletionTimestamp() != nil
+	return isDeletedClaim && r.oracle.restored && slices.ContainsFunc(r.world.Objects(), isOrphan)
 }
 
 // fates returns whether each object of the Application has to outlive it.
