@@ -39,7 +39,8 @@ var _ = Describe("docs/start/local-cluster.md", Label(local), func() {
 
 		miniflux := &example{browser: cluster.HTTP, origin: "http://localhost:8080"}
 		Expect(miniflux.page(ctx, "/")).To(ContainSubstring(`name="password"`))
-		Expect(miniflux.send(ctx, http.MethodGet, "/v1/me", "")).Error().To(MatchError(ContainSubstring("401")))
+		_, err = miniflux.send(ctx, http.MethodGet, "/v1/me", "")
+		Expect(err).To(MatchError(ContainSubstring("401")))
 		miniflux.user = "admin"
 		miniflux.password = password
 		Expect(miniflux.page(ctx, "/v1/me")).To(ContainSubstring(`"is_admin":true`))
