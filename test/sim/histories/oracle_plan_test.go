@@ -61,7 +61,7 @@ func (r *run) isAtRest() bool {
 }
 
 // recordWrite records the creation or deletion of a child, or a new pod template. Backups, drills, the record of revisions and
-// the check of an image are no part of a plan, and neither is the deletion of a Job.
+// the check of an image are no part of a plan, and neither is the deletion of a Job or of a finished pod.
 func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 	child := cmp.Or(after, before)
 	name := child.GetKind() + " " + child.GetName()
@@ -70,6 +70,7 @@ func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 	case kind == "Job" && before == nil:
 		o.written[name] = preview.Run
 	case kind == "Job":
+	case kind == "Pod" && slices.Contains([]string{"Succeeded", "Failed"}, field[string](child, "status", "phase")):
 	case before == nil && o.written[name] == preview.Deleted:
 		o.written[name] = preview.Replaced
 	case before == nil:

@@ -71,9 +71,11 @@ func (o *oracle) checkAnswers(written *unstructured.Unstructured) {
 	}
 }
 
+// isForeign reports whether an object exists and is another owner's. So is a restored object that has lost its annotations
+// before it got its owner.
 func (o *oracle) isForeign(kindAndName string) bool {
 	found := o.find(kindAndName)
-	return found != nil && !isOurs(found)
+	return found != nil && (!isOurs(found) || len(found.GetOwnerReferences()) == 0 && len(found.GetAnnotations()) == 0)
 }
 
 // changesClass reports whether an object is an Ingress that gives way to another class, which is documented to have no overlap.

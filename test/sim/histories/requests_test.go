@@ -88,11 +88,15 @@ func (e endpoint) matches(target intstr.IntOrString) bool {
 	return target == intstr.FromString(e.port.Name) || target == intstr.FromInt32(e.port.ContainerPort)
 }
 
-// endpoints returns where a backend leads. The pods of a deleted or stopped Deployment do not count.
+// endpoints returns where a backend leads. The pods of a deleted or stopped Deployment do not count, and neither do
+// those of a restored worker that has no owner: the operator finds a worker that its spec lacks only by that.
 func (r *run) endpoints(b backend) (all []endpoint) {
 	service := world.View[corev1.Service](r.world, r.id("Service", b.service))
 	d := r.deployment(b.service)
 	if service == nil || d == nil || isStopped(r.find("Deployment "+b.service)) {
+		return nil
+	}
+	if b.service != "shop" && len(r.find("Deployment "+b.service).GetOwnerReferences()) == 0 {
 		return nil
 	}
 	i := slices.IndexFunc(service.Spec.Ports, func(port corev1.ServicePort) bool { return port.Port == b.port })
