@@ -201,7 +201,8 @@ func TestEditsGoFirstInTheirNamespace(t *testing.T) {
 	update := func(item reconcile.Request, after metav1.ObjectMeta) {
 		after.Namespace = item.Namespace
 		after.Name = item.Name
-		l.noteEdit(event.UpdateEvent{ObjectOld: &metav1.PartialObjectMetadata{}, ObjectNew: &metav1.PartialObjectMetadata{ObjectMeta: after}})
+		edited := &metav1.PartialObjectMetadata{ObjectMeta: after}
+		l.noteEdit(event.UpdateEvent{ObjectOld: &metav1.PartialObjectMetadata{}, ObjectNew: edited})
 		q.Add(item)
 	}
 	expect := func(want string) {

@@ -87,7 +87,8 @@ func TestPreview(t *testing.T) {
 			},
 		},
 		"a worker and a job are removed with a migration": {
-			web + "workers: [{name: mail}]\njobs: [{name: tidy, schedule: '@daily'}]", "{migration: {args: [migrate]}, workers: [], jobs: []}",
+			web + "workers: [{name: mail}]\njobs: [{name: tidy, schedule: '@daily'}]",
+			"{migration: {args: [migrate]}, workers: [], jobs: []}",
 			actions{"Deployment shop-mail": "deleted after the migration", "CronJob shop-tidy": "deleted after the migration"},
 		},
 		"a database is retained": {

@@ -92,7 +92,8 @@ var _ = Describe("kubectl terdut backup", Label("commands", "requests"), Ordered
 		Expect(shop.get(ctx).ManagedFields).To(ContainElement(HaveField("Manager", "terdut-plugin")))
 
 		Expect(alice.succeed(ctx, "kubectl terdut backup shop --list")).To(
-			And(MatchRegexp(`database +requests\.shop-db-\S+ +in use`), MatchRegexp(`volume +restic_requests\.shop-data-\S+ +in use .* 3\n`)),
+			And(MatchRegexp(`database +requests\.shop-db-\S+ +in use`),
+				MatchRegexp(`volume +restic_requests\.shop-data-\S+ +in use .* 3\n`)),
 			"the two requested snapshots have not displaced the first")
 		Expect(alice.succeed(ctx, "kubectl terdut backup shop --list -o json")).To(ContainSubstring(`"snapshots": 3`))
 		Expect(strings.Fields(cluster.Kubectl(ctx, "get backups.postgresql.cnpg.io -o name -l app.kubernetes.io/instance=shop -n", namespace))).

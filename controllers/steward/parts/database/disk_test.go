@@ -23,8 +23,10 @@ func TestFullDisk(t *testing.T) {
 		want                     string
 		stalled                  bool
 	}{
-		"not raised":     {"2Gi", "", "", "the disk of shop-db-2 is full: raise spec.database.storage above 2Gi", true},
-		"refused":        {"1Gi", "", "no resize", `no resize. Ask the platform team for allowVolumeExpansion on StorageClass "local"`, true},
+		"not raised": {"2Gi", "", "", "the disk of shop-db-2 is full: raise spec.database.storage above 2Gi", true},
+		"refused": {
+			"1Gi", "", "no resize", `no resize. Ask the platform team for allowVolumeExpansion on StorageClass "local"`, true,
+		},
 		"growing":        {"1Gi", "2026-12-03T08:59:00Z", "", "it grows to the 2Gi", false},
 		"restarting":     {"2Gi", "2026-12-03T08:56:00Z", "", "restarts within five minutes", false},
 		"never grows":    {"1Gi", "2026-12-03T08:00:00Z", "", `StorageClass "local" has not grown it from 1Gi`, true},
