@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
@@ -88,15 +89,11 @@ func (e endpoint) matches(target intstr.IntOrString) bool {
 	return target == intstr.FromString(e.port.Name) || target == intstr.FromInt32(e.port.ContainerPort)
 }
 
-// endpoints returns where a backend leads. The pods of a deleted or stopped Deployment do not count, and neither do
-// those of a restored worker that has no owner: the operator finds a worker that its spec lacks only by that.
+// endpoints returns where a backend leads. The pods of a deleted, stopped or stray Deployment do not count.
 func (r *run) endpoints(b backend) (all []endpoint) {
 	service := world.View[corev1.Service](r.world, r.id("Service", b.service))
 	d := r.deployment(b.service)
-	if service == nil || d == nil || isStopped(r.find("Deployment "+b.service)) {
-		return nil
-	}
-	if b.service != "shop" && len(r.find("Deployment "+b.service).GetOwnerReferences()) == 0 {
+	if service == nil || d == nil || isStopped(r.find("Deployment "+b.service)) || r.isStray(b.service) {
 		return nil
 	}
 	i := slices.IndexFunc(service.Spec.Ports, func(port corev1.ServicePort) bool { return port.Port == b.port })
@@ -111,6 +108,15 @@ func (r *run) endpoints(b backend) (all []endpoint) {
 		}
 	}
 	return all
+}
+
+// isStray reports whether an existing Deployment is a restored worker that the spec lacks. Without an owner, the operator
+// never finds it.
+func (r *run) isStray(name string) bool {
+	if name == "shop" || len(r.find("Deployment "+name).GetOwnerReferences()) > 0 || r.app() == nil {
+		return false
+	}
+	return !slices.ContainsFunc(r.app().Spec.GetWorkers(), func(w steward.Worker) bool { return "shop-"+string(w.Name) == name })
 }
 
 func isStopped(o *unstructured.Unstructured) bool {
