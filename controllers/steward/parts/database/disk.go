@@ -51,7 +51,8 @@ func FullDiskAlert(app *v1alpha1.Application, snap *live.Snapshot) string {
 // fullDiskProblem returns which disks are full, and the way out. It is Stalled unless they are growing.
 func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, now time.Time) *status.Error {
 	full := slices.DeleteFunc(slices.Clone(disks), func(disk Disk) bool {
-		return !slices.ContainsFunc(members, func(pod corev1.Pod) bool { return pod.Name == disk.Claim.Name && lacksSpace(&pod) })
+		hasStopped := func(pod corev1.Pod) bool { return pod.Name == disk.Claim.Name && lacksSpace(&pod) }
+		return len(disks) > 1 && !slices.ContainsFunc(members, hasStopped)
 	})
 	var names []string
 	for _, disk := range full {
