@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -26,7 +27,10 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 	if !settled {
 		from = r.Live // the cache may lag behind what was just applied
 	}
-	if err = from.Get(ctx, client.ObjectKeyFromObject(server), d); err != nil {
+	switch err = from.Get(ctx, client.ObjectKeyFromObject(server), d); {
+	case apierrors.IsNotFound(err): // it was deleted after the apply, as happens with its namespace
+		return false, status.ErrStale
+	case err != nil:
 		return false, fmt.Errorf("read Deployment %s: %w", client.ObjectKeyFromObject(server), err)
 	}
 	if settled && d.Status.ObservedGeneration < d.Generation {
