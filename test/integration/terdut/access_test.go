@@ -105,7 +105,7 @@ func TestAdoptIntegration(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
 	f := x.NewFull()
 	x.Create(f.Team)
-	x.Ready(f.Team)
+	x.Ready(x.Server, f.Team) // a team can be ready while the operator still creates its own account
 	existing, err := x.Peer.Admin().CreateIntegration(t.Context(), f.Team.Status.TeamID, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "alerts"})
 	x.Expect(err).NotTo(HaveOccurred())
 	x.Peer.ResetRequests()
