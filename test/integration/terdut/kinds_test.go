@@ -181,6 +181,7 @@ func TestChangeOfTheSpec(t *testing.T) {
 	id, integration, webhook := f.Team.Status.TeamID, f.Source.Status.IntegrationID, x.Secret(x.Tenant, "payments-terdut-webhook")
 	_, _, err := x.Peer.AddUser("alice")
 	x.Expect(err).NotTo(HaveOccurred())
+	x.Ready(x.Server)
 	x.Peer.ResetRequests()
 
 	x.Change(f.Team, func() {
