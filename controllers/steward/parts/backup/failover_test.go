@@ -42,10 +42,11 @@ func TestFailoverIsFollowedByABackup(t *testing.T) {
 
 // CloudNativePG refuses to archive for a moment in each change of primary.
 func TestChangeOfPrimaryDoesNotBlameTheBucket(t *testing.T) {
+	const refusal = "switchover in progress, refusing archiving"
 	for name, primaryAge := range map[string]time.Duration{"promoted": time.Second, "not yet promoted": 25 * time.Hour} {
 		f := afterFailover(t, primaryAge)
 		f.Snap.Database.Status.Conditions = append(f.Snap.Database.Status.Conditions,
-			metav1.Condition{Type: "ContinuousArchiving", Status: metav1.ConditionFalse, Message: "switchover in progress, refusing archiving"},
+			metav1.Condition{Type: "ContinuousArchiving", Status: metav1.ConditionFalse, Message: refusal},
 			metav1.Condition{Type: "LastBackupSucceeded", Status: metav1.ConditionTrue},
 		)
 		_, err := backup.DatabaseStatus(f.App, f.Snap, &f.Facts.Backup)
