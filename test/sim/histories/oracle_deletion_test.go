@@ -89,8 +89,12 @@ func blockOfData(id world.ID) string {
 }
 
 // isRetained reports whether the policy of data is Retain: by its block, because it once was, or by the tier.
+// A database that a secretRef has replaced is always retained.
 func (o *oracle) isRetained(block string, data *unstructured.Unstructured) bool {
 	wanted := field[map[string]any](o.find("Application shop"), "spec", block)
+	if block == "database" && wanted["secretRef"] != nil {
+		return true
+	}
 	isInSpec := wanted != nil && wanted["secretRef"] == nil
 	if cache := o.app().Spec.Cache; isInSpec && block == "cache" {
 		isInSpec = cache.Storage != "" && cache.HighAvailability == (data.GetName() != "shop-cache")
