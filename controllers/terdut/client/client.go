@@ -78,7 +78,6 @@ func (c *Clients) Outages() <-chan event.GenericEvent { return c.outages }
 // connection is what all calls to one server share.
 type connection struct {
 	base, ca string
-	http     *http.Client
 	limits   *limits
 	api      *terdutapi.Client
 	lists
@@ -142,7 +141,16 @@ func (c *Clients) With(ctx context.Context, server *v1alpha1.TerdutServer, key s
 	if err != nil {
 		return nil, err
 	}
-	return one.client(func() string { return key })
+	return one.client(callTimeout, func() string { return key })
+}
+
+// ForBootstrap returns a client without a key, which waits longer for an answer.
+func (c *Clients) ForBootstrap(ctx context.Context, server *v1alpha1.TerdutServer) (*terdutapi.Client, error) {
+	one, err := c.connection(ctx, server)
+	if err != nil {
+		return nil, err
+	}
+	return one.client(bootstrapTimeout, func() string { return "" })
 }
 
 // keyFrom returns the operator's key for a server from its Secret, or "" if there is none
@@ -163,8 +171,7 @@ func keyFrom(ctx context.Context, from client.Reader, server *v1alpha1.TerdutSer
 func (c *Clients) Forget(server types.NamespacedName) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if one := c.connections[server]; one != nil {
-		one.http.CloseIdleConnections()
+	if c.connections[server] != nil {
 		delete(c.connections, server)
 		Requests.DeletePartialMatch(labelsOf(server))
 	}
@@ -188,8 +195,7 @@ func (c *Clients) connection(ctx context.Context, server *v1alpha1.TerdutServer)
 		return nil, err
 	}
 	one = &connection{base: BaseURL(server), ca: ca, limits: c.newLimits(server, measured(name, c.network(roots)))}
-	one.http = &http.Client{Transport: one.limits, Timeout: callTimeout}
-	if one.api, err = one.client(func() string { return *one.limits.key.Load() }); err != nil {
+	if one.api, err = one.client(callTimeout, func() string { return *one.limits.key.Load() }); err != nil {
 		return nil, err
 	}
 	one.lists = newLists(one.api, c.Resync, c.Now)
@@ -199,8 +205,9 @@ func (c *Clients) connection(ctx context.Context, server *v1alpha1.TerdutServer)
 	return one, nil
 }
 
-func (one *connection) client(key terdutapi.KeyFunc) (*terdutapi.Client, error) {
-	return terdutapi.New(one.base, terdutapi.WithHTTPClient(one.http), terdutapi.WithKey(key), terdutapi.WithUserAgent(v1alpha1.ManagedBy))
+func (one *connection) client(timeout time.Duration, key terdutapi.KeyFunc) (*terdutapi.Client, error) {
+	bounded := &http.Client{Transport: one.limits, Timeout: timeout}
+	return terdutapi.New(one.base, terdutapi.WithHTTPClient(bounded), terdutapi.WithKey(key), terdutapi.WithUserAgent(v1alpha1.ManagedBy))
 }
 
 // roots returns the certificate authority of an external server, or nil for the system's.

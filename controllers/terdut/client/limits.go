@@ -22,6 +22,8 @@ import (
 const (
 	// callTimeout bounds one call, reading the answer included.
 	callTimeout = 5 * time.Second
+	// bootstrapTimeout bounds the bootstrap, which cannot be repeated: giving up on its answer loses the only key.
+	bootstrapTimeout = 30 * time.Second
 	// failures and probePause are the defaults of the Options of these names.
 	failures   = 3
 	probePause = time.Second

@@ -172,7 +172,7 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 			return false, err
 		}
 	}
-	api, err := k.Servers.With(ctx, server, "")
+	api, err := k.Servers.ForBootstrap(ctx, server)
 	if err != nil {
 		return false, err
 	}

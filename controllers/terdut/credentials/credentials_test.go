@@ -49,6 +49,8 @@ type world struct {
 	calls, faultAt int
 	fault          fault
 	crashed        bool
+	// bootstrapTakes is how long the answer to a bootstrap takes, after the server has created the user.
+	bootstrapTakes time.Duration
 }
 
 func newWorld(t *testing.T, o refserver.Options) *world {
@@ -105,6 +107,13 @@ func (w *world) RoundTrip(r *http.Request) (answer *http.Response, err error) {
 	err = call(errLost, func() (err error) { answer, err = w.server.Transport().RoundTrip(r); return err })
 	if err != nil {
 		return nil, err
+	}
+	if r.URL.Path == "/api/bootstrap" {
+		select {
+		case <-time.After(w.bootstrapTakes):
+		case <-r.Context().Done():
+			return nil, r.Context().Err()
+		}
 	}
 	return answer, nil
 }
@@ -184,6 +193,7 @@ type scenario struct {
 var scenarios = []scenario{
 	{"bootstrap", refserver.AllCapabilities(), func(*world) {}, v1alpha1.ReasonBootstrapped, 2},
 	{"bootstrap of an old server", refserver.Capabilities{}, func(*world) {}, v1alpha1.ReasonBootstrapped, 2},
+	{"slow bootstrap", refserver.AllCapabilities(), func(w *world) { w.bootstrapTakes = 20 * time.Second }, v1alpha1.ReasonBootstrapped, 2},
 	{"rotate", refserver.AllCapabilities(), rotate, v1alpha1.ReasonBootstrapped, 2},
 	{"rotate on an old server", refserver.Capabilities{}, rotate, v1alpha1.ReasonBootstrapped, 2},
 	{"somebody has bootstrapped", refserver.AllCapabilities(), func(w *world) { w.givenKey() }, v1alpha1.ReasonAlreadyBootstrapped, 1},
