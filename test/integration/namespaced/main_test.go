@@ -7,6 +7,8 @@ package namespaced_test
 
 import (
 	"context"
+	"errors"
+	"flag"
 	"net/http"
 	"testing"
 	"time"
@@ -22,7 +24,8 @@ var env *testenv.Env
 func TestMain(m *testing.M) {
 	testenv.Main(m, func(e *testenv.Env) error {
 		env = e
-		return e.Unbind(context.Background())
+		// Each test starts whole operators, which keeps the CPU busy. With more at a time, each would only take longer.
+		return errors.Join(flag.Set("test.parallel", "4"), e.Unbind(context.Background()))
 	})
 }
 
@@ -43,6 +46,10 @@ func start(t *testing.T, x *testenv.Install, wrap ...func(http.RoundTripper) htt
 	}
 	stop, err := env.StartOperator(options, wrap...)
 	x.Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() { _ = stop() }) // where it matters, the test has looked at the error
+	t.Cleanup(func() {
+		if stopErr := stop(); stopErr != nil { // where it matters, the test has looked at the error
+			t.Log("an operator has ended with:", stopErr)
+		}
+	})
 	return stop
 }

@@ -134,7 +134,8 @@ func TestKilledAtEachWrite(t *testing.T) {
 			x.Eventually(func() bool { return k.dead.Load() || x.Condition(f.Source, "Ready") != "" && allReady(x, f) }).Should(BeTrue())
 			_ = stop() // it cannot end well
 			start(t, x)
-			x.Ready(append(f.Objects(), x.Server)...)
+			x.Ready(x.Server) // first, because its status says why the others wait
+			x.Ready(f.Objects()...)
 			once(x, f)
 		})
 	}
