@@ -133,6 +133,11 @@ func (h History) Before(number int64) History {
 	return slices.DeleteFunc(slices.Clone(h), func(r Record) bool { return r.Number >= number })
 }
 
+// WithImage returns the records whose workload has an image.
+func (h History) WithImage(image string) History {
+	return slices.DeleteFunc(slices.Clone(h), func(r Record) bool { return r.Image != image })
+}
+
 // LastServed returns the revision that took over last. After a rollback, that is not the one with the highest number.
 func (h History) LastServed() *Record {
 	last := &Record{}

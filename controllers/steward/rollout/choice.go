@@ -80,6 +80,8 @@ func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, appli
 	}
 	switch {
 	case applied.Number != 0 && (reported.Running == 0 || !wasUndone(deployment)):
+	case reported.Running != 0 && applied.Number == 0 && deployment != nil:
+		applied = keyWithoutAnnotations(snap, reported)
 	case reported.Running != 0: // the Deployment is gone, or kubectl rollout undo has rewritten its annotations
 		applied = revision.Key{Number: reported.Running, ID: history.Find(reported.Running).ID}
 	case deployment != nil:

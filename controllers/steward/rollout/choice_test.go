@@ -27,6 +27,14 @@ func TestStatusFollowsARollout(t *testing.T) {
 	f.Expect(f.choose().Replaced(f.App, f.Snap)).To(BeTrue())
 }
 
+func TestAnnotationsAreLostDuringARollout(t *testing.T) {
+	f := serving(t, "")
+	f.Edit(newImage)
+	f.deploy()
+	f.Snap.Workload.Deployment.Annotations = nil
+	f.Expect(f.choose().Applied.Number).To(BeEquivalentTo(2))
+}
+
 func TestWhatMakesANewRevision(t *testing.T) {
 	for change, want := range map[string]int64{
 		"workload: {replicas: 5}":                   1,

@@ -27,10 +27,8 @@ func inferKey(app *v1alpha1.Application, snap *live.Snapshot, id string) revisio
 	key := revision.Key{Number: 1}
 	history := snap.Revisions.History
 	if len(history) > 0 && history[0].Created.Before(apply.LastApplied(snap.Workload.Deployment)) {
-		for i := len(history) - 1; i >= 0; i-- {
-			if history[i].Image == snap.Workload.Image() {
-				return history[i].Key
-			}
+		if candidates := history.WithImage(snap.Workload.Image()); len(candidates) > 0 {
+			return candidates.Latest().Key
 		}
 		key.Number = history.Latest().Number + 1
 	}
@@ -38,6 +36,22 @@ func inferKey(app *v1alpha1.Application, snap *live.Snapshot, id string) revisio
 		key.ID = id
 	}
 	return key
+}
+
+// keyWithoutAnnotations returns the revision of a workload whose annotations were removed. During a rollout the status
+// still names the previous revision, so the image decides.
+func keyWithoutAnnotations(snap *live.Snapshot, reported v1alpha1.RevisionStatus) revision.Key {
+	history := snap.Revisions.History
+	candidates := history.WithImage(snap.Workload.Image())
+	if len(candidates) == 0 || snap.Workload.Image() == reported.Image {
+		return revision.Key{Number: reported.Running, ID: history.Find(reported.Running).ID}
+	}
+	for _, record := range slices.Backward(candidates) {
+		if record.WasRolledOut() { // a later revision with this image may still be waiting
+			return record.Key
+		}
+	}
+	return candidates.Latest().Key
 }
 
 // recordOf returns what is known of a revision. A record that has its number and another ID does not count.
