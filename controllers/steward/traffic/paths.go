@@ -22,10 +22,7 @@ import (
 func Paths(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) (paths []route.Path, waits []string) {
-	var current []route.Path
-	if len(snap.Routes) > 0 && !snap.Settled {
-		current = snap.Routes[0]
-	}
+	current := currentPaths(snap)
 	wanted := wantedPaths(running)
 	all := slices.Clone(wanted)
 	for _, path := range current {
@@ -51,6 +48,22 @@ func Paths(
 		}
 	}
 	return paths, waits
+}
+
+// AnyTurnsBack reports whether a path returns to the old pods of a rollout that is about to be undone.
+func AnyTurnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) bool {
+	return slices.ContainsFunc(currentPaths(snap), func(from route.Path) bool {
+		to := lookup(wantedPaths(running), from.Prefix)
+		return from != to && turnsBack(app, snap, choice, from, to)
+	})
+}
+
+// currentPaths returns the paths of the existing route.
+func currentPaths(snap *live.Snapshot) []route.Path {
+	if len(snap.Routes) == 0 || snap.Settled {
+		return nil
+	}
+	return snap.Routes[0]
 }
 
 // PathOf returns the prefix that a route should send to a process, or "".

@@ -60,6 +60,21 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	return []child.Child{renderHTTPRoute(app, config)}
 }
 
+// TurnBackFirst moves the route ahead of the Deployments if it returns to their old pods, because undoing a rollout ends the
+// new pods at once. The Deployments do not wait for the route, so a refused route holds back no rollback.
+func TurnBackFirst(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, children []child.Child,
+) []child.Child {
+	from := slices.IndexFunc(children, func(c child.Child) bool { return slices.Contains(kinds.Routes, c.Kind) })
+	to := slices.IndexFunc(children, func(c child.Child) bool { return c.Kind == kinds.Deployment })
+	if from < 0 || to < 0 || !traffic.AnyTurnsBack(app, snap, choice, running) {
+		return children
+	}
+	moved := children[from]
+	moved.After = nil // the Service still has the old port
+	return slices.Insert(slices.Delete(children, from, from+1), to, moved)
+}
+
 // URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS at a Gateway,
 // unless the listener is named http.
 func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
