@@ -26,11 +26,12 @@ func RewriteRestoredHosts(
 ) error {
 	var errs error
 	for _, service := range spec.DataServices(app) {
-		if !service.Managed || snap.Foreign.Has(service.Ref) {
+		exists := snap.Owned(service.Ref) != nil // without its block, an earlier revision or another Application may use it
+		if !service.Managed && !exists || snap.Foreign.Has(service.Ref) {
 			continue
 		}
 		if err := rewriteHostsOnce(ctx, reader, w, app, service); err != nil {
-			delete(snap.Keys, kinds.Secret.Named(service.Secret))
+			delete(snap.Keys, kinds.Secret.Named(service.ManagedSecret))
 			errs = errors.Join(errs, err)
 		}
 	}
@@ -41,9 +42,9 @@ func RewriteRestoredHosts(
 func rewriteHostsOnce(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService,
 ) error {
-	source, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, service.Secret))
+	source, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, service.ManagedSecret))
 	if err != nil {
-		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
+		return fmt.Errorf("read Secret %s: %w", service.ManagedSecret, err)
 	}
 	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.UID, source.ResourceVersion)
 	_, err = reader.Sources.Derive(inputs, func() (string, error) {
@@ -60,14 +61,14 @@ func rewriteHosts(
 ) error {
 	values, err := reader.Sources.Values(ctx, source)
 	if err != nil {
-		return fmt.Errorf("read Secret %s: %w", service.Secret, err)
+		return fmt.Errorf("read Secret %s: %w", service.ManagedSecret, err)
 	}
 	corrected := withNamespace(values, service.Host(), app.Namespace)
 	if len(corrected) == 0 {
 		return nil
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
-		Namespace: app.Namespace, Name: service.Secret, ResourceVersion: source.ResourceVersion,
+		Namespace: app.Namespace, Name: service.ManagedSecret, ResourceVersion: source.ResourceVersion,
 	}}
 	patch := client.MergeFromWithOptions(secret.DeepCopy(), client.MergeFromWithOptimisticLock{})
 	secret.Data = corrected
@@ -76,10 +77,10 @@ func rewriteHosts(
 	case err != nil:
 		return status.Waiting(service.Condition, v1alpha1.ReasonApplyFailed,
 			"Secret %s leads to the %s of another namespace, and cannot be changed: correct the addresses in it",
-			service.Secret, service.Block).Because(err)
+			service.ManagedSecret, service.Block).Because(err)
 	default:
 		w.Event(string(apply.Updated), "Updated Secret %s, which led to the %s of another namespace",
-			service.Secret, service.Block)
+			service.ManagedSecret, service.Block)
 	}
 	return status.ErrStale
 }
