@@ -43,11 +43,15 @@ func (r *run) belongsToData(o *unstructured.Unstructured) bool {
 	})
 }
 
-// isHeldByOrphan reports whether an object is the deleted claim of the volume, and a restored Deployment that the
-// Application never took over still runs.
+// isHeldByOrphan reports whether an object is the deleted claim of the volume, and a restored Deployment or Job that
+// has never got an owner mounts it.
 func (r *run) isHeldByOrphan(o *unstructured.Unstructured) bool {
 	isOrphan := func(other *unstructured.Unstructured) bool {
-		return other.GetKind() == "Deployment" && len(other.GetOwnerReferences()) == 0 && isOurs(other)
+		if other.GetKind() != "Deployment" && other.GetKind() != "Job" || len(other.GetOwnerReferences()) > 0 {
+			return false
+		}
+		pod, _ := r.templateOf(world.IDOf(other))
+		return names(pod, volumeClaim)
 	}
 	isDeletedClaim := o.GetKind()+" "+o.GetName() == volumeClaim && o.GetDeletionTimestamp() != nil
 	return isDeletedClaim && r.oracle.restored && slices.ContainsFunc(r.world.Objects(), isOrphan)
