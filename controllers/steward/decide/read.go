@@ -39,7 +39,11 @@ func Read(
 		return facts, nil
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))
-	facts.InUse = usedBy(members, v1alpha1.CacheName(app.Name))
+	cache := v1alpha1.CacheName(app.Name)
+	if d := snap.OwnedDeployment(cache); d != nil { // no revision covers its template, and its next pod may not exist yet
+		members = append(members, corev1.Pod{ObjectMeta: d.Spec.Template.ObjectMeta, Spec: d.Spec.Template.Spec})
+	}
+	facts.InUse = usedBy(members, cache)
 	return facts, err
 }
 
