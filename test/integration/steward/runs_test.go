@@ -48,9 +48,11 @@ func TestRunBesideAnInjectedContainer(t *testing.T) {
 	w.Expect(w.get("batch/v1", "CronJob", "shop-tidy", "{.status.lastSuccessfulTime}")).NotTo(BeEmpty())
 
 	w.runBesideProxy("shop-tidy-2", 25*time.Hour, 3)
+	// The reason varies: after a conflict, the controller of Jobs blames the pod that it has just deleted.
 	w.Eventually(func() string {
-		return w.get("batch/v1", "Job", "shop-tidy-2", "{.status.conditions[*].reason}")
-	}).Should(ContainSubstring(batchv1.JobReasonDeadlineExceeded), "a failed run makes way for the next one")
+		return w.get("batch/v1", "Job", "shop-tidy-2", `{.status.conditions[?(@.type=="Failed")].status}`)
+	}).Should(Equal("True"), "a failed run makes way for the next one")
+	w.Expect(w.get("batch/v1", "Job", "shop-tidy-2", "{.spec.activeDeadlineSeconds}")).To(Equal("1"))
 }
 
 // A paused ScaledObject has no HorizontalPodAutoscaler.
