@@ -52,8 +52,9 @@ func Paths(
 
 // AnyTurnsBack reports whether a path returns to the old pods of a rollout that is about to be undone.
 func AnyTurnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) bool {
+	wanted := wantedPaths(running)
 	return slices.ContainsFunc(currentPaths(snap), func(from route.Path) bool {
-		to := lookup(wantedPaths(running), from.Prefix)
+		to := lookup(wanted, from.Prefix)
 		return from != to && turnsBack(app, snap, choice, from, to)
 	})
 }
