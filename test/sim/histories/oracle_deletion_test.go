@@ -47,7 +47,9 @@ func (r *run) belongsToData(o *unstructured.Unstructured) bool {
 // has never got an owner mounts it.
 func (r *run) isHeldByOrphan(o *unstructured.Unstructured) bool {
 	isOrphan := func(other *unstructured.Unstructured) bool {
-		if other.GetKind() != "Deployment" && other.GetKind() != "Job" || len(other.GetOwnerReferences()) > 0 {
+		isOurDeployment := other.GetKind() == "Deployment" && isOurs(other)
+		isOurJob := other.GetKind() == "Job" && other.GetLabels()[steward.LabelApplication] != "" // a CronJob passes on no other label
+		if !isOurDeployment && !isOurJob || len(other.GetOwnerReferences()) > 0 {
 			return false
 		}
 		pod, _ := r.templateOf(world.IDOf(other))
