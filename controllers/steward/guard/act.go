@@ -26,8 +26,7 @@ func RewriteRestoredHosts(
 ) error {
 	var errs error
 	for _, service := range spec.DataServices(app) {
-		exists := snap.Owned(service.Ref) != nil // without its block, an earlier revision or another Application may use it
-		if !service.Managed && !exists || snap.Foreign.Has(service.Ref) {
+		if !service.Managed && !isLeftOver(snap, service) || snap.Foreign.Has(service.Ref) {
 			continue
 		}
 		if err := rewriteHostsOnce(ctx, reader, w, app, service); err != nil {
@@ -36,6 +35,16 @@ func RewriteRestoredHosts(
 		}
 	}
 	return errs
+}
+
+// isLeftOver reports whether a service that the spec has dropped still exists, or an earlier revision still reads its Secret.
+func isLeftOver(snap *live.Snapshot, service spec.DataService) bool {
+	if snap.Owned(service.Ref) != nil {
+		return true
+	}
+	secret := snap.Versions[kinds.Secret.Named(service.ManagedSecret)]
+	isSecretRef := service.Secret == service.ManagedSecret // then its addresses are the user's choice
+	return secret != nil && secret.HasOurLabel && !isSecretRef
 }
 
 // rewriteHostsOnce calls rewriteHosts, unless this version of the Secret is known to be right.

@@ -61,6 +61,8 @@ type SourceVersion struct {
 	Filled map[string]bool
 	// Controller is nil if the object has none.
 	Controller *metav1.OwnerReference
+	// HasOurLabel is true if the label managed-by names the operator. Unlike the controller, it survives a restore.
+	HasOurLabel bool
 	// Generated is when we wrote the values of a Secret. It is zero if others have set or replaced them.
 	Generated time.Time
 }
@@ -131,6 +133,7 @@ func (c *SourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersio
 	v := &SourceVersion{SourceID: wanted, Filled: map[string]bool{}, Controller: metav1.GetControllerOf(object)}
 	v.UID = object.GetUID()
 	v.ResourceVersion = object.GetResourceVersion()
+	v.HasOurLabel = object.GetLabels()["app.kubernetes.io/managed-by"] == apply.FieldManager
 	for key, value := range values {
 		v.Filled[key] = len(value) > 0
 		if wanted.Kind == kinds.Secret && apply.Owns(object, "data", key) {

@@ -3,6 +3,8 @@ package histories
 import (
 	"slices"
 	"strings"
+	"testing"
+	"testing/synctest"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -144,5 +146,26 @@ func (o *oracle) checkCopy() {
 				o.breaks("4 a copy uses the cache of the original", "%s has the address of the cache in %s", p.id.Name, namespace)
 			}
 		}
+	}
+}
+
+// TestCopyWithDroppedCache checks the pods of a held revision in a copy of the namespace, while the spec has another cache.
+func TestCopyWithDroppedCache(t *testing.T) {
+	for _, cache := range []string{"cache: {}", "cache: {highAvailability: true}"} {
+		synctest.Test(t, func(t *testing.T) {
+			r := newRun()
+			r.take(step{verb: "create", args: []string{cache, "tier: development"}, pause: settled})
+			r.take(step{verb: "edit", args: []string{"cache: {highAvailability: null, secretRef: {name: late}}"}, pause: settled})
+			r.take(step{verb: "restore", args: []string{"61", "elsewhere", "with-managers"}, pause: settled})
+			var hosts []string
+			for _, p := range r.cluster.pods {
+				if host := p.env["REDIS_HOST"]; p.runs() && host != "" {
+					hosts = append(hosts, host)
+				}
+			}
+			if want := []string{"shop-cache.team-copy.svc"}; !slices.Equal(hosts, want) {
+				t.Errorf("with %s, the pods use %q, want %q", cache, hosts, want)
+			}
+		})
 	}
 }
