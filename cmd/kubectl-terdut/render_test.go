@@ -47,7 +47,7 @@ func TestRenderNamesAllMistakes(t *testing.T) {
 	})
 	stdout, stderr, err := execute("render -f shop.yaml")
 	g.Expect(stderr).To(Equal(`shop.yaml: Application default/shop
-  spec.database.storage: storage is a size such as 20Gi
+  spec.database.storage: storage is a size such as 20Gi, and at least 100Mi
   spec.observability.objectives.availability: must be of type integer,string: "number": put the value in quotes; availability is a percentage from 95 to 99.99, such as 99 or "99.9"
   spec.workload.replica: unknown field: check its spelling and indentation
 `))

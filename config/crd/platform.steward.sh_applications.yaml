@@ -133,7 +133,7 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi
+                    - message: storage is a size such as 20Gi, and at least 100Mi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                   type:
                     default: redis
@@ -361,7 +361,7 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi
+                    - message: storage is a size such as 20Gi, and at least 100Mi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                   type:
                     default: postgres
@@ -2158,7 +2158,7 @@ spec:
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
-                    - message: storage is a size such as 20Gi
+                    - message: storage is a size such as 20Gi, and at least 100Mi
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                 required:
                 - paths

@@ -58,7 +58,7 @@ type Database struct {
 	// storage of each instance. It can grow. Default 10Gi.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
 	Storage string `json:"storage,omitempty"`
 	// maxConnections is how many connections each instance accepts. A change restarts the database. Default 100.
 	// +optional
@@ -143,7 +143,7 @@ type Restore struct {
 type Volume struct {
 	// storage is its size. It can grow if the storage class permits that.
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
 	Storage string `json:"storage"`
 	// paths says where directories of the volume are mounted. A path can change; the key names the data.
 	// +kubebuilder:validation:MinProperties=1
@@ -209,7 +209,7 @@ type Cache struct {
 	// storage is the size of a volume on which the keys survive a restart.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
-	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi"
+	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
 	Storage string `json:"storage,omitempty"`
 	// highAvailability runs three instances and three Sentinels as a RedisFailover. No tier turns it on.
 	// +optional

@@ -802,10 +802,12 @@
     - spec: {database: {storage: null}} # the default is 10Gi
 
 - base: application
-  says: storage is a size such as 20Gi
+  says: storage is a size such as 20Gi, and at least 100Mi
   pass:
     - spec: {database: {storage: 1.5Ti}}
+    - spec: {database: {storage: 100Mi}}
   fail:
+    - spec: {database: {storage: 64Mi}}
     - spec: {database: {storage: 20GB}}
     - spec: {database: {storage: "20"}}
     - spec: {database: {storage: "-1Gi"}}
@@ -952,6 +954,14 @@
     - spec: {resourceCaps: {memory: "-1"}}
     - spec: {resourceCaps: {memory: 512m}}
     - spec: {resourceCaps: {memory: "8"}}
+
+- base: app
+  says: storage is a size
+  pass:
+    - spec: {resourceCaps: {storage: 64Mi}}
+  fail:
+    - spec: {resourceCaps: {storage: 20GB}}
+    - spec: {resourceCaps: {storage: "0"}}
 
 - base: app
   says: monthlyCost is a number
