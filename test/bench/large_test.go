@@ -87,6 +87,7 @@ func (c *cluster) countLarge(r report, l load) {
 }
 
 // countHistories gives each Application of a load ten revisions, by copying its first, and checks the memory of a restart.
+// The latest copy differs from the spec, so the operator then rolls out an eleventh revision of each.
 func (c *cluster) countHistories(r report, l load) {
 	const revisions = 10
 	progress(c.t, "adding revisions")
@@ -102,8 +103,9 @@ func (c *cluster) countHistories(r report, l load) {
 		record.ResourceVersion = ""
 		return c.Admin.Create(c.t.Context(), record)
 	})
+	progress(c.t, "rolling out one more revision of each")
 	o := c.startOperator(l.flag())
 	defer o.stop()
-	o.usageWhenIdle(l.n)
+	progress(c.t, "rolled out with %v", o.usageWhenIdle(l.n).requests)
 	r.figure("memory-with-ten-revisions", o.peakMemory(), "MiB", l.memory)
 }

@@ -103,6 +103,7 @@ func (o *operator) usageAfter(reconciles float64) usage {
 // usageWhenIdle waits until the operator has done at least a number of reconciles, and then none for a second.
 func (o *operator) usageWhenIdle(reconciles int) usage {
 	u := usage{reconciles: -1}
+	reported := time.Now()
 	o.Eventually(func() bool {
 		metrics, err := o.scrape()
 		o.Expect(err).NotTo(HaveOccurred())
@@ -110,6 +111,10 @@ func (o *operator) usageWhenIdle(reconciles int) usage {
 		u.reconciles = metrics["controller_runtime_reconcile_total"]
 		u.cpu = metrics["process_cpu_seconds_total"]
 		pending := metrics["workqueue_depth"] + metrics["controller_runtime_active_workers"]
+		if time.Since(reported) > 30*time.Second {
+			progress(o.t, "%.0f reconciles are done, %.0f are pending", u.reconciles, pending)
+			reported = time.Now()
+		}
 		return u.reconciles >= float64(reconciles) && u.reconciles == before && pending == 0
 	}, patience, time.Second).Should(BeTrue())
 	u.requests = o.audited()[o.earlier:]
