@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -84,6 +86,19 @@ func TestRenderGivesOneResultForBothSpellings(t *testing.T) {
 	g.Expect(strict, err).To(And(ContainSubstring("postgresql:16-"), ContainSubstring("schedule: 0 0 0 * * *")))
 	typed, _, err := execute("render --steward-backup-store=bucket -f typed.yaml")
 	g.Expect(typed, err).To(Equal(strict))
+}
+
+func TestRenderGivesOneResultAtAnyTime(t *testing.T) {
+	const command = "render --steward-backup-store=bucket --default-gateway=infra/public -f ../../config/samples/services"
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		first, stderr, err := execute(command)
+		g.Expect(err).NotTo(HaveOccurred(), stderr)
+		<-time.After(25*time.Hour + time.Minute + time.Second) // on the fake clock
+		later, _, err := execute(command)
+		g.Expect(later, err).To(Equal(first))
+		g.Expect(later).To(MatchRegexp(`serverName: \S+-db-YYYYMMDDtHHMMSS-\d+\n`))
+	})
 }
 
 func TestRenderWarnsOfARequestOfHalfAByte(t *testing.T) {

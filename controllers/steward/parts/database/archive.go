@@ -78,7 +78,11 @@ func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) strin
 	if created := snap.ClusterOrEmpty().CreationTimestamp; created.After(begun) { // our clock is behind
 		begun = created.Time
 	}
-	name := spec.FolderName(app.Namespace, spec.Database(app).Name) + "-" + begun.UTC().Format("20060102t150405")
+	timestamp := begun.UTC().Format("20060102t150405")
+	if snap.Settled { // a plan cannot know when the operator will name the archive
+		timestamp = "YYYYMMDDtHHMMSS"
+	}
+	name := spec.FolderName(app.Namespace, spec.Database(app).Name) + "-" + timestamp
 	if major != 0 {
 		name += "-" + strconv.Itoa(major)
 	}
