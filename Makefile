@@ -7,6 +7,9 @@ SHELL := bash
 # Tools are pinned in modules of their own and built once into Go's cache.
 TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
+# make lint runs go vet on all code. go test would run it again, and analyze all libraries for it.
+GO_TEST := go test -vet=off
+PROGRESS := hack/progress.sh
 
 # The integration suites that `make test-all` leaves to `make versions` and `make transitions`.
 LONG := guides|transitions
@@ -31,21 +34,22 @@ SUM := awk '$$2 ~ /^canar/ { sum[$$2] += $$3; next } { print } END { for (name i
 
 .PHONY: help
 help: ## Show this list.
-	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) } /^[a-z0-9-]+:.*## / { printf "  %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) } /^[a-z0-9-]+:.*## / { printf "  %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: demo
 demo: ## Play on this machine what the operator does. KEEP=1 leaves it running.
 	@rm -f .figures/demo.*
 	@$(PROGRAMS) kubernetes gitea
 	@echo "building the demo; the first time takes a few minutes"
-	@go build -o bin/demo ./test/demo
+	@$(PROGRESS) "the demo" go build -v -o bin/ ./test/demo ./cmd/kubectl-terdut
 	@bin/demo
 
 .PHONY: test
 test: ## Run the unit tests, and the controllers in memory. Needs only Go and git. TESTFLAGS are flags of go test.
 	@mkdir -p .figures && rm -f .figures/make-test
 	@echo "go test -short ./...; the first run compiles for several minutes"
-	@set -o pipefail; $(LESS_GC) go test -short -vet=off $(TESTFLAGS) ./... | grep --line-buffered -vF '[no test files]' && \
+	@$(LESS_GC) $(PROGRESS) "the tests" go list -v -export -test -f '{{""}}' ./...
+	@set -o pipefail; $(LESS_GC) $(GO_TEST) -short $(TESTFLAGS) ./... | grep --line-buffered -vF '[no test files]' && \
 		echo "FIGURE test-seconds $$SECONDS s" | tee .figures/make-test
 	@echo "make test-all adds more faults and histories, and the tests that run other programs"
 
@@ -58,7 +62,7 @@ test-all: ## Run these with larger samples, and the tests with a real API server
 	@# Suites wait a lot: three keep two cores busy.
 	@packages=$$(go list -tags=integration $(FIRST) ./... | grep -vE '/test/integration/($(LONG))$$') && \
 		$(LESS_GC) $(TOOL) gotestsum --format pkgname --format-hide-empty-pkg --jsonfile $(RESULTS)/test.json \
-			--packages="$$packages" -- -tags=integration -count=1 -p=3 -timeout=30m && \
+			--packages="$$packages" -- -vet=off -tags=integration -count=1 -p=3 -timeout=30m && \
 		echo "FIGURE test-all-seconds $$SECONDS s" >.figures/make-test-all
 	go run ./test/integration/rbac
 	@find .figures -type f -newer $(RESULTS)/begin -exec cat {} + | $(SUM)
@@ -125,48 +129,57 @@ docs: ## Build a site of the documentation in bin/site, and check it in Chromium
 
 ##@ Further tests
 
+.PHONY: versions
+versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm.
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; $(GO_TEST) -tags=integration -count=1 ./test/integration/chart/... ./test/integration/cel
+	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; $(GO_TEST) -tags=integration -count=1 ./test/integration/guides
+
+.PHONY: test-release
+test-release: race ## Run the tests that need a build of their own: make race, and the policies that need the newest Kubernetes.
+	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; $(GO_TEST) -tags=integration -count=1 ./test/integration/chart/install -run '^TestTend$$'
+
 .PHONY: race
 race: ## Run the unit tests of what several goroutines use with the race detector. Rendering is pure, and left out.
 	$(PROGRAMS) kubernetes gitea
-	go test -tags=integration -race $$(go list -tags=integration ./controllers/... | grep -v /steward/) \
+	$(GO_TEST) -tags=integration -race $$(go list -tags=integration ./controllers/... | grep -v /steward/) \
 		./controllers/steward/application ./controllers/steward/live ./terdutapi/... ./test/fake/refserver/...
-
-.PHONY: versions
-versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm, and run the tests that need the newest Kubernetes.
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; go test -tags=integration -count=1 ./test/integration/chart/... ./test/integration/cel
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; go test -tags=integration -count=1 ./test/integration/guides
-	export KUBERNETES_VERSION=1.37; $(PROGRAMS) kubernetes helm; go test -tags=integration -count=1 ./test/integration/chart/install -run '^TestTend$$'
 
 .PHONY: transitions
 transitions: ## Change each field in turn, and compare the result with a new object and with the plan.
 	$(PROGRAMS) kubernetes
-	go test -tags=integration -count=1 -timeout=1h ./test/integration/transitions
-	EACH_FIELD=1 go test -tags=integration -count=1 -timeout=1h ./test/integration/plugin -run '^TestPlanOfEachField$$' -parallel=5
+	$(GO_TEST) -tags=integration -count=1 -timeout=1h ./test/integration/transitions
+	EACH_FIELD=1 $(GO_TEST) -tags=integration -count=1 -timeout=1h ./test/integration/plugin -run '^TestPlanOfEachField$$' -parallel=5
 
 .PHONY: seeds
 seeds: ## Plant a few bugs that the fault scenarios must find.
 	go run ./test/sim/seeds -quick
 
 .PHONY: campaign
-campaign: ## Play every fault in every scenario and 10,000 random histories, and plant all bugs that the tests must find. Takes hours.
+campaign: ## Play every fault in every scenario and 2,000 histories, and plant all bugs that the tests must find. Takes hours.
 	@rm -f .figures/faults* .figures/seeds*
 	$(PROGRAMS) gitea
-	FULL=1 go test -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/sim/faults ./test/sim/histories
+	FULL=1 $(GO_TEST) -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/sim/faults ./test/sim/histories
 	go run ./test/sim/seeds
 
 .PHONY: fuzz
 fuzz: ## Fuzz each fuzz test for FUZZTIME (10s), one after the other.
 	@git grep -hoE '^func Fuzz\w+' -- '*_test.go' | sort -u | cut -d' ' -f2 | while read -r name; do \
-		go test "./$$(dirname "$$(git grep -l "^func $$name(" | head -1)")" -run '^$$' -fuzz "^$$name$$" -fuzztime $(or $(FUZZTIME),10s); done
+		$(GO_TEST) "./$$(dirname "$$(git grep -l "^func $$name(" | head -1)")" -run '^$$' -fuzz "^$$name$$" -fuzztime $(or $(FUZZTIME),10s); done
 
 ##@ Tests on a real node (Linux, root)
+
+# The operator's image for this machine, linked from the packages that the tests have compiled. make smoke tests the released image.
+.PHONY: test-image
+test-image:
+	@mkdir -p bin/release
+	go -C hack/release run . -version $(VERSION) -out $(CURDIR)/bin/release -for-tests
 
 .PHONY: e2e
 e2e: ## Play the whole life of an installation on a real node. docs/development/testing.md says what it needs.
 	@rm -f .figures/e2e*
 	$(PROGRAMS) node helm
-	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
-	E2E=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
+	@$(MAKE) --no-print-directory test-image
+	E2E=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
 PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes recovery velero registry local platform
 # The parts isolation, nodes, registry and those of the guides each need a cluster of their own, and recovery has one with velero.
@@ -179,43 +192,43 @@ SHARED_PARTS = $(filter-out isolation nodes registry $(GUIDE_PARTS) $(RECOVERY_P
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
 	@rm -f .figures/interop*
 	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
-	$(if $(filter gitops,$(PARTS)),INTEROP=1 go test -tags=e2e -count=1 ./test/e2e/interop/pruning -v)
-	$(if $(filter monitoring,$(PARTS)),INTEROP=1 go test -count=1 ./controllers/steward/alerts && INTEROP=1 go test -tags=integration -count=1 ./test/integration/chart -run Alerts)
-	@$(MAKE) --no-print-directory images IMAGE_ARCH=$$(go env GOARCH)
+	$(if $(filter gitops,$(PARTS)),INTEROP=1 $(GO_TEST) -tags=e2e -count=1 ./test/e2e/interop/pruning -v)
+	$(if $(filter monitoring,$(PARTS)),INTEROP=1 $(GO_TEST) -count=1 ./controllers/steward/alerts && INTEROP=1 $(GO_TEST) -tags=integration -count=1 ./test/integration/chart -run Alerts)
+	@$(MAKE) --no-print-directory test-image
 ifneq ($(SHARED_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
+	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(SHARED_PARTS)))'
 endif
 ifneq ($(filter isolation,$(PARTS)),)
-	INTEROP=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
+	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=isolation
 endif
 ifneq ($(GUIDE_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
 	for part in $(GUIDE_PARTS); do \
-		INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
+		INTEROP=1 NODE= $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 			-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=$$part || exit; \
 	done
 endif
 ifneq ($(filter nodes,$(PARTS)),)
-	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
+	INTEROP=1 NODE= $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=nodes
 endif
 ifneq ($(RECOVERY_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
+	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
 		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(or $(CASES),$(RECOVERY_PARTS)))'
 endif
 ifneq ($(filter registry,$(PARTS)),)
-	INTEROP=1 NODE= go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/registry -v -ginkgo.timeout=1h
+	INTEROP=1 NODE= $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/registry -v -ginkgo.timeout=1h
 endif
 
 .PHONY: smoke
 smoke: ## Install the files of make release on a real node, and bring the samples to Ready. Needs what make e2e needs.
 	@test -f bin/release/SHA256SUMS || { echo "smoke: bin/release has no release: run make release first"; exit 1; }
 	$(PROGRAMS) node helm
-	SMOKE=1 go test -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=30m ./test/e2e/smoke -v -ginkgo.v
+	SMOKE=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=30m ./test/e2e/smoke -v -ginkgo.v
 
 ##@ Measure
 
@@ -223,13 +236,13 @@ smoke: ## Install the files of make release on a real node, and bring the sample
 counts: ## Check the budgets of requests and memory in a small run of the benchmark.
 	@rm -f .figures/counts*
 	$(PROGRAMS) kubernetes
-	go test -tags=bench -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
+	$(GO_TEST) -tags=bench -count=1 -timeout=20m ./test/bench -v -run '^TestCounts$$'
 
 .PHONY: bench
 bench: ## Measure the operator against the budgets in test/bench, with default flags. RUN chooses parts, as go test -run does.
 	$(if $(RUN),,@rm -f .figures/bench*)
 	$(PROGRAMS) kubernetes
-	go test -tags=bench -count=1 -timeout=90m ./test/bench -v -skip '^TestCounts$$' $(if $(RUN),-run '$(RUN)')
+	$(GO_TEST) -tags=bench -count=1 -timeout=90m ./test/bench -v -skip '^TestCounts$$' $(if $(RUN),-run '$(RUN)')
 
 .PHONY: figures
 figures: ## Print the figures of the last run of each suite.

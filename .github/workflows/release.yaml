@@ -38,6 +38,9 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
+      - run: make test-release
+        env:
+          REQUIRE_PROGRAMS: "1"
 
   publish:
     needs: check

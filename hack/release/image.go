@@ -33,13 +33,31 @@ import (
 // epoch is the time of everything in an image: the time of the build would give each build another digest.
 var epoch = time.Unix(0, 0).UTC()
 
+// compiler returns a go command that writes a static program to a file.
+type compiler func(program, architecture, binary string) *exec.Cmd
+
+// reproducible is the compiler of releases. Its programs contain neither paths of this machine nor the state of its git repository.
+func reproducible(program, architecture, binary string) *exec.Cmd {
+	build := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", binary, "./"+program)
+	build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+architecture,
+		"GOAMD64=v1", "GOARM64=v8.0", "GOFLAGS=-mod=readonly", "GOWORK=off")
+	return build
+}
+
+// likeTests is the compiler of test images. It differs from go test only in flags of the linker, so it compiles no library again.
+// It needs gcc, and builds only for this machine. The linker warns of glibc's resolver, which Go does not use in an empty image.
+func likeTests(program, _, binary string) *exec.Cmd {
+	const static = "-ldflags=-s -w -linkmode=external -extldflags=-static"
+	return exec.Command("go", "build", "-buildvcs=false", static, "-o", binary, "./"+program)
+}
+
 // build returns an image of a program below root, for each architecture, and its SBOM.
-func build(root, program, version string, architectures ...string) (v1.ImageIndex, []byte, error) {
+func build(with compiler, root, program, version string, architectures ...string) (v1.ImageIndex, []byte, error) {
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	var builds []*debug.BuildInfo
 	for _, architecture := range architectures {
 		fmt.Fprintf(os.Stderr, "release: building %s for linux/%s; the first time takes minutes\n", program, architecture)
-		binary, err := compile(root, program, architecture)
+		binary, err := compile(with, root, program, architecture)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -89,20 +107,18 @@ func newImage(entrypoint string, program []byte, version, architecture string) (
 	return mutate.ConfigFile(image, config)
 }
 
-// compile returns a static program. It contains neither paths of this machine nor the state of its git repository.
-func compile(root, program, architecture string) ([]byte, error) {
+// compile returns a static program.
+func compile(with compiler, root, program, architecture string) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "image-")
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = os.RemoveAll(dir) }() // a temporary directory may stay
 	binary := filepath.Join(dir, "program")
-	build := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", binary, "./"+program)
-	build.Dir, build.Stderr = root, os.Stderr
-	build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+architecture,
-		"GOAMD64=v1", "GOARM64=v8.0", "GOFLAGS=-mod=readonly", "GOWORK=off")
-	if err = build.Run(); err != nil {
-		return nil, fmt.Errorf("compile %s for %s: %w", program, architecture, err)
+	build := with(program, architecture, binary)
+	build.Dir = root
+	if output, buildErr := build.CombinedOutput(); buildErr != nil {
+		return nil, fmt.Errorf("compile %s for %s: %w\n%s", program, architecture, buildErr, output)
 	}
 	return os.ReadFile(binary)
 }

@@ -13,6 +13,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"strings"
 )
 
@@ -23,15 +24,21 @@ func main() {
 	out := flag.String("out", "", "directory for the image and the SBOM")
 	registry := flag.String("push", "", "registry and path to push to, with the credentials of docker login or podman login")
 	architectures := flag.String("arch", "amd64,arm64", "architectures of the image, separated by commas")
+	forTests := flag.Bool("for-tests", false, "link an image for this machine from the packages that go test has compiled; not reproducible")
 	flag.Parse()
-	if err := run(*version, *out, *registry, strings.Split(*architectures, ",")); err != nil {
+	with := reproducible
+	if *forTests {
+		with = likeTests
+		*architectures = runtime.GOARCH
+	}
+	if err := run(with, *version, *out, *registry, strings.Split(*architectures, ",")); err != nil {
 		fmt.Fprintln(os.Stderr, "release:", err)
 		os.Exit(1)
 	}
 }
 
-func run(version, out, registry string, architectures []string) error {
-	index, sbom, err := build("../..", "cmd/terdut-operator", version, architectures...)
+func run(with compiler, version, out, registry string, architectures []string) error {
+	index, sbom, err := build(with, "../..", "cmd/terdut-operator", version, architectures...)
 	if err != nil {
 		return err
 	}

@@ -29,22 +29,6 @@ download() {
 }
 [[ -z ${FROM_SOURCE:-} ]] || conda=
 
-# progress NAME: turns the output of go build -v into a line every 20 seconds, and passes errors on.
-progress() {
-	local line count=0 start=$SECONDS last=$SECONDS
-	while IFS= read -r line; do
-		case $line in
-		'go: downloading '*) ;;
-		*[[:space:]]*) echo "$line" >&2 ;;
-		*) count=$((count + 1)) ;;
-		esac
-		if ((SECONDS - last >= 20)); then
-			last=$SECONDS
-			echo "building $1: $count packages compiled in $((SECONDS - start)) s"
-		fi
-	done
-}
-
 # build DIRECTORY MODULE PACKAGES [FLAGS OF GO BUILD]: "tool" means all tools of the module.
 build() {
 	local prefix=$root/$1 module=$2 packages=$3
@@ -52,7 +36,8 @@ build() {
 	[[ ! -e $prefix/packages ]] || rm -rf "$prefix" # a build of conda-forge
 	echo "building $module from source"
 	# shellcheck disable=SC2086 # packages are words
-	GOWORK=off go -C "$module" build -v -buildvcs=false -ldflags="-s -w ${ldflags:-}" "$@" -o "$prefix/bin/" $packages 2>&1 | progress "$module"
+	GOWORK=off ../../hack/progress.sh "$module" \
+		go -C "$module" build -v -buildvcs=false -ldflags="-s -w ${ldflags:-}" "$@" -o "$prefix/bin/" $packages
 }
 
 # build_kubernetes PACKAGES: builds programs that know their version, from which the API server derives its features.

@@ -56,7 +56,7 @@ func installOperator(ctx context.Context) {
 	if installed, err := os.Stat(record); err == nil && (imageErr != nil || image.ModTime().Before(installed.ModTime())) {
 		return
 	}
-	Expect(imageErr).NotTo(HaveOccurred(), "run make images first")
+	Expect(imageErr).NotTo(HaveOccurred(), "run make test-image first")
 	cluster.Say("installing the operator")
 	Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
 	cluster.InstallChart(ctx, "--create-namespace", "--values=testdata/values.yaml",

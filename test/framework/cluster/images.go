@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// OperatorArchive is the image of the operator that make images writes.
+// OperatorArchive is the image of the operator that make test-image or make images writes.
 var OperatorArchive = filepath.Join(Root, "bin", "release", "terdut-operator-image.tar")
 
 // Load gives images to the node.
@@ -37,13 +37,13 @@ func ProgramImage(name, binary string) node.Image {
 	return node.Image{Name: name, Files: map[string]string{"/program": binary}, Entrypoint: []string{"/program"}, User: "65532:65532"}
 }
 
-// Build builds a package of the source tree, and returns the path of the program.
+// Build builds a package of the source tree, and returns the path of a static program.
 func Build(ctx context.Context, pkg string) string {
 	ginkgo.GinkgoHelper()
 	binary := filepath.Join(Dir, filepath.Base(pkg))
-	build := exec.CommandContext(ctx, "go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o", binary, pkg) // as make images: one cache
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	must(Run(build))
+	// Only flags of the linker differ from go test, so no library is compiled again.
+	const static = "-ldflags=-s -w -linkmode=external -extldflags=-static"
+	must(Run(exec.CommandContext(ctx, "go", "build", "-buildvcs=false", static, "-o", binary, pkg)))
 	return binary
 }
 

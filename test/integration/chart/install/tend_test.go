@@ -52,7 +52,7 @@ func needMutatingPolicies(t *testing.T) {
 	server, err := discovery.NewDiscoveryClientForConfigOrDie(plane.Config).ServerVersion()
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	if version.MustParseGeneric(server.GitVersion).LessThan(version.MajorMinor(1, 36)) {
-		t.Skipf("needs Kubernetes 1.36, and this is %s: make versions runs it on 1.37", server.GitVersion)
+		t.Skipf("needs Kubernetes 1.36, and this is %s: make test-release runs it on 1.37", server.GitVersion)
 	}
 }
 
