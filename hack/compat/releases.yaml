@@ -39,3 +39,6 @@
 
 - version: "0.4"
   commit: b19fb5dc0f4fb46a3fd13f55ffe9c671a73c0f27
+
+- version: "0.5"
+  commit: 56eceee31ee4ab1b81a6ff91d21f4baa36d6df69

@@ -2,6 +2,7 @@ package neighbours
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -63,10 +64,18 @@ func Storage(mgr ctrl.Manager) error {
 	return watch(mgr, &corev1.PersistentVolumeClaim{}, bind)
 }
 
-// Rollouts rolls out each Deployment without pods, for a control plane that has no controller manager.
+// Rollouts rolls out each Deployment without pods, for a control plane that has no controller manager. The rollout of an
+// image with the tag times-out fails at once.
 func Rollouts(mgr ctrl.Manager) error {
 	return watch(mgr, &appsv1.Deployment{}, func(ctx context.Context, c client.Client, d *appsv1.Deployment) error {
 		status := workload.RolledOut(d)
+		if status.Replicas > 0 && strings.HasSuffix(d.Spec.Template.Spec.Containers[0].Image, ":times-out") {
+			status.ReadyReplicas = 0
+			status.AvailableReplicas = 0
+			status.Conditions = []appsv1.DeploymentCondition{
+				{Type: appsv1.DeploymentProgressing, Status: corev1.ConditionFalse, Reason: "ProgressDeadlineExceeded"},
+			}
+		}
 		if d.Status.ObservedGeneration == d.Generation && d.Status.AvailableReplicas == status.AvailableReplicas {
 			return nil
 		}

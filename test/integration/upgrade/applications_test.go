@@ -82,14 +82,14 @@ func (u upgrade) heldApplications() objects {
 }
 
 // reconcileHeld waits for a reconcile of each held Application, and checks that it is still held. The annotation reconcile
-// would start the migration again, so the phase is removed, and the operator writes it back.
-func (u upgrade) reconcileHeld() {
+// would repeat what has failed, so the phase is removed, and the operator writes it back.
+func (u upgrade) reconcileHeld(held objects) {
 	withoutPhase := client.RawPatch(types.MergePatchType, []byte(`{"status": {"phase": null}}`))
-	for key, app := range u.heldApplications() {
+	for key, app := range held {
 		u.Expect(u.Admin.Status().Patch(u.t.Context(), app.DeepCopy(), withoutPhase)).To(Succeed())
 		u.eventually(func(now *fixture, problem report) {
 			o := now.Cluster[key]
-			if phase := field(o, "status", "phase"); phase != "Failed" || u.readiness(o) != migrationFailed {
+			if phase := field(o, "status", "phase"); phase != "Failed" || u.readiness(o) != u.readiness(app) {
 				problem("%s is not held: phase %v, Ready %s: %s", key, phase, u.readiness(o), readyMessage(o))
 			}
 		})

@@ -49,6 +49,8 @@ var steps = []struct {
 	{"no drift is reported", "0.1", upgrade.noDriftIsReported},
 	{"revisions are kept", "0.4", upgrade.revisionsAreKept},
 	{"a rollback stays until it is cancelled", "0.4", upgrade.rollbackStays},
+	{"a switch of databases ends", "0.5", upgrade.switchEnds},
+	{"rollbacks across a switch stay until they are ended", "0.5", upgrade.rollbacksAcrossASwitchStay},
 	{"the restore of a volume ends", "0.4", upgrade.volumeRestoreEnds},
 	{"a running drill passes", "0.4", upgrade.drillPasses},
 	{"a requested backup ends", "0.4", upgrade.requestedBackupEnds},
@@ -72,7 +74,7 @@ type upgrade struct {
 	name     string
 	stored   *fixture
 	rollouts *rollouts
-	// unfinished has the Applications that must stay as unready as they were stored, until a step ends their rollback or restore.
+	// unfinished has the Applications that must stay as unready as they were stored, until a step ends what is under way.
 	unfinished objects
 	// clockOffset is what the operator's clock is ahead. It starts at the time of the capture, within the grace periods.
 	clockOffset *atomic.Int64
@@ -113,7 +115,10 @@ func load(t *testing.T, name string) upgrade {
 	u.Expect(err).NotTo(HaveOccurred())
 	u.Expect(u.applyDefinitions(t.Context(), definitions)).To(Succeed())
 	u.clockOffset.Store(int64(time.Until(stored.CapturedAt)))
-	u.unfinished = objects{rolledBack: stored.Cluster[rolledBack], restoring: stored.Cluster[restoring]}
+	u.unfinished = objects{}
+	for _, key := range []string{rolledBack, restoring, switching, rolledBackByPolicy, rolledBackByRequest} {
+		u.unfinished[key] = stored.Cluster[key]
+	}
 	u.rollouts = u.watchRollouts()
 	return u
 }
@@ -185,12 +190,15 @@ func (u upgrade) annotate(o *unstructured.Unstructured, name, value string) {
 func (u upgrade) reconcileAll() {
 	token := rand.String(8)
 	held := u.heldApplications()
+	if app := u.unfinished[rolledBackByPolicy]; app != nil {
+		held[rolledBackByPolicy] = app
+	}
 	for key, o := range u.current().Cluster.ofKind(ourKinds...) {
 		if held[key] == nil {
 			u.annotate(o, "reconcile", token)
 		}
 	}
-	u.reconcileHeld()
+	u.reconcileHeld(held)
 	u.eventually(func(now *fixture, problem report) {
 		for key, o := range now.Cluster.ofKind(ourKinds...) {
 			var status struct {

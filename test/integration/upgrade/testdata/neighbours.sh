@@ -108,6 +108,17 @@ spec: {.spec.template.spec}' | kubectl -n "$1" create -f -
 	set_status "$1" "job/$2" "{startTime: '$(now)', active: 1}"
 }
 
+# start_pod NAMESPACE DEPLOYMENT NAME creates a running pod from the template of a Deployment.
+start_pod() {
+	kubectl -n "$1" get "deployment/$2" -o jsonpath="apiVersion: v1
+kind: Pod
+metadata:
+  name: $3
+  labels: {.spec.template.metadata.labels}
+spec: {.spec.template.spec}" | kubectl -n "$1" create -f -
+	set_status "$1" "pod/$3" '{phase: Running}'
+}
+
 # complete_job NAMESPACE NAME CONTAINER=MESSAGE... runs a Job whose containers succeed with these termination messages.
 complete_job() {
 	local report containers=
