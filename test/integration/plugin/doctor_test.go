@@ -88,10 +88,6 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 	"monitors not selected":  {`{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: PLATFORM, name: all}, spec: {serviceMonitorSelector: {matchExpressions: [{key: release, operator: Exists}]}}}`, "ServiceMonitor TENANT/fine", "there are no metrics"},
 	"receivers not selected": {`{apiVersion: monitoring.coreos.com/v1, kind: Alertmanager, metadata: {namespace: PLATFORM, name: all}, spec: {alertmanagerConfigNamespaceSelector: null}}`, "AlertmanagerConfig TENANT/fine", "do not reach the team"},
 
-	"warning of a ready part": {
-		application("TENANT", "warned", "tier: development, database: {antiAffinity: Required}"),
-		"Application TENANT/warned", "spec.database.antiAffinity has no effect",
-	},
 	"stopped operator": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: operator}, spec: {replicas: 0}}`, "Deployment PLATFORM/operator", "no pod of the operator"},
 	"stopped module": {`{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: PLATFORM, name: tend, labels: {app.kubernetes.io/name: terdut-operator-tend}}, spec: {
 		replicas: 0, selector: {matchLabels: {a: tend}}, template: {metadata: {labels: {a: tend}}, spec: {containers: [{name: operator, image: a, args: [--modules=tend]}]}}}}`,
@@ -152,6 +148,16 @@ func TestDoctor(t *testing.T) {
 	var plans []prediction
 	terdut(t, &plans, 0, "plan -f %s", write(t, application(x.Tenant, "old", "database: {backup: {enabled: false}}")))
 	x.Expect(plans).To(ConsistOf(And(HaveField("Unseen", BeEmpty()), HaveField("Effects", ContainElement(ContainSubstring("old-db is restarted: the database is no longer backed up"))))))
+
+	plant(t, x, application(x.Tenant, "warned", "tier: development, database: {antiAffinity: Required}"))
+	x.Eventually(func() (string, error) {
+		stdout, stderr, code := shell(t, "kubectl terdut doctor -o json -n "+x.Tenant)
+		if code != 0 {
+			return "", fmt.Errorf("exit code %d: %s", code, stdout)
+		}
+		return stderr, nil
+	}).WithPolling(2*time.Second).Should(
+		ContainSubstring("advice: Application %s/warned: spec.database.antiAffinity has no effect", x.Tenant), "a warning is no finding")
 
 	for _, m := range mistakes {
 		for manifest := range strings.SplitSeq(written(m.manifest), "\n---\n") {
