@@ -16,7 +16,8 @@ func (p *plugin) doctor() *cobra.Command {
 		Short: "Show which projects the cluster has, and look for common mistakes",
 		Long: "Show which project each feature needs, whether the cluster has it, and where to get it. Then look for common mistakes in\n" +
 			"a namespace and in the installation, and print for each the command that mends it or shows more. It also works before\n" +
-			"the operator is installed, and names what it could not check. Exit code 2: there are findings.",
+			"the operator is installed, and names what it could not check. Exit code 2: there are findings. Advice about resources that\n" +
+			"work goes to standard error, and does not change the exit code.",
 		Example: `  # Before the installation, or as the platform team
   kubectl terdut doctor -A
 
@@ -42,6 +43,9 @@ func (p *plugin) doctor() *cobra.Command {
 				return errors.New("found neither a resource nor an operator that you may read: check --namespace and --context")
 			}
 			p.warn(report.Gaps...)
+			for _, advice := range report.Advice {
+				p.complain("advice: %s: %s\n  $ %s", advice.Resource, advice.Problem, advice.Command)
+			}
 			return p.print(report.Findings, len(report.Findings) > 0, func() { p.showFindings(report) })
 		},
 	}

@@ -13,26 +13,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// delivery finds what is missing on the way of an alert: kube-state-metrics, Prometheus, and from there Alertmanager.
+// delivery finds what keeps alerts from firing: Prometheus and kube-state-metrics.
 func (s *cluster) delivery() []Finding {
+	if len(s.others["PrometheusRule"]) == 0 {
+		return nil
+	}
+	return slices.Concat(
+		require("Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform),
+		require("kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
+			"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics"+forPlatform),
+	)
+}
+
+// paging finds what is missing on the way of an alert from Prometheus to Alertmanager.
+func (s *cluster) paging() []Finding {
 	hasRules := len(s.others["PrometheusRule"]) > 0
 	hasReceivers := len(s.others["AlertmanagerConfig"]) > 0
 	var out []Finding
-	require := func(isNeeded bool, name string, found Presence, without, command string) {
-		switch {
-		case isNeeded && found == No:
-			out = append(out, Finding{name, "the cluster has none, so " + without, command})
-		case isNeeded && found == NotRunning:
-			out = append(out, Finding{name, "no pod of it is available, so " + without, command})
-		}
-	}
-	require(hasRules, "Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform)
-	require(hasRules, "kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
-		"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics"+forPlatform)
 	// The routes to terdut-server need an Alertmanager of this cluster. Other alerts may go to any.
 	mayBeExternal := s.isForbidden("Prometheus") || slices.ContainsFunc(s.others["Prometheus"], hasExternalAlertmanager)
-	needsAlertmanager := hasReceivers || hasRules && !mayBeExternal
-	require(needsAlertmanager, "Alertmanager", alertmanager(s), "alerts page nobody", "kubectl get alertmanager -A"+forPlatform)
+	if hasReceivers || hasRules && !mayBeExternal {
+		out = require("Alertmanager", alertmanager(s), "alerts page nobody", "kubectl get alertmanager -A"+forPlatform)
+	}
 	if all := s.others["Prometheus"]; hasRules && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) {
 		out = append(out, Finding{
 			"Prometheus", "none sends its alerts to an Alertmanager, so they page nobody: set spec.alerting.alertmanagers",
@@ -40,6 +42,17 @@ func (s *cluster) delivery() []Finding {
 		})
 	}
 	return out
+}
+
+// require returns a finding if a program is missing or does not run. without says what follows from that.
+func require(name string, found Presence, without, command string) []Finding {
+	switch found {
+	case No:
+		return []Finding{{name, "the cluster has none, so " + without, command}}
+	case NotRunning:
+		return []Finding{{name, "no pod of it is available, so " + without, command}}
+	}
+	return nil
 }
 
 func sendsAlerts(prometheus unstructured.Unstructured) bool {

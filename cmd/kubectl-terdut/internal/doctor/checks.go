@@ -39,7 +39,7 @@ var commands = map[string]string{
 	v1alpha1.ReasonWaitingForServer: "kubectl -n NS edit KIND NAME   # spec.serverRef" + orManifest,
 	v1alpha1.ReasonWaitingForTeam:   "kubectl -n NS edit KIND NAME   # spec.teamRef" + orManifest,
 	v1alpha1.ReasonWaitingForRule:   "kubectl -n NS get tesc",
-	v1alpha1.ReasonUserNotFound:     "kubectl -n NS edit tesc NAME   # spec.levels" + orManifest,
+	v1alpha1.ReasonUserNotFound:     editLevels,
 	v1alpha1.ReasonNobodyToPage:     "kubectl -n NS get tesc",
 	v1alpha1.ReasonSecretNotFound:   "kubectl -n NS get secrets",
 	v1alpha1.ReasonSecretKeyMissing: "kubectl -n NS describe secrets",
@@ -73,24 +73,10 @@ func (s *cluster) reported(r *resource.Resource) []Finding {
 	return out
 }
 
-// warningSeparator precedes each warning that the operator appends to the message of a True condition.
-const warningSeparator = "; warning: "
-
-// warnings returns what the operator warns of in the parts that are ready.
-func warnings(r *resource.Resource) []Finding {
-	var out []Finding
-	for _, c := range r.Conditions {
-		if !isGood(r, c) {
-			continue
-		}
-		for _, warning := range strings.Split(c.Message, warningSeparator)[1:] {
-			out = append(out, Finding{r.Key(), warning, fill(describe, r)})
-		}
-	}
-	return out
-}
-
-const describe = "kubectl -n NS describe KIND NAME"
+const (
+	describe   = "kubectl -n NS describe KIND NAME"
+	editLevels = "kubectl -n NS edit tesc NAME   # spec.levels" + orManifest
+)
 
 // isGood reports whether a condition is True, and that is good news.
 func isGood(r *resource.Resource, c metav1.Condition) bool {

@@ -24,6 +24,8 @@ type Report struct {
 	Features []Feature
 	// Findings is not nil.
 	Findings []Finding
+	// Advice is about resources that work. It is neither in the output for programs nor in the exit code.
+	Advice []Finding
 	// Gaps say what was not checked, and why.
 	Gaps []string
 	// IsBlind is true if neither a resource, an operator nor a mistake was seen.
@@ -36,7 +38,7 @@ func Examine(ctx context.Context, c client.Client, namespace, version string) (*
 	if err != nil {
 		return nil, err
 	}
-	report := &Report{Features: s.features(), Findings: s.findings(), Gaps: s.gaps(version)}
+	report := &Report{Features: s.features(), Findings: s.findings(), Advice: s.advice(), Gaps: s.gaps(version)}
 	report.IsBlind = len(report.Findings)+len(s.resources)+len(s.operators) == 0
 	return report, nil
 }
@@ -45,19 +47,25 @@ func (s *cluster) findings() []Finding {
 	out := []Finding{}
 	for _, r := range s.resources {
 		out = append(out, s.reported(r)...)
-		out = append(out, warnings(r)...)
 		out = append(out, s.unreported(r)...)
 	}
 	for _, check := range []func() []Finding{
 		s.unavailable, s.outdated, s.unattended, s.conflicts, s.stopped, s.storage, s.databases, s.delivery, s.unselected,
-		s.selinux,
 	} {
 		out = append(out, check()...)
 	}
-	slices.SortFunc(out, func(a, b Finding) int {
+	if s.pagesSomebody() {
+		out = append(out, s.paging()...)
+	}
+	return sorted(out)
+}
+
+// sorted sorts findings in place, and removes duplicates.
+func sorted(findings []Finding) []Finding {
+	slices.SortFunc(findings, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(a.Resource, b.Resource), cmp.Compare(a.Problem, b.Problem))
 	})
-	return slices.Compact(out)
+	return slices.Compact(findings)
 }
 
 // gaps returns what could not be checked, so that no findings do not pass for health.

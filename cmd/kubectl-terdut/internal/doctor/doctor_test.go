@@ -71,6 +71,11 @@ func examine(t *testing.T, name, replacement string, forbidden ...string) *Repor
 	t.Helper()
 	objects := maps.Clone(healthy)
 	objects[name] = replacement
+	return examineAll(t, objects, forbidden...)
+}
+
+func examineAll(t *testing.T, objects map[string]string, forbidden ...string) *Report {
+	t.Helper()
 	c := clustertest.New(t).WithDefinitions()
 	c.Serve("monitoring.coreos.com/v1", "Prometheus", "Alertmanager")
 	c.Serve("postgresql.cnpg.io/v1", "Cluster")
@@ -94,6 +99,7 @@ func TestHealthy(t *testing.T) {
 	report := examine(t, "", "")
 	t.Log("\n" + report.Table())
 	g.Expect(report.Findings).To(BeEmpty())
+	g.Expect(report.Advice).To(BeEmpty())
 	g.Expect(report.Gaps).To(BeEmpty())
 	for project, want := range map[string]Presence{
 		"module steward": Yes, "module tend": APIOnly, "a StorageClass": Yes, "CloudNativePG": Yes, "cert-manager": No,
@@ -124,11 +130,6 @@ func TestFindings(t *testing.T) {
 		},
 		{"operator", operator(version, "--steward-storage-class=fast", available), "Deployment system/operator: new data gets no volume"},
 		{"shop", shop("", `{type: Degraded, status: "True", reason: NodeLost, message: n1}`), "Application payments/shop: NodeLost: n1"},
-		{
-			"shop",
-			shop("", `{type: DatabaseReady, status: "True", reason: Ready, message: "ready; a remark; warning: it can lose commits"}`),
-			"Application payments/shop: it can lose commits",
-		},
 	} {
 		var got []string
 		for _, f := range examine(t, c.name, c.replacement).Findings {
@@ -136,6 +137,54 @@ func TestFindings(t *testing.T) {
 		}
 		NewWithT(t).Expect(got).To(ConsistOf(HavePrefix(c.want)))
 	}
+}
+
+// TestAdvice wants advice and no finding for a cluster in which everything works.
+func TestAdvice(t *testing.T) {
+	rule := func(spec string) string {
+		return "{kind: TerdutEscalationRule, metadata: {namespace: payments, name: rule}, spec: {teamRef: {name: payments}, " + spec +
+			"}, status: {conditions: [" + isReady + "]}}"
+	}
+	const onCall = "{timeout: 5m, targets: [{kind: oncall}]}"
+	for _, c := range []struct{ name, replacement, want string }{
+		{
+			"shop",
+			shop("", `{type: DatabaseReady, status: "True", reason: Ready, message: "ready; a remark; warning: it can lose commits"}`),
+			"Application payments/shop: it can lose commits",
+		},
+		{"escalation", rule("levels: [" + onCall + "]"), "TerdutEscalationRule payments/rule: it reaches only whoever is on call"},
+		{"escalation", rule("fallbackTopic: payments, levels: [" + onCall + "]"), ""},
+		{"escalation", rule("levels: [" + onCall + ", {timeout: 5m, targets: [{kind: user, username: alice}]}]"), ""},
+	} {
+		g := NewWithT(t)
+		report := examine(t, c.name, c.replacement)
+		g.Expect(report.Findings).To(BeEmpty(), c.replacement)
+		var got []string
+		for _, f := range report.Advice {
+			got = append(got, f.Resource+": "+f.Problem)
+		}
+		if c.want == "" {
+			g.Expect(got).To(BeEmpty(), c.replacement)
+		} else {
+			g.Expect(got).To(ConsistOf(HavePrefix(c.want)))
+		}
+	}
+}
+
+func TestAlertmanagerIsRequiredOnlyForOnCall(t *testing.T) {
+	g := NewWithT(t)
+	objects := maps.Clone(healthy)
+	delete(objects, "alertmanager")
+	delete(objects, "receiver")
+	missing := ConsistOf(HaveField("Resource", "Alertmanager"))
+	report := examineAll(t, objects)
+	g.Expect(report.Findings).To(BeEmpty())
+	g.Expect(report.Advice).To(missing)
+
+	objects["shop"] = strings.Replace(shop("", ""), "database: {}", "onCall: {}", 1)
+	report = examineAll(t, objects)
+	g.Expect(report.Findings).To(missing)
+	g.Expect(report.Advice).To(BeEmpty())
 }
 
 // TestGaps wants neither a finding nor silence for what cannot be known.

@@ -26,6 +26,7 @@ func TestSELinuxIsSuggested(t *testing.T) {
 		report, err := Examine(t.Context(), api, "", version)
 		g.Expect(err).NotTo(HaveOccurred())
 		suggestion := ContainElement(HaveField("Problem", ContainSubstring("--steward-selinux")))
-		g.Expect(suggestion.Match(report.Findings)).To(Equal(c.want), "%+v", c)
+		g.Expect(suggestion.Match(report.Advice)).To(Equal(c.want), "%+v", c)
+		g.Expect(report.Findings).NotTo(suggestion)
 	}
 }

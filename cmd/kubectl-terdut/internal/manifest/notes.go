@@ -32,9 +32,12 @@ var (
 	shells = []string{"sh", "ash", "bash", "dash", "ksh", "zsh"}
 )
 
-// Notes returns hints about habits from Procfiles and Compose files that mean something else in an Application.
-// They are no warnings, because the entrypoint of an image can make each of them work.
+// Notes returns hints about habits from Procfiles and Compose files that mean something else in an Application, and about
+// rules that depend on a schedule. They are no warnings, because an entrypoint or a full schedule can make each of them work.
 func (m Manifest) Notes() []string {
+	if advice := resource.ScheduleAdvice(m.Unstructured); advice != "" {
+		return []string{advice}
+	}
 	if m.GroupVersionKind() != resource.Application.GroupVersionKind {
 		return nil
 	}

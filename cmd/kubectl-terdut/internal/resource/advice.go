@@ -1,0 +1,29 @@
+package resource
+
+import (
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+// ScheduleAdvice returns advice if an object is an escalation rule that can reach only whoever is on call, or "".
+// The operator does not read the schedule, so no status shows that it has run out.
+func ScheduleAdvice(o *unstructured.Unstructured) string {
+	rule := &v1alpha1.TerdutEscalationRule{}
+	if o.GroupVersionKind() != Rule.GroupVersionKind || runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, rule) != nil {
+		return ""
+	}
+	if rule.Spec.FallbackTopic != "" || len(rule.Spec.Levels) == 0 {
+		return ""
+	}
+	for _, level := range rule.Spec.Levels {
+		for _, target := range level.Targets {
+			if target.Kind != v1alpha1.TargetOnCall {
+				return ""
+			}
+		}
+	}
+	return "it reaches only whoever is on call, so nobody is paged while the schedule is empty or has run out: " +
+		"add a target of the kind user, or spec.fallbackTopic"
+}
