@@ -152,6 +152,26 @@ func TestValuesCountForTheLimit(t *testing.T) {
 	}
 }
 
+func TestCommasInTextAreNoValues(t *testing.T) {
+	table := "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata:\n  a.csv: |\n" + strings.Repeat("    "+strings.Repeat("1,", 500)+"1\n", 4100)
+	inDirectory(t, map[string]string{"a.yaml": table + "---\n" + shop + "  workload: {image: a}"})
+	stdout, stderr, err := execute("render -f a.yaml")
+	NewWithT(t).Expect(stdout, err).To(ContainSubstring("kind: Deployment"), stderr)
+}
+
+func TestRepeatedMonitoringLabelsAddUp(t *testing.T) {
+	inDirectory(t, map[string]string{"a.yaml": shop + "  workload: {image: a}"})
+	stdout, stderr, err := execute("render -f a.yaml --steward-monitoring-labels=first=a --steward-monitoring-labels=second=b")
+	NewWithT(t).Expect(stdout, err).To(And(ContainSubstring("first: a"), ContainSubstring("second: b")), stderr)
+}
+
+func TestNoteForARuleThatDependsOnTheSchedule(t *testing.T) {
+	inDirectory(t, map[string]string{"a.yaml": `{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutEscalationRule, metadata: {name: a},
+  spec: {teamRef: {name: a}, levels: [{timeout: 5m, targets: [{kind: oncall}]}]}}`})
+	_, stderr, err := execute("render --strict -f a.yaml")
+	NewWithT(t).Expect(stderr, err).To(ContainSubstring("note: TerdutEscalationRule default/a: it reaches only whoever is on call"))
+}
+
 // TestNotes wants one note for each habit from a Procfile or Compose, none for what works, and that --strict passes.
 func TestNotes(t *testing.T) {
 	const web = "workload: {image: a}\n  "

@@ -5,6 +5,7 @@ import (
 	"flag"
 
 	"github.com/spf13/pflag"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
@@ -22,6 +23,26 @@ func (s *settings) addFlags(flags *pflag.FlagSet) {
 	shared := flag.NewFlagSet("", flag.ContinueOnError)
 	s.Site.AddFlags(shared)
 	flags.AddGoFlagSet(shared)
+}
+
+// mergeRepeatedLabels lets --steward-monitoring-labels add to its earlier values. On the operator, the last value wins.
+func (s *settings) mergeRepeatedLabels(flags *pflag.FlagSet) {
+	option := flags.Lookup("steward-monitoring-labels")
+	option.Value = &mergedLabels{Value: option.Value, site: &s.Site}
+}
+
+// mergedLabels is a flag that sets the monitoring labels, and keeps the labels that were set before.
+type mergedLabels struct {
+	pflag.Value
+	site *site.Settings
+}
+
+// Set implements pflag.Value.
+func (m *mergedLabels) Set(text string) error {
+	earlier := m.site.MonitoringLabels
+	err := m.Value.Set(text)
+	m.site.MonitoringLabels = labels.Merge(earlier, m.site.MonitoringLabels)
+	return err
 }
 
 // validate returns an error for a value that the operator would refuse.

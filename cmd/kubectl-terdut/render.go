@@ -63,6 +63,7 @@ func (p *plugin) render() *cobra.Command {
 	in.addFlags(cmd.Flags())
 	in.addStrictFlag(cmd.Flags())
 	flags.addFlags(cmd.Flags())
+	flags.mergeRepeatedLabels(cmd.Flags())
 	return cmd
 }
 

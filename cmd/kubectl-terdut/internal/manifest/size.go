@@ -3,7 +3,6 @@ package manifest
 import (
 	"cmp"
 	"fmt"
-	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 	"sigs.k8s.io/kustomize/kyaml/filesys"
@@ -30,12 +29,7 @@ type budget struct{ used, indicators int }
 
 // parse returns the documents of a text, unless its values or its aliases exceed the budget.
 func (b *budget) parse(content []byte) ([]document, error) {
-	for i, c := range content {
-		endsWord := i+1 == len(content) || content[i+1] <= ' ' || content[i+1] >= utf8.RuneSelf // YAML has line breaks beyond ASCII
-		if c == ',' || c == '[' || c == '{' || endsWord && (c == ':' || c == '-' || c == '?') {
-			b.indicators++
-		}
-	}
+	b.indicators += countValues(content)
 	if b.indicators > maxIndicators {
 		return nil, errTooManyValues
 	}
