@@ -15,7 +15,7 @@ import (
 )
 
 // Error ends a reconcile before its goal and says so in a condition. Every other error
-// is only logged and retried with backoff.
+// is logged and retried with backoff, and reaches the status only if it lasts.
 type Error struct {
 	// Condition is the type of the condition that is not True because of this error.
 	Condition string

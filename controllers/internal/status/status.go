@@ -10,6 +10,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -41,6 +42,8 @@ const (
 	outageRetry = 30 * time.Second
 	// conflictRetry gives the cache time to show the latest version.
 	conflictRetry = 100 * time.Millisecond
+	// lateSaveTimeout is the time for writing the status of a reconcile that has timed out.
+	lateSaveTimeout = 10 * time.Second
 )
 
 // Later ends a reconcile that must wait for its turn, and changes nothing.
@@ -58,7 +61,7 @@ type Object interface {
 	StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string)
 }
 
-// Reporter makes the Writers of the controllers. All fields are required.
+// Reporter makes the Writers of the controllers. All exported fields are required.
 type Reporter struct {
 	Client   client.Client
 	Live     client.Reader
@@ -71,6 +74,9 @@ type Reporter struct {
 	// Namespaced is true if the operator has no ClusterRole. It then asks Discovery about its CRDs.
 	Namespaced bool
 	Discovery  rest.Interface
+
+	// failures has a failure for the UID of each object whose last reconcile has ended with an unexplained error.
+	failures sync.Map
 }
 
 // Writer writes to one custom resource during one reconcile: its status, its finalizer
@@ -285,10 +291,10 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	if errors.As(err, &later) {
 		return ctrl.Result{RequeueAfter: time.Duration(later)}, nil
 	}
+	known, other := w.explain(err)
 	if err == nil && w.Deleting() { // it is gone, or waits for another finalizer
 		return ctrl.Result{}, nil
 	}
-	known, other := w.explain(err)
 	if other == nil && w.outlasts(known) {
 		w.RequeueAfter(jitter(outageRetry))
 		return ctrl.Result{RequeueAfter: w.next}, nil
@@ -307,13 +313,18 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	return w.end(ctx, known, other)
 }
 
-// explain returns the Errors in err, and what is left. A deletion that does not end always
-// says why.
+// explain returns the Errors in err, and what is left. What is left becomes an Error too if it lasts, and comes first, because
+// it is often the cause of the others. A deletion that does not end always says why.
 func (w *Writer) explain(err error) (known []*Error, other error) {
 	known, other = found(err)
-	if w.Deleting() && other != nil && !apierrors.IsConflict(other) {
+	lasting := w.lastingFailure(w.obj.GetUID(), other)
+	switch {
+	case w.Deleting() && other != nil && !apierrors.IsConflict(other):
 		e := Unknown(ready, "ApplyFailed", "the clean-up fails: %s", Shorten(other.Error())).Because(other)
 		return append(known, e), nil
+	case lasting != "":
+		e := Waiting(ready, "ApplyFailed", "the operator keeps failing to apply the spec: %s", lasting)
+		return slices.Insert(known, 0, e), other
 	}
 	return known, other
 }
@@ -332,6 +343,11 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	news := changes(*before, *after)
 	if len(*before) == 0 { // that a new object is in progress is not worth an Event
 		news = slices.DeleteFunc(news, isProgress)
+	}
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) { // slow webhooks can use up the time of every reconcile
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), lateSaveTimeout)
+		defer cancel()
 	}
 	if err := w.Save(ctx); err != nil {
 		other = errors.Join(other, err)

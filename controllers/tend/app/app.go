@@ -83,7 +83,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, err)
 	}
 	found := r.reconcileSandbox(ctx, w, app)
-	return w.Finish(ctx, onReady(errors.Join(patchErr, found.Err)), found.Conditions...)
+	return w.Finish(ctx, errors.Join(patchErr, found.Err), found.Conditions...)
 }
 
 // reconcileSandbox provisions the sandbox, stops or starts its workloads, and records its latest build.

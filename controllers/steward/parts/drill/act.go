@@ -79,8 +79,12 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 	}
 	ref := *decision.Create
 	_, err := batch.ApplyExact(ctx, render(d.app, snap, ref, runName(decision.Status.Running)), nil)
-	if refusal, isRefusal := errors.AsType[*status.Error](status.Refused(err, "", ref.String())); isRefusal {
-		return refused(d.app, d.Facts, refusal), nil
+	if err == nil || child.IsStale(err) {
+		return decision, err
 	}
-	return decision, err
+	refusal, isRefusal := errors.AsType[*status.Error](status.Refused(err, "", ref.String()))
+	if !isRefusal { // such as a webhook that is down
+		refusal = status.Waiting("", v1alpha1.ReasonApplyFailed, "%s cannot be created: %s", ref, status.Shorten(err.Error()))
+	}
+	return refused(d.app, d.Facts, refusal), nil
 }
