@@ -37,7 +37,7 @@ var informerList = regexp.MustCompile(`/applications\?.*\blimit=20\b|\blimit=250
 func (r request) counts() bool {
 	startsWatch := r.Verb == "list" && informerList.MatchString(r.RequestURI)
 	// Once in its life, the operator tries whether it may list a kind with a new right before it watches that.
-	triesRights := r.Verb == "list" && slices.ContainsFunc(append([]*kinds.Kind{kinds.Revision}, kinds.Children...), r.triesRight)
+	triesRights := r.Verb == "list" && slices.ContainsFunc(append([]*kinds.Kind{kinds.Revision, kinds.LimitRange}, kinds.Children...), r.triesRight)
 	return r.Verb != "watch" && !startsWatch && !triesRights
 }
 

@@ -21,6 +21,7 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - pods
   verbs:

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/adoption"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/backup"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
@@ -40,8 +41,8 @@ import (
 type Reconciler struct {
 	Client client.Client
 	Live   client.Reader
-	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, and the
-	// pods of highly available caches.
+	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges,
+	// and the pods of highly available caches.
 	Unlabeled client.Reader
 	Applier   *apply.Applier
 	Status    *status.Reporter
@@ -107,6 +108,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 		process.StopRuns(ctx, w, snap, done),
 		process.EndRuns(ctx, w, app, snap),
 		volume.Reschedule(ctx, r.reader, w, app, snap),
+		backup.DeleteRunWithoutPod(ctx, r.reader, w, app, snap),
 	)
 	if done.Stale() {
 		return status.Findings{Err: status.ErrStale}

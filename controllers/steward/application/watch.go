@@ -119,6 +119,8 @@ func (r *Reconciler) watch(
 		return nil
 	case kind == kinds.ObjectStore:
 		return watchCached(r.applicationsInNamespace, predicate.GenerationChangedPredicate{})
+	case kind == kinds.LimitRange:
+		return c.Watch(source.Kind(unlabeled, o, handler.EnqueueRequestsFromMapFunc(r.applicationsInNamespace)))
 	case kind == kinds.Revision:
 		if err := mgr.GetFieldIndexer().IndexField(ctx, o, live.ByApplication, live.ApplicationOf); err != nil {
 			return err

@@ -84,6 +84,7 @@ var (
 	})
 
 	Secret       = kind("v1", "Secret", Kind{})
+	LimitRange   = kind("v1", "LimitRange", Kind{Form: Typed, NewRight: true})
 	Revision     = kind("apps/v1", "ControllerRevision", Kind{NewRight: true})
 	Backup       = kind("postgresql.cnpg.io/v1", "Backup", Kind{Provider: cloudNativePG, Form: Unstructured})
 	ObjectStore  = kind("barmancloud.cnpg.io/v1", "ObjectStore", Kind{Provider: "the barman-cloud plugin", Form: Unstructured})

@@ -25,8 +25,8 @@ const PollInterval = 15 * time.Second
 type Reader struct {
 	// Cached may be stale, and lacks most objects without our label. API sends a request for each read.
 	Cached, API client.Reader
-	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, and the
-	// pods of highly available caches.
+	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges,
+	// and the pods of highly available caches.
 	Unlabeled client.Reader
 	// ClusterWide is true if all namespaces are watched. Only then are there rights to read their labels.
 	ClusterWide bool

@@ -25,6 +25,9 @@ type Volume struct {
 	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
 	Store       *restic.Store
 	HasPassword bool
+	// LimitRanges has the rules of all LimitRanges in the namespace. LimitRangesHidden is true if the operator may not read them.
+	LimitRanges       []corev1.LimitRangeItem
+	LimitRangesHidden bool
 	// Schedule, Backup and Restore are the children. Each may be nil.
 	Schedule        *batchv1.CronJob
 	Backup, Restore *batchv1.Job

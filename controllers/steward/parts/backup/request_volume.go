@@ -77,9 +77,6 @@ func runProgress(app *v1alpha1.Application, snap *live.Snapshot, job *batchv1.Jo
 		return failedPart(snap, "%s", stuck.Message)
 	case stuck != nil:
 		return runningPart("%s", stuck.Message)
-	case !hasPod && isLate:
-		return failedPart(snap, "Job %s has no pod, which a quota or a policy may refuse: see kubectl -n %s events",
-			job.Name, job.Namespace)
 	case !hasPod:
 		return runningPart("starting %s", spec.VolumeBackupJob(app))
 	}

@@ -162,13 +162,32 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		volumeRetryInterval.Minutes(), spec.RetryCommand(app))
 }
 
-// stuckRun returns why the pod of a backup does not start, or nil.
+// stuckRun returns why a backup gets no pod, or why its pod does not start, or nil.
 func stuckRun(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+	if job := snap.Volume.Backup; job != nil && getsNoPod(snap, job) {
+		return status.Waiting("", v1alpha1.ReasonBackupFailed,
+			"the backup does not start: Job %s has no pod, which a quota or a policy may refuse: see kubectl -n %s describe job %[1]s",
+			job.Name, job.Namespace)
+	}
 	stuck := pods.Problem(slices.DeleteFunc(runPods(app, snap), func(pod corev1.Pod) bool { return pods.HasEnded(&pod) }))
 	if stuck == nil {
 		return nil
 	}
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup does not start: %s", stuck.Message)
+}
+
+// getsNoPod reports whether a Job should have a pod by now, and has none. A pod that was evicted does not count.
+func getsNoPod(snap *live.Snapshot, job *batchv1.Job) bool {
+	if live.JobHasEnded(job) || job.DeletionTimestamp != nil || snap.Now.Sub(job.CreationTimestamp.Time) <= live.PodTimeout {
+		return false
+	}
+	counts := job.Status
+	uncounted := ptr.Deref(counts.UncountedTerminatedPods, batchv1.UncountedTerminatedPods{})
+	if counts.Active+counts.Succeeded+counts.Failed > 0 || len(uncounted.Succeeded)+len(uncounted.Failed) > 0 {
+		return false
+	}
+	attempts := snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(job.UID))
+	return !slices.ContainsFunc(attempts, func(pod corev1.Pod) bool { return pod.Status.Phase != corev1.PodFailed })
 }
 
 // reportedFailure returns the condition if it says that the last backup has failed, or nil.

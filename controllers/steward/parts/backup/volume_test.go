@@ -43,6 +43,21 @@ func TestFailedBackupIsRetried(t *testing.T) {
 	f.Expect(backup.NeedsPods(f.App, f.Snap)).To(BeFalse(), "a settled Application costs no request")
 }
 
+func TestBackupWithoutAPodFails(t *testing.T) {
+	f := stewardtest.WithBackupRequest(t)
+	f.App.Spec.Database = nil
+	f.AnswerBackupRequest()
+	job := apply.As[batchv1.Job](f.Child("Job shop.backup-now").Object)
+	job.CreationTimestamp = metav1.NewTime(f.Snap.Now)
+	f.Snap.Volume.Backup = job
+	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(BeNil(), "the last backup has succeeded, and the Job is new")
+
+	f.Snap.Now = f.Snap.Now.Add(2 * time.Minute)
+	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(HavePrefix("BackupFailed: the backup does not start: Job shop.backup-now has no pod")))
+	job.Status.Active = 1
+	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(BeNil())
+}
+
 func TestWhyAVolumeHasNoBackup(t *testing.T) {
 	for _, c := range []struct{ change, inputs, want string }{
 		{"", "", "Progressing: waiting for the first backup, which begins when the workload is ready"},

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,8 +21,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read adds the store and the Jobs that back up and restore the volume to the snapshot. Between two backups it sends no
-// request.
+// Read adds the store, the LimitRanges, and the Jobs that back up and restore the volume to the snapshot. Between two backups
+// it sends no request.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if app.Spec.Volume == nil {
 		return nil
@@ -32,7 +33,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	backsUp := spec.VolumeBackupSchedule(app, snap.Site) != ""
 	restores := guard.RestoresVolume(app, snap)
 	if backsUp || restores {
-		if err := readStore(ctx, reader, app, snap); err != nil {
+		if err := errors.Join(readStore(ctx, reader, app, snap), readLimitRanges(ctx, reader, app, snap)); err != nil {
 			return err
 		}
 	}
@@ -92,6 +93,22 @@ func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	snap.Volume.Store = &restic.Store{}
 	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, snap.Volume.Store); err != nil {
 		return fmt.Errorf("decode ObjectStore %s: %w", snap.Site.BackupStore, err)
+	}
+	return nil
+}
+
+// readLimitRanges reads the rules that the resources of restic's pods have to meet.
+func readLimitRanges(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if watched, err := reader.Watches.Ensure(ctx, kinds.LimitRange); !watched {
+		snap.Volume.LimitRangesHidden = reader.Watches.IsRefused(kinds.LimitRange)
+		return err
+	}
+	list := &corev1.LimitRangeList{}
+	if err := reader.Unlabeled.List(ctx, list, client.InNamespace(app.Namespace)); err != nil {
+		return fmt.Errorf("list the LimitRanges: %w", err)
+	}
+	for i := range list.Items {
+		snap.Volume.LimitRanges = append(snap.Volume.LimitRanges, list.Items[i].Spec.Limits...)
 	}
 	return nil
 }

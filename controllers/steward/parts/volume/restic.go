@@ -9,12 +9,13 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/api/equality"
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
@@ -25,9 +26,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// resticMemory is the lowest limit that restic gets.
-var resticMemory = resource.MustParse("1Gi")
 
 // LacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
 func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
@@ -59,7 +57,7 @@ func ResticJob(
 		WithCommand("/bin/sh", "-c", restic.CommonScript+script).
 		WithWorkingDir("/").
 		WithEnv(resticEnv(snap, store, repository, variables)...).
-		WithResources(resticResources(workload.Resources)).
+		WithResources(resticResources(app, snap)).
 		WithVolumeMounts(
 			corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data").WithReadOnly(script == restic.BackupScript),
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
@@ -104,14 +102,17 @@ func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	return 0
 }
 
-// ResticWarnings returns a warning if restic runs neither as root nor as the user of the workload.
-func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
-	user := resticUser(app, snap)
-	if user == 0 || user == app.Spec.Workload.RunAsUser {
-		return nil
+// ResticWarnings returns a warning if restic runs neither as root nor as the user of the workload, and if its resources are a guess.
+func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []string) {
+	if user := resticUser(app, snap); user != 0 && user != app.Spec.Workload.RunAsUser {
+		warnings = append(warnings, fmt.Sprintf("the namespace admits no root, so files are read and restored as user %d: "+
+			"set spec.workload.runAsUser to the user of the image", user))
 	}
-	return []string{fmt.Sprintf("the namespace admits no root, so files are read and restored as user %d: "+
-		"set spec.workload.runAsUser to the user of the image", user)}
+	if snap.Volume.LimitRangesHidden {
+		warnings = append(warnings, "the operator may not read LimitRanges, so restic may request too little for them, "+
+			"or too much for a full node: ask the platform team to update its role")
+	}
+	return warnings
 }
 
 // resticEnv returns the credentials and the address of a repository, and the variables of a script.
@@ -148,22 +149,6 @@ func resticEnv(
 	return env
 }
 
-// resticResources returns small requests, and limits where the workload has them: a quota may ask for those.
-func resticResources(workload *corev1.ResourceRequirements) *corev1ac.ResourceRequirementsApplyConfiguration {
-	limits := corev1.ResourceList{}
-	for name, limit := range ptr.Deref(workload, corev1.ResourceRequirements{}).Limits {
-		switch {
-		case name == corev1.ResourceMemory && limit.Cmp(resticMemory) < 0:
-			limits[name] = resticMemory
-		case name == corev1.ResourceMemory, name == corev1.ResourceCPU:
-			limits[name] = limit
-		}
-	}
-	// The pod must fit on the node of the volume, however full that is. Without an explicit 0, a quota would refuse it.
-	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("0"), corev1.ResourceMemory: resource.MustParse("128Mi")}
-	return child.Requirements(corev1.ResourceRequirements{Requests: requests, Limits: limits}, defaults.Latest)
-}
-
 // OneShotJob returns a Job that runs once for a subject. The existing Job, which may be nil, is replaced if it was made
 // for another subject, if its settings have changed before it succeeded, or if it has failed and a retry is asked for.
 func OneShotJob(
@@ -185,15 +170,33 @@ func OneShotJob(
 	}
 	if existing != nil {
 		hasSucceeded := live.JobCondition(existing, batchv1.JobComplete) != nil
-		isOutdated := existing.Annotations[defaults.AnnotationTemplateHash] != hash && !hasSucceeded && !runsEarlierScript(existing, desired)
+		isOutdated := existing.Annotations[defaults.AnnotationTemplateHash] != hash && !hasSucceeded && !mayFinish(snap, existing, desired)
 		job.Obsolete = existing.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, existing)
 	}
 	return job
 }
 
-// runsEarlierScript reports whether a Job of an earlier release is under way. An upgrade does not interrupt it.
-func runsEarlierScript(existing *batchv1.Job, desired *batchv1ac.JobSpecApplyConfiguration) bool {
-	return !live.JobHasEnded(existing) && slices.ContainsFunc(existing.Spec.Template.Spec.Containers, func(c corev1.Container) bool {
-		return c.Name == restic.Container && !slices.Equal(c.Command, desired.Template.Spec.Containers[0].Command)
-	})
+// mayFinish reports whether an outdated Job is left alone until it ends. Neither the script of a new release nor other
+// resources are worth an interruption, but a Job that has not started may be waiting for those resources.
+func mayFinish(snap *live.Snapshot, existing *batchv1.Job, desired *batchv1ac.JobSpecApplyConfiguration) bool {
+	if live.JobHasEnded(existing) {
+		return false
+	}
+	has := resticContainer(&existing.Spec.Template)
+	wants := resticContainer(apply.As[corev1.PodTemplateSpec](desired.Template))
+	if equality.Semantic.DeepEqual(has.Resources, wants.Resources) {
+		return !slices.Equal(has.Command, wants.Command)
+	}
+	attempts := snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(existing.UID))
+	return slices.ContainsFunc(attempts, func(pod corev1.Pod) bool { return pod.Status.Phase == corev1.PodRunning })
+}
+
+// resticContainer returns the container that runs restic, or an empty one. Admission may have added others.
+func resticContainer(template *corev1.PodTemplateSpec) *corev1.Container {
+	for i := range template.Spec.Containers {
+		if c := &template.Spec.Containers[i]; c.Name == restic.Container {
+			return c
+		}
+	}
+	return &corev1.Container{}
 }

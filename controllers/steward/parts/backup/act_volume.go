@@ -1,0 +1,50 @@
+package backup
+
+import (
+	"context"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// DeleteRunWithoutPod deletes a scheduled backup of the volume that gets no pod, and would block all others until its deadline.
+// It then counts as failed, and is repeated by a Job of our own, which follows changes of the settings.
+func DeleteRunWithoutPod(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
+	schedule := currentSchedule(app, snap)
+	if schedule.Name == "" || isPaused(app, snap) {
+		return nil
+	}
+	if len(schedule.Status.Active) == 0 {
+		if overdueIn := live.AwaitedRun(schedule, snap.Now).Recheck; overdueIn > 0 {
+			w.RequeueAfter(overdueIn)
+		}
+		return nil
+	}
+
+	active := schedule.Status.Active[0]
+	for _, pod := range snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(active.UID)) {
+		if pod.Status.Phase == corev1.PodRunning {
+			return nil
+		}
+	}
+	w.RequeueAfter(live.PodTimeout) // neither this Job nor its pod is watched
+	object, err := reader.Get(ctx, app, kinds.Job.Named(active.Name), reader.API)
+	job, _ := object.(*batchv1.Job)
+	if job == nil || job.UID != active.UID || !getsNoPod(snap, job) {
+		return err
+	}
+	if err = child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground); err != nil {
+		return err
+	}
+	change := apply.Change{Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it got no pod"}
+	change.Tell(w)
+	return nil
+}

@@ -1,0 +1,148 @@
+//go:build integration
+
+// Package webhook_test tests what all modules report while an admission webhook is down. The tests share the operator's clock,
+// and so run one after the other.
+package webhook_test
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+var (
+	env *testenv.Env
+	// ahead is how far the operator's clock is ahead.
+	ahead atomic.Int64
+)
+
+func TestMain(m *testing.M) {
+	kube := append(controlplane.WorkloadControllers(), "job-controller", "cronjob-controller", "resourcequota-controller")
+	testenv.Main(m, func(e *testenv.Env) error {
+		env = e
+		ctx := context.Background()
+		options := controllers.Options{Resync: time.Second, Now: func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }}
+		options.Site.BackupStore = "backups"
+		options.Site.VolumeBackupSecret = "restic"
+		err := errors.Join(e.InstallCRDs("*.cnpg.io_*"), e.Admin.Create(ctx, testenv.NewOwnerRole()), e.StartNeighbours(addNeighbours))
+		for _, module := range []string{"terdut", "steward", "tend"} {
+			if module != "terdut" {
+				err = errors.Join(err, e.Grant(ctx, "config", "rbac", module, "role.yaml"))
+			}
+			options.Modules = []string{module}
+			_, startErr := e.StartOperator(options)
+			err = errors.Join(err, startErr)
+		}
+		return err
+	}, kube...)
+}
+
+func addNeighbours(mgr ctrl.Manager) error {
+	return errors.Join(neighbours.Storage(mgr), neighbours.Pods(mgr, func(*corev1.Pod) bool { return true }))
+}
+
+// breakWebhook adds a webhook without a Service for some resources, and waits until the API server calls it.
+func breakWebhook(t *testing.T, x *testenv.Install, resources ...string) client.Object {
+	t.Helper()
+	config := parse[admissionv1.ValidatingWebhookConfiguration](x, `{metadata: {generateName: down-}, webhooks: [{
+		name: policy.example.com, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {namespace: default, name: gone}},
+		rules: [{apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE, UPDATE]}]}]}`)
+	config.Webhooks[0].Rules[0].Resources = append(resources, "podtemplates")
+	x.Create(config)
+	t.Cleanup(func() { x.Expect(client.IgnoreNotFound(env.Admin.Delete(context.Background(), config))).To(Succeed()) })
+	probe := parse[corev1.PodTemplate](x, "{metadata: {namespace: default, name: probe}, template: {spec: {containers: [{name: a, image: a}]}}}")
+	x.Eventually(func() error { return env.Admin.Create(t.Context(), probe.DeepCopy(), client.DryRunAll) }).Should(HaveOccurred())
+	return config
+}
+
+func parse[T any](x *testenv.Install, text string) *T {
+	out := new(T)
+	x.Expect(yaml.UnmarshalStrict([]byte(text), out)).To(Succeed())
+	return out
+}
+
+func application(x *testenv.Install, name, spec string) *steward.Application {
+	return parse[steward.Application](x, "{metadata: {namespace: "+x.Tenant+", name: "+name+"}, spec: {team: a, owner: a, "+spec+"}}")
+}
+
+// whileTimePasses returns a function that moves the clock, and then returns a condition.
+func whileTimePasses(x *testenv.Install, o client.Object, condition string) func() string {
+	return func() string {
+		ahead.Add(int64(time.Second))
+		return x.Condition(o, condition)
+	}
+}
+
+func TestEachModuleNamesTheWebhook(t *testing.T) {
+	x := env.Alone(t, refserver.Options{})
+	running := application(x, "running", "workload: {image: example.com/shop:1}")
+	class := parse[tend.AppClass](x, `{metadata: {name: sandbox}, spec: {
+		policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`)
+	sandbox := parse[tend.App](x, "{metadata: {name: idea}, spec: {classRef: {name: sandbox}, owner: {user: alice}}}")
+	x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"), x.Server, running, class, sandbox)
+	x.Ready(x.Server, running, sandbox)
+	source := x.Full().Source
+	webhookSecret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: source.Status.WebhookURLSecretRef.Name}}
+
+	webhook := breakWebhook(t, x, "deployments", "clusters", "rolebindings", "secrets")
+	x.Change(running, func() { running.Spec.Workload.Image = "example.com/shop:2" })
+	x.Change(x.Server, func() { x.Server.Spec.PodLabels = map[string]v1alpha1.LabelValue{"edited": "true"} })
+	x.Change(sandbox, func() { sandbox.Spec.Owner.User = "bob" })
+	x.Delete(webhookSecret)
+	onlyDatabase := application(x, "only-database", "database: {}")
+	both := application(x, "both", "workload: {image: example.com/shop:1}, database: {}")
+	x.Create(onlyDatabase, both)
+
+	for _, o := range []client.Object{running, onlyDatabase, both, x.Server, sandbox, source} {
+		x.Eventually(whileTimePasses(x, o, "Ready")).Should(
+			And(HavePrefix("False ApplyFailed"), ContainSubstring(`failed calling webhook "policy.example.com"`)), o.GetName())
+		x.Event(o, "ApplyFailed", "policy.example.com")
+	}
+	x.Delete(webhook)
+	x.Reconcile(running, x.Server, sandbox, source) // the backoff has grown
+	x.Ready(running, x.Server, sandbox, source)
+}
+
+func TestScheduledBackupWithoutAPod(t *testing.T) {
+	const condition = steward.ConditionVolumeBackupReady
+	ahead.Store(0)
+	x := env.Alone(t, refserver.Options{})
+	app := application(x, "shop", "workload: {image: example.com/shop:1}, volume: {storage: 1Gi, paths: {media: /media}}")
+	x.Create(testenv.NewBackupStore(x.Tenant), testenv.NewSecret(x.Tenant, "restic", "password", "opens nothing"), app)
+	x.Is(app, condition, "True")
+	x.Gone(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: "shop.backup-now"}})
+
+	webhook := breakWebhook(t, x, "pods")
+	schedule := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: "shop.backup"}}
+	// The last backup was yesterday. Kubernetes starts the run that it has missed since.
+	yesterday := &metav1.Time{Time: time.Now().Add(-25 * time.Hour)}
+	x.ChangeStatus(app, func() { app.Status.Volume.LastSuccessfulBackup = yesterday })
+	x.ChangeStatus(schedule, func() { schedule.Status.LastScheduleTime = yesterday })
+	x.Eventually(func() ([]corev1.ObjectReference, error) { return schedule.Status.Active, x.Read(schedule) }).Should(HaveLen(1))
+	run := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: schedule.Status.Active[0].Name}}
+
+	x.Eventually(whileTimePasses(x, app, condition)).Should(HavePrefix("False BackupFailed: the backup does not start: Job shop.backup-now has no pod"))
+	x.Gone(run)
+	x.Delete(webhook)
+	x.Is(app, condition, "True")
+}
