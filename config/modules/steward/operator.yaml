@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -19,7 +19,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
 rules:
   - apiGroups:
     - ""
@@ -38,6 +38,7 @@ rules:
   - apiGroups:
     - ""
     resources:
+    - limitranges
     - namespaces
     - pods
     verbs:
@@ -269,7 +270,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups:
@@ -291,7 +292,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -389,7 +390,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -408,7 +409,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -435,7 +436,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -453,7 +454,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -474,7 +475,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.5.0"
+    app.kubernetes.io/version: "v0.6.0"
     terdut.ryuvia.com/module: steward
 spec:
   replicas: 1
@@ -502,7 +503,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.5.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.6.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
