@@ -40,6 +40,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/scope"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -291,7 +292,7 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 		MapperProvider: newMapper,
 		Client:         client.Options{FieldOwner: apply.FieldManager, Cache: &client.CacheOptions{Unstructured: true}},
 		Cache: cache.Options{
-			DefaultNamespaces:        access.Scope(namespaces).Cached(),
+			DefaultNamespaces:        scope.Namespaces(namespaces).Cached(),
 			NewInformer:              newInformer,
 			DefaultWatchErrorHandler: countWatchError,
 			// Not an entry in ByObject: with one, the manager does not start where HTTPRoutes are not installed.
@@ -332,7 +333,7 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	all, err := cluster.New(mgr.GetConfig(), func(o *cluster.Options) {
 		o.Scheme = mgr.GetScheme()
 		o.HTTPClient = mgr.GetHTTPClient()
-		o.Cache = cache.Options{DefaultNamespaces: access.Scope(namespaces).Cached(), DefaultTransform: func(o any) (any, error) {
+		o.Cache = cache.Options{DefaultNamespaces: scope.Namespaces(namespaces).Cached(), DefaultTransform: func(o any) (any, error) {
 			if obj, ok := o.(client.Object); ok {
 				obj.SetAnnotations(nil)
 				obj.SetLabels(nil)

@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -14,7 +15,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/lease"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
 
 // settings are the flags.
@@ -109,7 +109,7 @@ func (s settings) check() error {
 
 // namespaces returns the namespaces to watch; none means all.
 func (s settings) namespaces() ([]string, error) {
-	watched, err := access.ParseScope(s.watch)
+	watched, err := parseNamespaces(s.watch)
 	if err != nil {
 		return nil, fmt.Errorf("--watch-namespaces: %w", err)
 	}
@@ -130,4 +130,21 @@ func (s settings) proxyURL() (*url.URL, error) {
 		return nil, errors.New("--server-proxy must be an http or https URL, such as http://proxy.example:3128")
 	}
 	return u, nil
+}
+
+// parseNamespaces returns the sorted names in a comma-separated list.
+func parseNamespaces(list string) ([]string, error) {
+	var names []string
+	for name := range strings.SplitSeq(list, ",") {
+		name = strings.TrimSpace(name)
+		if name == "" {
+			continue
+		}
+		if wrong := validation.IsDNS1123Label(name); len(wrong) > 0 {
+			return nil, fmt.Errorf("%q is not the name of a namespace: separate names by commas, such as oncall,payments", name)
+		}
+		names = append(names, name)
+	}
+	slices.Sort(names)
+	return slices.Compact(names), nil
 }

@@ -13,7 +13,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/lease"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/release"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 )
 
 // releaseAll is the command release, which removes finalizers when the operator is gone.
@@ -35,7 +34,7 @@ func releaseAll(args []string) error {
 	if flags.NArg() > 0 {
 		return fmt.Errorf("release takes no argument %q: write --namespaces=%[1]s", flags.Arg(0))
 	}
-	namespaces, err := access.ParseScope(*names)
+	namespaces, err := parseNamespaces(*names)
 	if err != nil {
 		return fmt.Errorf("--namespaces: %w", err)
 	}

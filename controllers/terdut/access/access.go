@@ -17,8 +17,10 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/scope"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -32,7 +34,7 @@ type Resolver struct {
 	Live   client.Reader
 	// Servers has the clients.
 	Servers *terdut.Clients
-	Scope   Scope
+	Scope   scope.Namespaces
 
 	// queues has the work queue of each kind that lives on a server, by its list.
 	queues sync.Map

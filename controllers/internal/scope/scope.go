@@ -1,45 +1,29 @@
-package access
+// Package scope says which namespaces the operator watches.
+package scope
 
 import (
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Scope is the list of watched namespaces; empty means all. With a list, the operator has
-// a Role in each namespace and no ClusterRole: it can neither watch Namespaces nor list a
-// kind in the whole cluster.
-type Scope []string
-
-// ParseScope reads a list of namespaces, separated by commas.
-func ParseScope(list string) (Scope, error) {
-	var names Scope
-	for name := range strings.SplitSeq(list, ",") {
-		if name = strings.TrimSpace(name); name == "" {
-			continue
-		}
-		if wrong := validation.IsDNS1123Label(name); len(wrong) > 0 {
-			return nil, fmt.Errorf("%q is not the name of a namespace: separate names by commas, such as oncall,payments", name)
-		}
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	return slices.Compact(names), nil
-}
+// Namespaces are the watched namespaces. An empty list means all of them. With a list, the operator has a Role in each
+// namespace and no ClusterRole, so it can neither watch Namespaces nor list a kind in the whole cluster.
+type Namespaces []string
 
 // Contains reports whether a namespace is watched.
-func (s Scope) Contains(namespace string) bool { return len(s) == 0 || slices.Contains(s, namespace) }
+func (s Namespaces) Contains(namespace string) bool {
+	return len(s) == 0 || slices.Contains(s, namespace)
+}
 
-// Cached is the option DefaultNamespaces of a cache.
-func (s Scope) Cached() map[string]cache.Config {
+// Cached returns the option DefaultNamespaces of a cache.
+func (s Namespaces) Cached() map[string]cache.Config {
 	if len(s) == 0 {
 		return nil
 	}
@@ -50,8 +34,8 @@ func (s Scope) Cached() map[string]cache.Config {
 	return out
 }
 
-// Reader returns a reader whose lists of all namespaces are made of a list of each.
-func (s Scope) Reader(live client.Reader) client.Reader {
+// Reader returns a reader that lists the watched namespaces one by one when it is asked for the whole cluster.
+func (s Namespaces) Reader(live client.Reader) client.Reader {
 	if len(s) == 0 {
 		return live
 	}
@@ -60,7 +44,7 @@ func (s Scope) Reader(live client.Reader) client.Reader {
 
 type scoped struct {
 	client.Reader
-	scope Scope
+	scope Namespaces
 }
 
 // List implements client.Reader.
