@@ -42,7 +42,8 @@ const (
 // ErrNotOwned is returned for an object of the wanted name that the owner does not control and may not adopt.
 var ErrNotOwned = errors.New("the object exists and belongs to another owner")
 
-// Applier applies and prunes children. All fields are required. It is safe for concurrent use.
+// Applier holds what all reconciles share. [Applier.For] returns the [Batch] that does the work. All fields are required.
+// It is safe for concurrent use.
 type Applier struct {
 	// Client reads from the cache, which must keep the managedFields of the applied kinds, and writes.
 	Client client.Client
@@ -54,21 +55,6 @@ type Applier struct {
 
 	mu     sync.Mutex
 	fights map[types.UID]*fight
-}
-
-// Apply makes the child as rendered. It returns nil if there is nothing to do. It sets the controller reference to the
-// owner, or an annotation for a cluster-scoped one, and the hash annotation itself. Nothing is written for an owner that
-// is gone or being deleted. A conflict is returned as the error of the API server. For many children, use a [Batch].
-func (a *Applier) Apply(ctx context.Context, owner client.Object, config runtime.ApplyConfiguration) (*Change, error) {
-	want, err := a.render(owner, config)
-	if err != nil {
-		return nil, err
-	}
-	if settled, readErr := a.settled(ctx, want); readErr != nil || settled {
-		return nil, named(want, readErr)
-	}
-	change, err := a.For(owner).write(ctx, want)
-	return change, named(want, err)
 }
 
 // named adds the name of the child to an error, which may be nil.
@@ -173,16 +159,18 @@ func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructur
 	return c.Patch(ctx, answer, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(FieldManager), client.ForceOwnership)
 }
 
-// settled reports whether there is nothing to do according to the cache.
-func (a *Applier) settled(ctx context.Context, want *unstructured.Unstructured) (bool, error) {
-	var cached client.Object = &unstructured.Unstructured{}
-	cached.GetObjectKind().SetGroupVersionKind(want.GroupVersionKind())
+// cached returns the child from the cache, or nil.
+func (a *Applier) cached(ctx context.Context, want *unstructured.Unstructured) (client.Object, error) {
+	var child client.Object = &unstructured.Unstructured{}
+	child.GetObjectKind().SetGroupVersionKind(want.GroupVersionKind())
 	// Typed and unstructured objects are cached apart, and controllers watch the typed ones.
 	if object, err := a.Client.Scheme().New(want.GroupVersionKind()); err == nil {
-		cached = object.(client.Object)
+		child = object.(client.Object)
 	}
-	err := a.Client.Get(ctx, client.ObjectKeyFromObject(want), cached)
-	return err == nil && compare(want, cached) == nil, client.IgnoreNotFound(err)
+	if err := a.Client.Get(ctx, client.ObjectKeyFromObject(want), child); err != nil {
+		return nil, client.IgnoreNotFound(err)
+	}
+	return child, nil
 }
 
 // stays reports whether the owner that was rendered from still exists and is not being deleted.

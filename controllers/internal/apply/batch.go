@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Batch applies the children of one owner during one reconcile, and reads the owner live only once.
-// Its methods take the child as the caller has seen it, or nil, and otherwise work as [Applier.Apply].
+// Batch applies and deletes the children of one owner during one reconcile, and reads the owner live only once. Its methods
+// take the child as the caller has seen it, or nil. Nothing is applied for an owner that is gone or being deleted.
 type Batch struct {
 	// New says that the owner probably has no children yet, so that they are created without a read.
 	New bool
@@ -26,7 +26,18 @@ type Batch struct {
 // For returns a Batch for the children of an owner.
 func (a *Applier) For(owner client.Object) *Batch { return &Batch{applier: a, owner: owner} }
 
-// Apply makes the child as rendered.
+// Cached returns the child of a configuration from the cache, or nil. It is for callers that have not read their children.
+func (b *Batch) Cached(ctx context.Context, config runtime.ApplyConfiguration) (client.Object, error) {
+	want, err := toUnstructured(config)
+	if err != nil {
+		return nil, err
+	}
+	child, err := b.applier.cached(ctx, want)
+	return child, named(want, err)
+}
+
+// Apply makes the child as rendered. It returns nil if there is nothing to do. It sets the hash annotation and the controller
+// reference, or an annotation for a cluster-scoped owner. A conflict is returned as the error of the API server.
 func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
 	want, err := b.applier.render(b.owner, config)
 	if err != nil || seen != nil && compare(want, seen) == nil {

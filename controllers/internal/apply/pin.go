@@ -24,31 +24,31 @@ func Pin(config runtime.ApplyConfiguration, namespace metav1.Object) (runtime.Ap
 }
 
 // Unpin removes the Namespace from the owners of the children that have the name of their owner.
-func (a *Applier) Unpin(ctx context.Context, owner client.Object, kinds ...schema.GroupVersionKind) error {
-	return a.eachPinned(ctx, owner, kinds, func(child *metav1.PartialObjectMetadata) error {
+func (b *Batch) Unpin(ctx context.Context, kinds ...schema.GroupVersionKind) error {
+	return b.eachPinned(ctx, kinds, func(child *metav1.PartialObjectMetadata) error {
 		before := child.DeepCopy()
 		child.OwnerReferences = slices.DeleteFunc(child.OwnerReferences, isPin)
-		return a.Client.Patch(ctx, child, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
+		return b.applier.Client.Patch(ctx, child, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{}))
 	})
 }
 
 // DeletePinned deletes the pinned children that have the name of their owner.
-func (a *Applier) DeletePinned(ctx context.Context, owner client.Object, kinds ...schema.GroupVersionKind) error {
-	return a.eachPinned(ctx, owner, kinds, func(child *metav1.PartialObjectMetadata) error {
-		return a.Client.Delete(ctx, child, client.Preconditions{UID: &child.UID})
+func (b *Batch) DeletePinned(ctx context.Context, kinds ...schema.GroupVersionKind) error {
+	return b.eachPinned(ctx, kinds, func(child *metav1.PartialObjectMetadata) error {
+		return b.applier.Client.Delete(ctx, child, client.Preconditions{UID: &child.UID})
 	})
 }
 
 // eachPinned reads live, because nobody looks again after a finalizer. The garbage collector may have removed the controller
 // reference by then.
-func (a *Applier) eachPinned(ctx context.Context, owner client.Object, kinds []schema.GroupVersionKind, do func(*metav1.PartialObjectMetadata) error) error {
+func (b *Batch) eachPinned(ctx context.Context, kinds []schema.GroupVersionKind, do func(*metav1.PartialObjectMetadata) error) error {
 	for _, kind := range kinds {
-		child, err := a.read(ctx, kind, client.ObjectKeyFromObject(owner))
-		if child != nil && slices.ContainsFunc(child.OwnerReferences, isPin) && Controls(owner, child) {
+		child, err := b.applier.read(ctx, kind, client.ObjectKeyFromObject(b.owner))
+		if child != nil && slices.ContainsFunc(child.OwnerReferences, isPin) && Controls(b.owner, child) {
 			err = client.IgnoreNotFound(do(child))
 		}
 		if err != nil && !NotServed(err) {
-			return fmt.Errorf("release %s %s: %w", kind.Kind, owner.GetName(), err)
+			return fmt.Errorf("release %s %s: %w", kind.Kind, b.owner.GetName(), err)
 		}
 	}
 	return nil

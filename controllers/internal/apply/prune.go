@@ -16,7 +16,7 @@ import (
 
 // Prune deletes the objects that the owner controls and no longer renders. It looks at the kinds of the lists in the
 // namespace of the owner, and skips a kind that the cluster does not serve.
-func (a *Applier) Prune(ctx context.Context, owner client.Object, rendered []runtime.ApplyConfiguration, lists ...client.ObjectList) ([]Change, error) {
+func (b *Batch) Prune(ctx context.Context, rendered []runtime.ApplyConfiguration, lists ...client.ObjectList) ([]Change, error) {
 	keep := map[string]bool{}
 	for _, config := range rendered {
 		want, err := toUnstructured(config)
@@ -27,46 +27,46 @@ func (a *Applier) Prune(ctx context.Context, owner client.Object, rendered []run
 	}
 	var changes []Change
 	for _, list := range lists {
-		gvk, err := apiutil.GVKForObject(list, a.Client.Scheme())
+		gvk, err := apiutil.GVKForObject(list, b.applier.Client.Scheme())
 		if err != nil {
 			return changes, fmt.Errorf("find the kind of %T: %w", list, err)
 		}
 		kind := strings.TrimSuffix(gvk.Kind, "List")
-		pruned, err := a.PruneKind(ctx, owner, kind, list, func(name string) bool { return keep[kind+"/"+name] })
-		if changes = append(changes, pruned...); err != nil {
-			return changes, err
-		}
-	}
-	return changes, nil
-}
-
-// PruneKind is Prune for one kind. Options narrow the search, such as by an index.
-func (a *Applier) PruneKind(
-	ctx context.Context, owner client.Object, kind string, list client.ObjectList, keep func(name string) bool, options ...client.ListOption,
-) (changes []Change, err error) {
-	if err = a.Client.List(ctx, list, append(options, client.InNamespace(owner.GetNamespace()), client.UnsafeDisableDeepCopy)...); err == nil {
-		err = meta.EachListItem(list, func(item runtime.Object) error {
-			object := item.(client.Object)
-			if keep(object.GetName()) || !metav1.IsControlledBy(object, owner) || object.GetDeletionTimestamp() != nil {
+		err = b.eachChild(ctx, list, func(child client.Object) error {
+			if keep[kind+"/"+child.GetName()] {
 				return nil
 			}
-			change, deleteErr := a.PruneOne(ctx, kind, object)
+			change, deleteErr := b.Delete(ctx, kind, child)
 			if change != nil {
 				changes = append(changes, *change)
 			}
 			return deleteErr
 		})
-	}
-	if err != nil && !NotServed(err) {
-		return changes, fmt.Errorf("prune %s: %w", kind, err)
+		if err != nil && !NotServed(err) {
+			return changes, fmt.Errorf("prune %s: %w", kind, err)
+		}
 	}
 	return changes, nil
 }
 
-// PruneOne deletes a child, and no later one of its name. It returns nil if that is gone already.
-func (a *Applier) PruneOne(ctx context.Context, kind string, child client.Object) (*Change, error) {
+// eachChild calls a function for the cached objects of a kind that the owner controls, unless they are being deleted.
+func (b *Batch) eachChild(ctx context.Context, list client.ObjectList, do func(client.Object) error) error {
+	if err := b.applier.Client.List(ctx, list, client.InNamespace(b.owner.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
+		return err
+	}
+	return meta.EachListItem(list, func(item runtime.Object) error {
+		child := item.(client.Object)
+		if !metav1.IsControlledBy(child, b.owner) || child.GetDeletionTimestamp() != nil {
+			return nil
+		}
+		return do(child)
+	})
+}
+
+// Delete deletes a child, and no later one of its name. It returns nil if that is gone already.
+func (b *Batch) Delete(ctx context.Context, kind string, child client.Object) (*Change, error) {
 	// The child may belong to the cache, and without a propagation policy some kinds orphan their pods.
-	switch err := a.Client.Delete(ctx, child.DeepCopyObject().(client.Object),
+	switch err := b.applier.Client.Delete(ctx, child.DeepCopyObject().(client.Object),
 		client.Preconditions{UID: ptr.To(child.GetUID())}, client.PropagationPolicy(metav1.DeletePropagationBackground)); {
 	case apierrors.IsNotFound(err):
 		return nil, nil

@@ -34,13 +34,10 @@ func isHelm(manager string) bool {
 
 // TakeOver is Apply for a child that exists as an object of a Helm release. The object stays, and loses what only Helm
 // has set. It returns the names of object and release, or "" if there is no such object.
-func (a *Applier) TakeOver(ctx context.Context, owner client.Object, config runtime.ApplyConfiguration) (string, error) {
-	want, err := a.render(owner, config)
-	if err != nil {
-		return "", err
-	}
-	settled, err := a.settled(ctx, want)
-	if err != nil || settled {
+func (b *Batch) TakeOver(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (string, error) {
+	a := b.applier
+	want, err := a.render(b.owner, config)
+	if err != nil || seen != nil && compare(want, seen) == nil {
 		return "", err
 	}
 	live, err := a.read(ctx, want.GroupVersionKind(), client.ObjectKeyFromObject(want))

@@ -21,7 +21,6 @@ import (
 type executor struct {
 	reader   *live.Reader
 	w        *status.Writer
-	applier  *apply.Applier
 	batch    *apply.Batch
 	outdated outdatedKinds
 	app      *v1alpha1.Application
@@ -29,7 +28,7 @@ type executor struct {
 }
 
 func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot) *executor {
-	return &executor{reader: r.reader, w: w, applier: r.Applier, batch: batch, outdated: r.outdated, app: app, snap: snap}
+	return &executor{reader: r.reader, w: w, batch: batch, outdated: r.outdated, app: app, snap: snap}
 }
 
 // execute carries out the steps. A step that fails holds back only the children that need it. It returns what has become of
@@ -74,7 +73,7 @@ func (x *executor) prune(ctx context.Context, ref kinds.Ref) error {
 	if object == nil {
 		return nil
 	}
-	change, err := x.applier.PruneOne(ctx, ref.Kind.Kind, object)
+	change, err := x.batch.Delete(ctx, ref.Kind.Kind, object)
 	switch {
 	case ref.Kind == kinds.Revision && apierrors.IsForbidden(err):
 		return nil

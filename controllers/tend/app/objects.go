@@ -22,7 +22,12 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, app *v1alpha1.
 		if object == nil {
 			continue
 		}
-		change, err := r.Applier.Apply(ctx, app, object)
+		batch := r.Applier.For(app)
+		seen, err := batch.Cached(ctx, object)
+		if err != nil {
+			return status.Refused(err, condition, "an object of the sandbox")
+		}
+		change, err := batch.Apply(ctx, object, seen)
 		if errors.Is(err, apply.ErrNotOwned) {
 			return status.Stalled(condition, v1alpha1.ReasonNameConflict, "%s: delete that object", status.Shorten(err.Error()))
 		} else if err != nil {

@@ -44,7 +44,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 	if err = r.detach(ctx, w, server, forced, unstored); err != nil {
 		return err
 	}
-	if err = r.Applier.DeletePinned(ctx, server, ChildKinds...); err != nil {
+	if err = r.Applier.For(server).DeletePinned(ctx, ChildKinds...); err != nil {
 		return err
 	}
 	return w.RemoveFinalizer(ctx)
@@ -65,7 +65,7 @@ func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.Terdut
 	if _, orphaned := r.orphaned.Load(server.UID); !orphaned {
 		return nil
 	}
-	err := r.Applier.Unpin(ctx, server, ChildKinds...)
+	err := r.Applier.For(server).Unpin(ctx, ChildKinds...)
 	if err == nil {
 		r.orphaned.Delete(server.UID)
 	}

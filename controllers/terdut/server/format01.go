@@ -36,12 +36,15 @@ func withoutDriftOfFormat01(server *v1alpha1.TerdutServer, change *apply.Change)
 
 func forgetChildrenOfFormat01(server *v1alpha1.TerdutServer) { server.Status.Children = nil }
 
-// takeOver applies a child that a Helm release has, if the spec asks for that.
-func (r *Reconciler) takeOver(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, child runtime.ApplyConfiguration) (taken bool, err error) {
-	if server.Spec.TakeOver != v1alpha1.TakeOverHelm {
-		return false, nil
-	}
-	what, err := r.Applier.TakeOver(ctx, server, child)
+func takesOverFromHelm(server *v1alpha1.TerdutServer) bool {
+	return server.Spec.TakeOver == v1alpha1.TakeOverHelm
+}
+
+// takeOver applies a child if it belongs to a Helm release, and reports whether it did.
+func takeOver(
+	ctx context.Context, w *status.Writer, batch *apply.Batch, child runtime.ApplyConfiguration, seen client.Object,
+) (taken bool, err error) {
+	what, err := batch.TakeOver(ctx, child, seen)
 	if what != "" {
 		w.Event(v1alpha1.EventTakenOver, "took over %s: do not uninstall that release, delete its storage Secrets", what)
 	}
@@ -50,5 +53,5 @@ func (r *Reconciler) takeOver(ctx context.Context, w *status.Writer, server *v1a
 
 // mayApply reports whether an object is a child of the server, or is taken over.
 func mayApply(server *v1alpha1.TerdutServer, o client.Object) bool {
-	return apply.Controls(server, o) || server.Spec.TakeOver == v1alpha1.TakeOverHelm && apply.HelmRelease(o) != ""
+	return apply.Controls(server, o) || takesOverFromHelm(server) && apply.HelmRelease(o) != ""
 }

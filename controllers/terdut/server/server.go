@@ -150,11 +150,21 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alph
 	return r.observePassword(ctx, w, server, in.Database)
 }
 
-func (r *Reconciler) applyChild(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, child runtime.ApplyConfiguration) error {
-	if taken, err := r.takeOver(ctx, w, server, child); taken || err != nil {
+// applyChild applies one child, and records an Event if that has changed anything.
+func (r *Reconciler) applyChild(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, child runtime.ApplyConfiguration,
+) error {
+	batch := r.Applier.For(server)
+	seen, err := batch.Cached(ctx, child)
+	if err != nil {
 		return err
 	}
-	change, err := r.Applier.Apply(ctx, server, child)
+	if takesOverFromHelm(server) {
+		if taken, takeErr := takeOver(ctx, w, batch, child, seen); taken || takeErr != nil {
+			return takeErr
+		}
+	}
+	change, err := batch.Apply(ctx, child, seen)
 	if err == nil && change != nil {
 		withoutDriftOfFormat01(server, change).Tell(w)
 	}
@@ -165,7 +175,7 @@ func (r *Reconciler) applyChild(ctx context.Context, w *status.Writer, server *v
 func (r *Reconciler) prune(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, rendered []runtime.ApplyConfiguration) error {
 	routes := &unstructured.UnstructuredList{}
 	routes.SetGroupVersionKind(route.Kind.GroupVersion().WithKind(route.Kind.Kind + "List"))
-	pruned, err := r.Applier.Prune(ctx, server, rendered, &appsv1.DeploymentList{}, &corev1.ServiceList{}, routes)
+	pruned, err := r.Applier.For(server).Prune(ctx, rendered, &appsv1.DeploymentList{}, &corev1.ServiceList{}, routes)
 	for i := range pruned {
 		pruned[i].Tell(w)
 	}

@@ -39,14 +39,14 @@ var _ = Describe("a child", func() {
 	It("costs no request while nobody touches it", func(ctx SpecContext) {
 		for i := range w.all() {
 			child := w.all()[i]
-			Expect(w.Apply(ctx, w.owner, child)).To(HaveField("Action", apply.Created))
+			Expect(w.applyFor(ctx, w.owner, child)).To(HaveField("Action", apply.Created))
 		}
 		w.live(ctx)
 		Eventually(func(g Gomega) {
 			requests.take()
 			for range 10 {
 				for _, child := range w.all() {
-					g.Expect(w.Apply(ctx, w.owner, child)).To(BeNil())
+					g.Expect(w.applyFor(ctx, w.owner, child)).To(BeNil())
 				}
 			}
 			g.Expect(requests.take()).To(BeEmpty())

@@ -40,7 +40,7 @@ var _ = Describe("ownership", func() {
 			foreign.Annotations = map[string]string{apply.HashAnnotation: "old"}
 			change(foreign, other)
 			Expect(admin.Create(ctx, foreign)).To(Succeed())
-			_, err := w.Apply(ctx, w.owner, render())
+			_, err := w.applyFor(ctx, w.owner, render())
 			Expect(err).To(MatchError(apply.ErrNotOwned))
 			Expect(err).To(MatchError(ContainSubstring("ConfigMap demo")))
 			live := child()
@@ -95,8 +95,8 @@ var _ = Describe("ownership", func() {
 				Expect(client.IgnoreNotFound(admin.Delete(ctx, live))).To(Succeed())
 			}
 			for range 5 {
-				Expect(w.Apply(ctx, stale, render())).To(BeNil())
-				Expect(w.Apply(ctx, stale, w.configMap("new"))).To(BeNil())
+				Expect(w.applyFor(ctx, stale, render())).To(BeNil())
+				Expect(w.applyFor(ctx, stale, w.configMap("new"))).To(BeNil())
 			}
 
 			Expect(admin.Get(ctx, client.ObjectKeyFromObject(stale), w.owner)).To(Succeed())
@@ -105,10 +105,10 @@ var _ = Describe("ownership", func() {
 			Eventually(func() bool {
 				return apierrors.IsNotFound(admin.Get(ctx, client.ObjectKeyFromObject(stale), w.owner))
 			}).Should(BeTrue())
-			Expect(w.Apply(ctx, stale, w.configMap("new"))).To(BeNil())
+			Expect(w.applyFor(ctx, stale, w.configMap("new"))).To(BeNil())
 			again := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: stale.Namespace, Name: stale.Name}}
 			Expect(admin.Create(ctx, again)).To(Succeed())
-			Expect(w.Apply(ctx, stale, w.configMap("new"))).To(BeNil())
+			Expect(w.applyFor(ctx, stale, w.configMap("new"))).To(BeNil())
 		},
 		Entry("foreground", metav1.DeletePropagationForeground),
 		Entry("background", metav1.DeletePropagationBackground),
@@ -123,17 +123,17 @@ var _ = Describe("ownership", func() {
 		live.Data = nil
 		Expect(admin.Update(ctx, live)).To(Succeed())
 		Expect(admin.Delete(ctx, live)).To(Succeed())
-		Expect(w.Apply(ctx, w.owner, render())).To(BeNil())
+		Expect(w.applyFor(ctx, w.owner, render())).To(BeNil())
 		w.seen(ctx, live)
 		live.Finalizers = nil
 		Expect(admin.Update(ctx, live)).To(Succeed())
-		Eventually(func() (*apply.Change, error) { return w.Apply(ctx, w.owner, render()) }).Should(HaveField("Action", apply.Created))
+		Eventually(func() (*apply.Change, error) { return w.applyFor(ctx, w.owner, render()) }).Should(HaveField("Action", apply.Created))
 	})
 
 	It("returns a conflict when somebody is faster", func(ctx SpecContext) {
 		By("creating the object after the live read")
 		w.Live = afterRead{w.Live, func() { Expect(admin.Create(ctx, child())).To(Succeed()) }}
-		_, err := w.Apply(ctx, w.owner, render())
+		_, err := w.applyFor(ctx, w.owner, render())
 		Expect(apierrors.IsConflict(err)).To(BeTrue(), "%v", err)
 		Expect(admin.Delete(ctx, child())).To(Succeed())
 
@@ -143,7 +143,7 @@ var _ = Describe("ownership", func() {
 		w.seen(ctx, child())
 		w.labels["new"] = "1"
 		w.Live = afterRead{w.Live, func() { Expect(admin.Delete(ctx, child())).To(Succeed()) }}
-		_, err = w.Apply(ctx, w.owner, render())
+		_, err = w.applyFor(ctx, w.owner, render())
 		Expect(apierrors.IsConflict(err)).To(BeTrue(), "%v", err)
 		Expect(apierrors.IsNotFound(admin.Get(ctx, client.ObjectKeyFromObject(child()), child()))).To(BeTrue())
 	})
@@ -160,7 +160,7 @@ var _ = Describe("ownership", func() {
 			routes, unserved := &unstructured.UnstructuredList{}, &unstructured.UnstructuredList{}
 			routes.SetGroupVersionKind(gatewayList)
 			unserved.SetGroupVersionKind(gatewayList.GroupKind().WithVersion("v9"))
-			return w.Prune(ctx, w.owner, []runtime.ApplyConfiguration{render(), w.service()},
+			return w.For(w.owner).Prune(ctx, []runtime.ApplyConfiguration{render(), w.service()},
 				unserved, &corev1.ConfigMapList{}, &corev1.ServiceList{}, routes)
 		}
 		var pruned []apply.Change
@@ -179,7 +179,7 @@ var _ = Describe("ownership", func() {
 	})
 
 	It("says that a kind is not served", func(ctx SpecContext) {
-		_, err := w.Apply(ctx, w.owner, w.custom("example.test/v1", "Nothing", map[string]any{}))
+		_, err := w.applyFor(ctx, w.owner, w.custom("example.test/v1", "Nothing", map[string]any{}))
 		Expect(meta.IsNoMatchError(err)).To(BeTrue(), "%v", err)
 	})
 })

@@ -131,13 +131,23 @@ func (w *world) all() []runtime.ApplyConfiguration {
 	}
 }
 
+// applyFor applies one child of an owner, as a reconcile does.
+func (w *world) applyFor(ctx context.Context, owner client.Object, config runtime.ApplyConfiguration) (*apply.Change, error) {
+	batch := w.For(owner)
+	seen, err := batch.Cached(ctx, config)
+	if err != nil {
+		return nil, err
+	}
+	return batch.Apply(ctx, config, seen)
+}
+
 // apply applies one child, again after a conflict, and waits until the cache has it.
 func (w *world) apply(ctx context.Context, render func() runtime.ApplyConfiguration) *apply.Change {
 	GinkgoHelper()
 	var change *apply.Change
 	Eventually(func() bool {
 		var err error
-		change, err = w.Apply(ctx, w.owner, render())
+		change, err = w.applyFor(ctx, w.owner, render())
 		if !apierrors.IsConflict(err) {
 			Expect(err).NotTo(HaveOccurred())
 		}

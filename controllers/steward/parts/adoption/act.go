@@ -77,6 +77,6 @@ func ownService(
 	if rendered == nil {
 		return nil
 	}
-	_, err := applier.Apply(ctx, app, rendered.Object)
+	_, err := applier.For(app).Apply(ctx, rendered.Object, nil)
 	return err
 }
