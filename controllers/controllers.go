@@ -53,9 +53,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/alertsource"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/deadman"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/escalation"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/team"
 )
@@ -99,9 +100,9 @@ type Options struct {
 	DiscoveryInterval time.Duration
 }
 
-// modules has a function for each module that adds its controllers to the manager. secrets is
+// modules has a function for each module that adds its controllers to the manager. allSecrets is
 // a cache with the metadata of all Secrets.
-var modules = map[string]func(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error{
+var modules = map[string]func(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error{
 	"terdut": registerTerdut, "steward": registerSteward, "tend": registerTend,
 }
 
@@ -139,13 +140,13 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if m, ok := mgr.GetRESTMapper().(*mapper); ok && o.DiscoveryInterval != 0 {
 		m.interval = o.DiscoveryInterval
 	}
-	secrets, err := unlabeled(mgr, o.Namespaces)
+	allSecrets, err := unlabeled(mgr, o.Namespaces)
 	if err != nil {
 		return err
 	}
 	exported := &status.Metrics{Client: mgr.GetClient(), Kinds: map[string]client.ObjectList{}}
 	for _, name := range o.Modules {
-		if err = modules[name](ctx, mgr, o, secrets); err != nil {
+		if err = modules[name](ctx, mgr, o, allSecrets); err != nil {
 			return fmt.Errorf("set up module %s: %w", name, err)
 		}
 		maps.Copy(exported.Kinds, kindsByModule[name])
@@ -153,7 +154,7 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	return errors.Join(export(exported), export(apply.DriftCorrected), export(watchErrors))
 }
 
-func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
+func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {
 	if err := errors.Join(access.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests), export(access.Released)); err != nil {
 		return err
 	}
@@ -164,7 +165,7 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 		Proxy: o.Proxy, APIServers: apiServers(mgr.GetConfig()), AllowLoopback: o.AllowLoopback, Transport: o.Transport,
 	})
 	resolver := &access.Resolver{Client: c, Live: live, Servers: servers, Scope: o.Namespaces}
-	keys := &credentials.Keeper{Client: c, Live: resolver.Scope.Reader(live), Servers: servers, Now: o.Now}
+	keys := &operatorkey.Keeper{Client: c, Live: resolver.Scope.Reader(live), Servers: servers, Now: o.Now}
 	reporter, err := newReporter(mgr, o, v1alpha1.ManagedBy, v1alpha1.Domain)
 	if err != nil {
 		return err
@@ -172,14 +173,14 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	applier := &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}
 
 	installs := &server.Reconciler{Client: c, Live: live, Applier: applier, Access: resolver, Servers: servers, Keys: keys, Status: reporter, DefaultGateway: o.DefaultGateway}
-	if err = installs.SetupWithManager(ctx, mgr, secrets); err != nil {
+	if err = installs.SetupWithManager(ctx, mgr, allSecrets); err != nil {
 		return err
 	}
-	outbox := func(condition string) *credentials.Outbox {
-		return &credentials.Outbox{Client: c, Live: live, Condition: condition}
+	outbox := func(condition string) *secrets.Outbox {
+		return &secrets.Outbox{Client: c, Live: live, Condition: condition}
 	}
-	teamKeys := credentials.TeamKeys{
-		Access: resolver, Outbox: outbox(v1alpha1.ConditionCredentialsReady), Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets),
+	teamKeys := team.Keys{
+		Access: resolver, Outbox: outbox(v1alpha1.ConditionCredentialsReady), Unlabeled: cmp.Or[client.Reader](o.Unlabeled, allSecrets),
 	}
 	for _, r := range []interface{ SetupWithManager(ctrl.Manager) error }{
 		&team.Reconciler{Client: c, Access: resolver, Keys: teamKeys, Status: reporter},
@@ -194,7 +195,7 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, secrets ca
 	return nil
 }
 
-func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
+func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {
 	c, live := mgr.GetClient(), mgr.GetAPIReader()
 	if err := export(&application.Metrics{Client: c}); err != nil {
 		return err
@@ -205,13 +206,13 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, secrets c
 	}
 	apps := &application.Reconciler{
 		Client: c, Live: live, Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}, Site: o.Site,
-		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, secrets), ClusterWide: len(o.Namespaces) == 0, Namespaces: o.Namespaces,
+		Unlabeled: cmp.Or[client.Reader](o.Unlabeled, allSecrets), ClusterWide: len(o.Namespaces) == 0, Namespaces: o.Namespaces,
 		Status: reporter,
 	}
-	return apps.SetupWithManager(ctx, mgr, secrets)
+	return apps.SetupWithManager(ctx, mgr, allSecrets)
 }
 
-func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, secrets cache.Cache) error {
+func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {
 	if len(o.Namespaces) > 0 {
 		return errors.New("its Apps are namespaces of their own: watch all namespaces")
 	}
@@ -230,10 +231,10 @@ func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, secrets cach
 	openCost := &opencost.Cache{HTTP: &http.Client{Timeout: app.CostTimeout, Transport: o.Transport}, Now: o.Now}
 	costs := &app.CostReconciler{Client: c, Status: apps.Status, Costs: openCost}
 	reviews := &review.Reconciler{
-		Client: c, Live: live, Secrets: cmp.Or[client.Reader](o.Unlabeled, secrets), Status: apps.Status,
+		Client: c, Live: live, Secrets: cmp.Or[client.Reader](o.Unlabeled, allSecrets), Status: apps.Status,
 		Git: gitprovider.NewClients(o.Transport, o.Now), Polls: utilcache.NewExpiring(),
 	}
-	return errors.Join(apps.SetupWithManager(ctx, mgr, secrets), costs.SetupWithManager(mgr), app.SetupReviews(mgr, secrets, reviews))
+	return errors.Join(apps.SetupWithManager(ctx, mgr, allSecrets), costs.SetupWithManager(mgr), app.SetupReviews(mgr, allSecrets, reviews))
 }
 
 // newReporter returns the Reporter of a module. name is the source of its Events.

@@ -22,7 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources,verbs=get;list;watch;patch
@@ -38,7 +38,7 @@ type Reconciler struct {
 	Client  client.Client
 	Live    client.Reader
 	Access  *access.Resolver
-	Secrets *credentials.Outbox
+	Secrets *secrets.Outbox
 	Status  *status.Reporter
 }
 
@@ -174,7 +174,7 @@ func (k *kind) Desired() remote.Desired {
 	// A missing annotation is no request.
 	rotate := cmp.Or(v1alpha1.Token(k.source, v1alpha1.AnnotationRotate), k.source.Status.Rotated)
 	return remote.Desired{
-		Noun: "integration", Name: k.source.Spec.Name, Provisional: k.Provisional(), Grace: credentials.GracePeriod(k.source.Spec.RotationGrace, defaultGrace),
+		Noun: "integration", Name: k.source.Spec.Name, Provisional: k.Provisional(), Grace: secrets.GracePeriod(k.source.Spec.RotationGrace, defaultGrace),
 		Rotate: rotate, Keep: k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
 	}
 }
@@ -216,7 +216,7 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	if err != nil {
 		return nil, err
 	}
-	owner := credentials.KeyOwnerOf(secret)
+	owner := secrets.KeyOwnerOf(secret)
 	k.keyOf = owner.ID
 	out := make([]remote.Object, 0, len(integrations))
 	for i := range integrations {
@@ -238,7 +238,7 @@ func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
 	if err != nil {
 		return remote.Object{}, err
 	}
-	if now := credentials.KeyOwnerOf(secret).ID; now != 0 && now != k.keyOf { // another instance has created one since
+	if now := secrets.KeyOwnerOf(secret).ID; now != 0 && now != k.keyOf { // another instance has created one since
 		return remote.Object{}, status.ErrStale
 	}
 	made, err := k.At.CreateIntegration(ctx, k.At.TeamID, string(k.source.Spec.Kind), name)

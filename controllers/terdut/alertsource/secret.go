@@ -19,7 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
 // secretName is the Secret that has the key: the one in the spec, once moveSecret is done.
@@ -37,7 +37,7 @@ func (k *kind) secret(ctx context.Context, name string, live bool) (*corev1.Secr
 	if live {
 		readers = readers[1:]
 	}
-	secret, err := credentials.ReadSecret(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: name}, readers...)
+	secret, err := secrets.Read(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: name}, readers...)
 	switch {
 	case secret == nil || k.isOurs(secret):
 		return secret, err
@@ -59,7 +59,7 @@ func (k *kind) isOurs(secret *corev1.Secret) bool {
 		return owner == k.ownerName()
 	}
 	return secret.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy &&
-		(secret.Name == v1alpha1.WebhookSecretName(k.source.Name) || credentials.IsWebhookOfFormat01(secret))
+		(secret.Name == v1alpha1.WebhookSecretName(k.source.Name) || secrets.IsWebhookOfFormat01(secret))
 }
 
 func (k *kind) ownerName() string { return "TerdutAlertSource/" + k.source.Name }
@@ -67,7 +67,7 @@ func (k *kind) ownerName() string { return "TerdutAlertSource/" + k.source.Name 
 // emptySecret returns the Secret without a key. With deletionPolicy Orphan it has no owner
 // reference, or a deletion in the foreground would take the key along.
 func (k *kind) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
-	secret := credentials.NewSecret(types.NamespacedName{Namespace: k.source.Namespace, Name: name}).
+	secret := secrets.New(types.NamespacedName{Namespace: k.source.Namespace, Name: name}).
 		WithAnnotations(map[string]string{apply.OwnerAnnotation: k.ownerName()})
 	if k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
 		return secret
@@ -77,7 +77,7 @@ func (k *kind) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
 
 // withKeyOf returns the Secret of a name with the key that another one has.
 func (k *kind) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApplyConfiguration {
-	return k.emptySecret(name).WithAnnotations(credentials.KeyOwnerOf(from).Annotations()).
+	return k.emptySecret(name).WithAnnotations(secrets.KeyOwnerOf(from).Annotations()).
 		WithData(addresses(k.At.Object, cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey])), string(from.Data[v1alpha1.KeyKey])))
 }
 
@@ -100,7 +100,7 @@ func (k *kind) publish(ctx context.Context, secret *corev1.Secret, o remote.Obje
 	if old := string(secret.Data[v1alpha1.KeyKey]); old != key && (old != "" || k.source.Status.WebhookURLSecretRef != nil) {
 		k.w.Warning(v1alpha1.EventRotated, "the webhook has a new URL and key (integration %d): whatever sends alerts must read Secret %q again", o.ID, secret.Name)
 	}
-	owner := credentials.KeyOwner{ID: o.ID, CreatedAt: o.CreatedAt}
+	owner := secrets.KeyOwner{ID: o.ID, CreatedAt: o.CreatedAt}
 	return k.Secrets.WriteKey(ctx, k.source, secret, k.emptySecret(secret.Name).WithAnnotations(owner.Annotations()).WithData(addresses(k.At.Object, address, key)))
 }
 
@@ -117,11 +117,11 @@ func (k *kind) moveSecret(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	old, err := credentials.ReadSecret(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: k.secretName()}, k.Live)
-	if credentials.KeyOwnerOf(old).ID != 0 && k.isOurs(old) {
+	old, err := secrets.Read(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: k.secretName()}, k.Live)
+	if secrets.KeyOwnerOf(old).ID != 0 && k.isOurs(old) {
 		if _, err = k.Secrets.Write(ctx, target, k.withKeyOf(name, old)); err == nil {
 			k.w.Event(v1alpha1.EventUpdated, "moved the webhook's URL and key from Secret %q to %q", old.Name, name)
-			err = credentials.DeleteSecret(ctx, k.Client, old)
+			err = secrets.Delete(ctx, k.Client, old)
 		}
 	}
 	if err != nil {
@@ -152,7 +152,7 @@ func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]by
 // keepSecret makes addresses and owner as they should be now, and leaves the key alone.
 func (k *kind) keepSecret(ctx context.Context) error {
 	secret, err := k.secret(ctx, k.secretName(), false)
-	if credentials.KeyOwnerOf(secret).ID != 0 { // else the cache lags behind
+	if secrets.KeyOwnerOf(secret).ID != 0 { // else the cache lags behind
 		_, err = k.Secrets.Write(ctx, secret, k.withKeyOf(secret.Name, secret))
 	}
 	return err
@@ -180,7 +180,7 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	case address == "" || key == "":
 		return status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonSecretKeyMissing,
 			"spec.existingKeySecretRef: Secret %q needs the keys %q and %q", ref.Name, v1alpha1.URLKey, v1alpha1.KeyKey)
-	case parseErr != nil || u.User != nil || strings.ContainsFunc(key, func(r rune) bool { return r <= ' ' || r > '~' }):
+	case parseErr != nil || u.User != nil || secrets.IsMalformed(key):
 		return status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
 			"spec.existingKeySecretRef: Secret %q has no usable URL and key: copy them as the server has shown them", ref.Name)
 	}

@@ -116,8 +116,8 @@ func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Serv
 	}
 }
 
-// Unthrottled is For for the TerdutServer itself, whose probe does not wait behind the teams.
-// It returns nil if the operator has no key.
+// Unthrottled returns the client of a server without waiting for the rate limiter, or nil if the operator has no key. The
+// reconcile of the TerdutServer uses it, so that the probe does not queue behind the teams.
 func (c *Clients) Unthrottled(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
 	one, err := c.connection(ctx, server)
 	if err != nil {
@@ -134,8 +134,8 @@ func (c *Clients) Unthrottled(ctx context.Context, server *v1alpha1.TerdutServer
 	return &Server{connection: one, Object: server}, nil
 }
 
-// With returns a client with any key, or without one if it is empty. It is for package
-// credentials.
+// With returns a client with any key, or without one if it is empty. It serves to try,
+// create and revoke keys.
 func (c *Clients) With(ctx context.Context, server *v1alpha1.TerdutServer, key string) (*terdutapi.Client, error) {
 	one, err := c.connection(ctx, server)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
 )
 
 // outageRetry is the time between two probes of a server that does not answer.
@@ -76,7 +76,7 @@ func (r *Reconciler) distributeKeys(ctx context.Context, w *status.Writer, serve
 	server.Status.OperatorCredentialsSecretRef = &v1alpha1.LocalRef{Name: v1alpha1.CredentialsSecretName(server.Name)}
 	err := r.Keys.Mirror(ctx, w, server, func(live bool) ([]string, error) { return r.Access.Mirrored(ctx, server, live) })
 	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-	if err = r.Keys.FirstUser(ctx, w, server); err != nil && !apierrors.IsConflict(err) { // never keeps the server from being Ready
+	if err = r.ensureFirstUser(ctx, w, server); err != nil && !apierrors.IsConflict(err) { // never keeps the server from being Ready
 		w.Warning(v1alpha1.ReasonProgressing, "spec.bootstrap.firstUser: %s", status.Shorten(err.Error()))
 	}
 }
@@ -107,7 +107,7 @@ func (r *Reconciler) verify(ctx context.Context, w *status.Writer, server *v1alp
 	if capabilities, readErr := at.Capabilities(ctx); readErr == nil {
 		server.Status.Capabilities = capabilities
 	}
-	if mode, readErr := credentials.Mode(ctx, at); readErr == nil && server.Status.Credentials != nil {
+	if mode, readErr := access.EffectiveMode(ctx, at); readErr == nil && server.Status.Credentials != nil {
 		server.Status.Credentials.Mode = mode
 	}
 	return nil

@@ -24,7 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey"
 )
 
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutservers,verbs=get;list;watch;patch
@@ -44,7 +44,7 @@ type Reconciler struct {
 	Applier *apply.Applier
 	Access  *access.Resolver
 	Servers *terdut.Clients
-	Keys    *credentials.Keeper
+	Keys    *operatorkey.Keeper
 	Status  *status.Reporter
 	// DefaultGateway, as namespace/name, is for servers that name only a listener. It may be empty.
 	DefaultGateway string

@@ -19,7 +19,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -31,7 +30,7 @@ import (
 type Reconciler struct {
 	Client client.Client
 	Access *access.Resolver
-	Keys   credentials.TeamKeys
+	Keys   Keys
 	Status *status.Reporter
 }
 
@@ -110,7 +109,7 @@ func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1
 	if err != nil || server == nil {
 		return err
 	}
-	if mode := credentials.SpecMode(server); allowed && (mode == v1alpha1.CredentialsAuto || mode == v1alpha1.CredentialsScoped) {
+	if mode := access.RequestedMode(server); allowed && (mode == v1alpha1.CredentialsAuto || mode == v1alpha1.CredentialsScoped) {
 		return nil
 	}
 	var refusal error // a paused team reports it, too

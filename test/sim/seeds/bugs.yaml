@@ -109,20 +109,20 @@
   new: 'err = cleanUnrecorded(ctx, references, clean)'
 - name: bootstrap-key-written-once
   what: The key of a bootstrap, which exists nowhere else, is written without a retry.
-  file: controllers/terdut/credentials/pending.go
+  file: controllers/terdut/operatorkey/pending.go
   old: |-
     k.pending.Store(ring.name, next)
   new: ""
 - name: rotates-by-the-cache
   what: The operator's key is replaced again, because the cache does not show the last rotation.
-  file: controllers/terdut/credentials/rotate.go
+  file: controllers/terdut/operatorkey/rotate.go
   old: |-
     k.refresh(ctx, server, ring); err != nil { // the cache
   new: |-
     ctx.Err(); err != nil { // the cache
 - name: revoked-before-the-copies
   what: The previous key is revoked before the copies have the new one.
-  file: controllers/terdut/credentials/mirror.go
+  file: controllers/terdut/operatorkey/mirror.go
   old: 'for _, namespace := range namespaces {'
   new: |-
     if err = k.revokeRetired(ctx, w, server, ring); err != nil {
@@ -138,20 +138,20 @@
     func(name string, _ bool) bool { return name == server.Namespace }
 - name: revoked-twice-is-an-error
   what: A key that is revoked already cannot be revoked, which is tried for ever.
-  file: controllers/terdut/credentials/rotate.go
+  file: controllers/terdut/operatorkey/rotate.go
   old: |-
     errors.Is(err, terdutapi.ErrNotFound) ||
   new: ""
 - name: key-in-an-event
   what: An Event shows the new key instead of the reason.
-  file: controllers/terdut/credentials/rotate.go
+  file: controllers/terdut/operatorkey/rotate.go
   old: |-
     "replaced the operator's key: " + reason
   new: |-
     "replaced the operator's key: " + made.key
 - name: account-not-replaced
   what: The account of a team whose key was lost is not deleted before it is created again.
-  file: controllers/terdut/credentials/team.go
+  file: controllers/terdut/team/key.go
   old: |-
     deleteAccounts(ctx, at, old)
   new: |-

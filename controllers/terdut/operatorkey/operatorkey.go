@@ -1,10 +1,9 @@
-// Package credentials obtains, checks, rotates and revokes the operator's API key on each
-// server, and hands out the keys of teams.
+// Package operatorkey obtains, checks, rotates and revokes the operator's API key on each server.
 //
 // The key and everything that is known about it are in one Secret. It outlives its
 // TerdutServer: it may hold the only administrator's key of a database that lives on. So it
 // has no owner reference, no finalizer, and no label by which a GitOps tool would prune it.
-package credentials
+package operatorkey
 
 import (
 	"context"
@@ -21,6 +20,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -238,7 +238,7 @@ func (k *Keeper) given(ctx context.Context, server *v1alpha1.TerdutServer, field
 	if name == "" {
 		name = v1alpha1.KeyKey
 	}
-	secret, err := ReadSecret(ctx, types.NamespacedName{Namespace: server.Namespace, Name: ref.Name}, k.Live)
+	secret, err := secrets.Read(ctx, types.NamespacedName{Namespace: server.Namespace, Name: ref.Name}, k.Live)
 	if err != nil {
 		return "", err
 	}
@@ -251,7 +251,7 @@ func (k *Keeper) given(ctx context.Context, server *v1alpha1.TerdutServer, field
 	case value == "":
 		return "", status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonSecretKeyMissing,
 			"%s: Secret %q has no key %q: add it", field, ref.Name, name)
-	case strings.ContainsFunc(value, func(r rune) bool { return r <= ' ' || r > '~' }):
+	case secrets.IsMalformed(value):
 		return "", status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
 			"%s: the value of %q in Secret %q is not an API key: it has spaces, control characters or non-ASCII characters in it", field, name, ref.Name)
 	}

@@ -1,4 +1,4 @@
-package credentials
+package operatorkey
 
 import (
 	"cmp"
@@ -13,14 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-)
-
-const (
-	// writeFor is how long a reconcile tries to store a key that exists nowhere else, also while
-	// the process ends.
-	writeFor = 20 * time.Second
-	// storeRetry is the time until the next reconcile tries it.
-	storeRetry = 10 * time.Second
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
 // pendingKey is a new key of the operator that is not in the Secret yet.
@@ -44,7 +37,7 @@ type pendingKey struct {
 func (k *Keeper) replace(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, next *pendingKey) (err error) {
 	next.replaces, next.issuer, next.rotated = ring.key, terdut.Host(server), v1alpha1.Token(server, v1alpha1.AnnotationRotate)
 	k.pending.Store(ring.name, next)
-	_ = wait.PollUntilContextTimeout(context.WithoutCancel(ctx), time.Second, writeFor, true, func(ctx context.Context) (bool, error) { // err says more
+	_ = wait.PollUntilContextTimeout(context.WithoutCancel(ctx), time.Second, secrets.WriteTimeout, true, func(ctx context.Context) (bool, error) { // err says more
 		err = k.store(ctx, w, server, ring, next)
 		return !k.isPending(ring.name), nil
 	})
@@ -68,7 +61,7 @@ func (k *Keeper) isPending(name types.NamespacedName) bool {
 
 func (k *Keeper) explainPending(name types.NamespacedName, err error) error {
 	if k.isPending(name) {
-		return notStored(v1alpha1.ConditionBootstrapped, name.Name, err)
+		return secrets.NotStored(v1alpha1.ConditionBootstrapped, name.Name, err)
 	}
 	return err
 }
@@ -124,15 +117,4 @@ func (r *keyring) endGrace(now time.Time) {
 			r.retiring[i].RevokeAfter = metav1.NewTime(now.Truncate(time.Second))
 		}
 	}
-}
-
-func notStored(condition, secret string, cause error) error {
-	e := status.Waiting(condition, v1alpha1.ReasonApplyFailed,
-		"a new key is only in the operator's memory, because Secret %q cannot be written: %s. The operator tries again: do not restart it until then",
-		secret, status.Shorten(cause.Error())).Because(cause)
-	e.After = storeRetry
-	if status.IsQuota(cause.Error()) {
-		e.Reason = v1alpha1.ReasonQuotaExceeded
-	}
-	return e
 }

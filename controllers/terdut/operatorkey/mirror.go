@@ -1,4 +1,4 @@
-package credentials
+package operatorkey
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -15,6 +16,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
 // maxMirrorNamespaces is the length of the list in the status.
@@ -86,7 +88,7 @@ func (k *Keeper) syncMirrors(ctx context.Context, w *status.Writer, server *v1al
 		return nil, err
 	}
 	for _, one := range surplus {
-		if err = DeleteSecret(ctx, k.Client, one); err != nil {
+		if err = secrets.Delete(ctx, k.Client, one); err != nil {
 			return nil, err
 		}
 	}
@@ -99,7 +101,7 @@ func (k *Keeper) withdraw(ctx context.Context, w *status.Writer, server *v1alpha
 	if len(surplus) == 0 || ring.key == "" || ring.readOnly() {
 		return nil
 	}
-	if slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return keyIn(one) == ring.key }) {
+	if slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return secrets.Key(one) == ring.key }) {
 		return k.renew(ctx, w, server, ring, 0, "a namespace that had a copy of it is not permitted any more")
 	}
 	ring.endGrace(k.Now())
@@ -123,10 +125,10 @@ func copiesOf(ctx context.Context, from client.Reader, server *v1alpha1.TerdutSe
 }
 
 func renderMirror(server *v1alpha1.TerdutServer, ring *keyring, namespace string) *corev1ac.SecretApplyConfiguration {
-	return NewSecret(secretKey(namespace, v1alpha1.MirrorSecretName(server.Name, server.Namespace))).
+	return secrets.New(types.NamespacedName{Namespace: namespace, Name: v1alpha1.MirrorSecretName(server.Name, server.Namespace)}).
 		WithLabels(map[string]string{v1alpha1.LabelCredentials: v1alpha1.CredentialsMirror}).
 		WithAnnotations(map[string]string{v1alpha1.AnnotationMirrorOf: client.ObjectKeyFromObject(server).String()}).
-		WithData(addresses(server, ring.key))
+		WithData(secrets.APIKeyData(server, ring.key))
 }
 
 // mirror writes the copy of one namespace, and returns it or nil. What a tenant can prevent is

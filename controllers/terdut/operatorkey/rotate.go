@@ -1,4 +1,4 @@
-package credentials
+package operatorkey
 
 import (
 	"cmp"
@@ -8,11 +8,13 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -31,17 +33,9 @@ func (k *Keeper) rotate(ctx context.Context, w *status.Writer, server *v1alpha1.
 	}
 	var grace time.Duration
 	if c := server.Spec.Credentials; c != nil {
-		grace = GracePeriod(c.GracePeriod, 0)
+		grace = secrets.GracePeriod(c.GracePeriod, 0)
 	}
 	return k.renew(ctx, w, server, ring, grace, reason)
-}
-
-// GracePeriod returns the duration in a field, or the default if it is not set.
-func GracePeriod(field *v1alpha1.Grace, otherwise time.Duration) time.Duration {
-	if d, err := time.ParseDuration(string(ptr.Deref(field, ""))); err == nil {
-		return d
-	}
-	return otherwise
 }
 
 // renew replaces the key in a Secret that was read live.
@@ -139,7 +133,7 @@ func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1
 		return err
 	}
 	k.copies.Delete(ring.name)
-	if err := DeleteSecret(ctx, k.Client, ring.live); err != nil {
+	if err := secrets.Delete(ctx, k.Client, ring.live); err != nil {
 		return err
 	}
 	w.Event(v1alpha1.EventRevoked, "revoked the operator's key (ID %d)", ring.id)
@@ -148,7 +142,7 @@ func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1
 
 // Forget drops what is known of a TerdutServer that was deleted.
 func (k *Keeper) Forget(namespace, server string) {
-	name := secretKey(namespace, v1alpha1.CredentialsSecretName(server))
+	name := types.NamespacedName{Namespace: namespace, Name: v1alpha1.CredentialsSecretName(server)}
 	k.copies.Delete(name)
 	k.pending.Delete(name)
 }

@@ -1,4 +1,4 @@
-package credentials
+package operatorkey
 
 import (
 	"cmp"
@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"strconv"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -19,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
 const (
@@ -82,7 +82,7 @@ type keyring struct {
 }
 
 func keyringName(server *v1alpha1.TerdutServer) types.NamespacedName {
-	return secretKey(server.Namespace, v1alpha1.CredentialsSecretName(server.Name))
+	return types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.CredentialsSecretName(server.Name)}
 }
 
 // parseKeyring returns the content of a Secret, which may be nil.
@@ -95,7 +95,7 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 		name: keyringName(server), live: secret,
 		apiKey: apiKey{
 			key: string(secret.Data[v1alpha1.KeyKey]), source: a[sourceAnnotation],
-			id: parseID(a[keyIDAnnotation]), owner: parseID(a[ownerAnnotation]), account: parseID(a[accountAnnotation]),
+			id: secrets.ParseID(a[keyIDAnnotation]), owner: secrets.ParseID(a[ownerAnnotation]), account: secrets.ParseID(a[accountAnnotation]),
 		},
 		issuer: a[v1alpha1.AnnotationIssuer], issued: a[issuedAnnotation], rotated: a[rotatedAnnotation], previous: string(secret.Data[previousKey]),
 		attempt: a[attemptAnnotation], answer: string(secret.Data[answerKey]), problem: a[problemAnnotation],
@@ -113,7 +113,7 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 // render returns the Secret.
 func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 	annotations := map[string]string{
-		sourceAnnotation: r.source, keyIDAnnotation: formatID(r.id), ownerAnnotation: formatID(r.owner), accountAnnotation: formatID(r.account),
+		sourceAnnotation: r.source, keyIDAnnotation: secrets.FormatID(r.id), ownerAnnotation: secrets.FormatID(r.owner), accountAnnotation: secrets.FormatID(r.account),
 		v1alpha1.AnnotationIssuer: r.issuer, issuedAnnotation: r.issued, rotatedAnnotation: r.rotated, attemptAnnotation: r.attempt, problemAnnotation: r.problem,
 	}
 	if raw, err := json.Marshal(r.retiring); err == nil && len(r.retiring) > 0 {
@@ -122,7 +122,7 @@ func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 	data := map[string][]byte{v1alpha1.KeyKey: []byte(r.key), previousKey: []byte(r.previous), answerKey: []byte(r.answer)}
 	maps.DeleteFunc(annotations, func(_, value string) bool { return value == "" })
 	maps.DeleteFunc(data, func(_ string, value []byte) bool { return len(value) == 0 })
-	return NewSecret(r.name).WithAnnotations(annotations).WithData(data)
+	return secrets.New(r.name).WithAnnotations(annotations).WithData(data)
 }
 
 // isFor reports whether the keys may be sent to the host that the server has now.
@@ -139,9 +139,9 @@ func (r *keyring) readOnly() bool {
 // read returns the operator's keys, from the cache or live. A Secret that does not exist is
 // returned empty, and one that disappeared is created again.
 func (k *Keeper) read(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) (*keyring, error) {
-	secret, err := ReadSecret(ctx, keyringName(server), k.Client)
-	if err == nil && keyIn(secret) == "" {
-		secret, err = ReadSecret(ctx, keyringName(server), k.Live)
+	secret, err := secrets.Read(ctx, keyringName(server), k.Client)
+	if err == nil && secrets.Key(secret) == "" {
+		secret, err = secrets.Read(ctx, keyringName(server), k.Live)
 	}
 	if err != nil {
 		return nil, err
@@ -164,7 +164,7 @@ func (k *Keeper) read(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 
 // refresh reads the keys live, in place. They stay as they are if the Secret does not exist.
 func (k *Keeper) refresh(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) error {
-	secret, err := ReadSecret(ctx, ring.name, k.Live)
+	secret, err := secrets.Read(ctx, ring.name, k.Live)
 	switch {
 	case secret != nil:
 		*ring = *k.remember(server, secret)
@@ -176,7 +176,7 @@ func (k *Keeper) refresh(ctx context.Context, server *v1alpha1.TerdutServer, rin
 
 // remember keeps a copy of a Secret with a key, and returns its content.
 func (k *Keeper) remember(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring {
-	if keyIn(secret) != "" {
+	if secrets.Key(secret) != "" {
 		k.copies.Store(keyringName(server), secret)
 	}
 	return parseKeyring(server, secret)
@@ -209,20 +209,4 @@ func (k *Keeper) Restore(ctx context.Context, w *status.Writer, server *v1alpha1
 		return err
 	}
 	return k.migrate(ctx, server, ring)
-}
-
-// parseID returns 0 for what is not an ID.
-func parseID(text string) int64 {
-	id, err := strconv.ParseInt(text, 10, 64)
-	if err != nil {
-		return 0
-	}
-	return id
-}
-
-func formatID(id int64) string {
-	if id == 0 {
-		return ""
-	}
-	return strconv.FormatInt(id, 10)
 }

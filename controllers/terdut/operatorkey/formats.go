@@ -1,24 +1,22 @@
 // This file reads what the formats 0.1 and 0.2 have stored.
 
 //nolint:staticcheck // it reads what is deprecated
-package credentials
+package operatorkey
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
 // revokeAnnotation is the ID of the one retiring key of format 0.2.
@@ -33,13 +31,13 @@ func ownedByServer(secret *corev1.Secret) bool {
 // convertKeyring completes a keyring that was parsed from the Secret of an earlier release.
 func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 	annotations := ring.live.Annotations
-	if id := parseID(annotations[revokeAnnotation]); id != 0 {
+	if id := secrets.ParseID(annotations[revokeAnnotation]); id != 0 {
 		ring.retiring = append(ring.retiring, (&apiKey{id: id, owner: ring.owner, account: ring.account}).retire(ring.live.CreationTimestamp.Time))
 	}
 	if ring.issuer != "" || ring.source == "" { // only 0.1 wrote the one without the other
 		return
 	}
-	ring.owner = parseID(annotations[v1alpha1.AnnotationUserID])
+	ring.owner = secrets.ParseID(annotations[v1alpha1.AnnotationUserID])
 	if annotations[v1alpha1.AnnotationServiceAccount] == "true" {
 		ring.owner, ring.account = 0, ring.owner
 	}
@@ -65,7 +63,7 @@ func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 func (k *Keeper) migrate(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) error {
 	var obsolete []*corev1.Secret
 	for _, name := range []string{v1alpha1.NextCredentialsSecretName(server.Name), v1alpha1.DatabaseHMACSecretName(server.Name)} {
-		secret, err := ReadSecret(ctx, secretKey(server.Namespace, name), k.Client)
+		secret, err := secrets.Read(ctx, types.NamespacedName{Namespace: server.Namespace, Name: name}, k.Client)
 		if err != nil {
 			return err
 		}
@@ -83,7 +81,7 @@ func (k *Keeper) migrate(ctx context.Context, server *v1alpha1.TerdutServer, rin
 				return fmt.Errorf("remove the finalizer of Secret %s/%s: %w", secret.Namespace, secret.Name, err)
 			}
 		}
-		if err := DeleteSecret(ctx, k.Client, secret); err != nil {
+		if err := secrets.Delete(ctx, k.Client, secret); err != nil {
 			return err
 		}
 	}
@@ -98,26 +96,4 @@ func (r *keyring) retireUnfinished(next *keyring, now time.Time) {
 	if next.id != 0 {
 		r.retiring = append(r.retiring, next.retire(now))
 	}
-}
-
-// keyOwnerOfFormat01 returns ID and time of creation from the Secret of a source or a team.
-func keyOwnerOfFormat01(secret *corev1.Secret) (id, created string) {
-	a := secret.Annotations
-	return cmp.Or(a[v1alpha1.AnnotationIntegrationID], a[v1alpha1.AnnotationUserID]), a[v1alpha1.AnnotationIntegrationCreatedAt]
-}
-
-// isAccountOfFormat01 reports whether a service account has the name that 0.1 gave that of a team.
-// It ends with a part of the UID, which a restore changes.
-func isAccountOfFormat01(team *v1alpha1.TerdutTeam, account *terdutapi.ServiceAccount) bool {
-	if ptr.Deref(account.TeamID, 0) != teamID(team) {
-		return false
-	}
-	stem := team.Namespace + "." + team.Name
-	uid, found := strings.CutPrefix(account.Name, stem[:min(len(stem), 40)]+"-terdut-")
-	return found && len(uid) == 8
-}
-
-// IsWebhookOfFormat01 reports whether 0.1 has written the key of an integration into a Secret.
-func IsWebhookOfFormat01(secret *corev1.Secret) bool {
-	return secret.Annotations[v1alpha1.AnnotationIntegrationID] != ""
 }

@@ -1,12 +1,10 @@
-package credentials
+package team
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -22,36 +20,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 // maxKeyLength is far more than a key has, and less than a server accepts in a header.
 const maxKeyLength = 1024
 
-// TeamKeys keeps the API keys of teams: each reaches one team, and is in a Secret beside its
+// Keys keeps the API keys of teams: each reaches one team, and is in a Secret beside its
 // TerdutTeam.
-type TeamKeys struct {
-	*Outbox
+type Keys struct {
+	*secrets.Outbox
 	Access *access.Resolver
 	// Unlabeled reads the cached metadata of all Secrets.
 	Unlabeled client.Reader
-}
-
-// SpecMode returns the credentials mode that a server asks for.
-func SpecMode(server *v1alpha1.TerdutServer) v1alpha1.CredentialsMode {
-	return cmp.Or(ptr.Deref(server.Spec.Credentials, v1alpha1.ServerCredentials{}).Mode, v1alpha1.CredentialsAuto)
-}
-
-// Mode returns what the namespaces of teams get. It is never Auto.
-func Mode(ctx context.Context, at *terdut.Server) (v1alpha1.CredentialsMode, error) {
-	if mode := SpecMode(at.Object); mode != v1alpha1.CredentialsAuto {
-		return mode, nil
-	}
-	accounts, err := at.ServiceAccounts(ctx, false)
-	if err != nil || accounts == nil {
-		return v1alpha1.CredentialsOperatorOnly, err
-	}
-	return v1alpha1.CredentialsScoped, nil
 }
 
 // teamID returns the ID that a TerdutTeam has recorded, or -1.
@@ -69,15 +52,15 @@ func accountName(team *v1alpha1.TerdutTeam) string {
 }
 
 func teamSecretName(team *v1alpha1.TerdutTeam) types.NamespacedName {
-	return secretKey(team.Namespace, v1alpha1.TeamCredentialsSecretName(team.Name))
+	return types.NamespacedName{Namespace: team.Namespace, Name: v1alpha1.TeamCredentialsSecretName(team.Name)}
 }
 
 // Ensure keeps the key of a team if the mode of the server is Scoped, and removes it in every
 // other mode. isNew says that this reconcile has created and recorded the team.
-func (k TeamKeys) Ensure(
+func (k Keys) Ensure(
 	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, isNew bool,
 ) ([]metav1.Condition, error) {
-	mode, err := Mode(ctx, at)
+	mode, err := access.EffectiveMode(ctx, at)
 	switch {
 	case err != nil:
 	case mode == v1alpha1.CredentialsScoped:
@@ -99,14 +82,14 @@ func (k TeamKeys) Ensure(
 
 // MayHaveKey reports whether there is any sign of a key. The Secret alone is not enough: a
 // tenant can delete it.
-func (k TeamKeys) MayHaveKey(ctx context.Context, team *v1alpha1.TerdutTeam) bool {
-	secret, err := ReadSecret(ctx, teamSecretName(team), k.Client)
+func (k Keys) MayHaveKey(ctx context.Context, team *v1alpha1.TerdutTeam) bool {
+	secret, err := secrets.Read(ctx, teamSecretName(team), k.Client)
 	return err != nil || isTeamSecret(secret, team) || team.Status.Credentials != nil ||
 		meta.FindStatusCondition(team.Status.Conditions, v1alpha1.ConditionCredentialsReady) != nil
 }
 
 // issue creates service account and Secret if one of them is missing, or the key is rejected.
-func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, isNew bool) error {
+func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, isNew bool) error {
 	if err := k.Flush(ctx, team); err != nil {
 		return err
 	}
@@ -125,19 +108,19 @@ func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Te
 	}
 	var secret *corev1.Secret
 	for _, from := range []client.Reader{k.Client, k.Live} { // the cache may lag behind
-		if secret, err = ReadSecret(ctx, teamSecretName(team), from); err != nil {
+		if secret, err = secrets.Read(ctx, teamSecretName(team), from); err != nil {
 			return err
 		}
-		i := slices.IndexFunc(accounts, func(a terdutapi.ServiceAccount) bool { return KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) })
+		i := slices.IndexFunc(accounts, func(a terdutapi.ServiceAccount) bool { return secrets.KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) })
 		if i < 0 || !isTeamSecret(secret, team) {
 			continue
 		}
-		switch rejected, tryErr := k.isRejected(ctx, w, at, keyIn(secret)); {
+		switch rejected, tryErr := k.isRejected(ctx, w, at, secrets.Key(secret)); {
 		case tryErr != nil:
 			return tryErr
 		case !rejected:
 			team.Status.Credentials = &v1alpha1.TeamCredentials{SecretName: secret.Name, Account: accounts[i].Name, AccountID: accounts[i].ID}
-			_, err = k.Write(ctx, secret, renderTeamKey(team, at.Object, KeyOwnerOf(secret), keyIn(secret)))
+			_, err = k.Write(ctx, secret, renderTeamKey(team, at.Object, secrets.KeyOwnerOf(secret), secrets.Key(secret)))
 			return err
 		}
 	}
@@ -151,12 +134,12 @@ func (k TeamKeys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Te
 
 // isRejected reports whether the server rejects the key of a team. Only a forced reconcile asks: no shared list
 // shows keys, so each team would need a call at each resync.
-func (k TeamKeys) isRejected(ctx context.Context, w *status.Writer, at *terdut.Server, key string) (bool, error) {
+func (k Keys) isRejected(ctx context.Context, w *status.Writer, at *terdut.Server, key string) (bool, error) {
 	if !w.Forced() {
 		return false, nil
 	}
 	// A tenant can write the Secret, and a request that cannot be sent counts against the server's circuit breaker.
-	if len(key) > maxKeyLength || strings.ContainsFunc(key, func(r rune) bool { return r <= ' ' || r > '~' }) {
+	if len(key) > maxKeyLength || secrets.IsMalformed(key) {
 		return true, nil
 	}
 	api, err := k.Access.Servers.With(ctx, at.Object, key)
@@ -173,13 +156,13 @@ func (k TeamKeys) isRejected(ctx context.Context, w *status.Writer, at *terdut.S
 }
 
 // isNameFree reports whether the cache knows no Secret of a name. If it lags behind, the creation is refused and overwrites nothing.
-func (k TeamKeys) isNameFree(ctx context.Context, name types.NamespacedName) bool {
+func (k Keys) isNameFree(ctx context.Context, name types.NamespacedName) bool {
 	secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
 	return apierrors.IsNotFound(k.Unlabeled.Get(ctx, name, secret))
 }
 
 // confirm returns an error if a key may be missing on purpose, and the cache does not show why.
-func (k TeamKeys) confirm(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer) error {
+func (k Keys) confirm(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer) error {
 	if err := k.Access.ConfirmConsent(ctx, team, server); err != nil {
 		return err
 	}
@@ -187,7 +170,7 @@ func (k TeamKeys) confirm(ctx context.Context, w *status.Writer, team *v1alpha1.
 }
 
 // replace creates the service account anew: its key is in the answer to the creation only.
-func (k TeamKeys) replace(
+func (k Keys) replace(
 	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server,
 	old []terdutapi.ServiceAccount, secret *corev1.Secret, isNew bool,
 ) error {
@@ -213,11 +196,11 @@ func (k TeamKeys) replace(
 		w.Warning(v1alpha1.EventRotated, "the team's key was lost or revoked: Secret %q gets a new one", teamSecretName(team).Name)
 	}
 	team.Status.Credentials = &v1alpha1.TeamCredentials{SecretName: teamSecretName(team).Name, Account: made.Name, AccountID: made.ID}
-	return k.WriteKey(ctx, team, secret, renderTeamKey(team, at.Object, KeyOwner{ID: made.ID, CreatedAt: made.CreatedAt}, made.Key.Key))
+	return k.WriteKey(ctx, team, secret, renderTeamKey(team, at.Object, secrets.KeyOwner{ID: made.ID, CreatedAt: made.CreatedAt}, made.Key.Key))
 }
 
 // Revoke revokes the key of a team and deletes its Secret.
-func (k TeamKeys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
+func (k Keys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
 	k.Forget(client.ObjectKeyFromObject(team))
 	all, err := at.ServiceAccounts(ctx, true)
 	if err != nil {
@@ -230,9 +213,9 @@ func (k TeamKeys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.T
 	if len(accounts) > 0 && !w.Deleting() {
 		w.Event(v1alpha1.EventRevoked, "revoked the team's key in Secret %q", teamSecretName(team).Name)
 	}
-	secret, err := ReadSecret(ctx, teamSecretName(team), k.Client)
+	secret, err := secrets.Read(ctx, teamSecretName(team), k.Client)
 	if isTeamSecret(secret, team) {
-		err = DeleteSecret(ctx, k.Client, secret)
+		err = secrets.Delete(ctx, k.Client, secret)
 	}
 	if err == nil {
 		team.Status.Credentials = nil
@@ -242,8 +225,8 @@ func (k TeamKeys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.T
 }
 
 // RevokeOwn revokes the key of a TerdutTeam that has handed its team over. An account that it has not recorded is its successor's.
-func (k TeamKeys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
-	secret, err := ReadSecret(ctx, teamSecretName(team), k.Client)
+func (k Keys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
+	secret, err := secrets.Read(ctx, teamSecretName(team), k.Client)
 	if err != nil {
 		return err
 	}
@@ -253,7 +236,7 @@ func (k TeamKeys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *
 	}
 	recorded := ptr.Deref(team.Status.Credentials, v1alpha1.TeamCredentials{}).AccountID
 	return deleteAccounts(ctx, at, slices.DeleteFunc(accountsOf(team, all), func(a terdutapi.ServiceAccount) bool {
-		return a.ID != recorded && !KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) && !isAccountOfFormat01(team, &a)
+		return a.ID != recorded && !secrets.KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) && !isAccountOfFormat01(team, &a)
 	}))
 }
 
@@ -284,19 +267,10 @@ func isTeamSecret(secret *corev1.Secret, team *v1alpha1.TerdutTeam) bool {
 		metav1.GetControllerOf(secret) == nil && secret.Labels[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam)
 }
 
-func renderTeamKey(team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer, account KeyOwner, key string) *corev1ac.SecretApplyConfiguration {
-	return NewSecret(teamSecretName(team)).
+func renderTeamKey(team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer, account secrets.KeyOwner, key string) *corev1ac.SecretApplyConfiguration {
+	return secrets.New(teamSecretName(team)).
 		WithLabels(map[string]string{v1alpha1.LabelCredentials: v1alpha1.CredentialsOfTeam}).
 		WithAnnotations(account.Annotations()).
 		WithOwnerReferences(apply.ControllerRef(team, v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"))).
-		WithData(addresses(server, key))
-}
-
-// addresses is the content of a Secret for the tools of tenants.
-func addresses(server *v1alpha1.TerdutServer, key string) map[string][]byte {
-	return map[string][]byte{
-		v1alpha1.KeyKey:         []byte(key),
-		v1alpha1.URLKey:         []byte(terdut.PublicURL(server)),
-		v1alpha1.InternalURLKey: []byte(terdut.BaseURL(server)),
-	}
+		WithData(secrets.APIKeyData(server, key))
 }

@@ -1,4 +1,4 @@
-package credentials_test
+package operatorkey_test
 
 import (
 	"context"
@@ -18,7 +18,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/credentials"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	kube "git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
@@ -42,7 +42,7 @@ type world struct {
 	api, live client.Client
 	server    *refserver.Server
 	spec      *v1alpha1.TerdutServer
-	keeper    *credentials.Keeper
+	keeper    *operatorkey.Keeper
 
 	// writes are the numbers of the calls that change something.
 	writes         []int
@@ -133,7 +133,7 @@ func (w *world) settle() string {
 	for range 4 {
 		if w.keeper == nil {
 			servers := terdut.New(terdut.Options{Reader: w.live, Live: w.live, Resync: time.Minute, Transport: w, Now: time.Now})
-			w.keeper = &credentials.Keeper{Client: w.live, Live: w.live, Servers: servers, Now: time.Now}
+			w.keeper = &operatorkey.Keeper{Client: w.live, Live: w.live, Servers: servers, Now: time.Now}
 		}
 		reporter := &status.Reporter{Client: w.live, Live: w.live, Recorder: &events.FakeRecorder{}, Resync: time.Minute, Domain: v1alpha1.Domain, Now: time.Now}
 		writer := reporter.For(w.spec)

@@ -1,4 +1,4 @@
-package credentials
+package server
 
 import (
 	"context"
@@ -14,33 +14,34 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// doneAnnotation stands on the Secret of the first user when the password is set. From
-// then on neither is touched again.
+// doneAnnotation marks the first user's Secret once the password is set. The operator then leaves the user and the Secret alone.
 const doneAnnotation = v1alpha1.Domain + "/done"
 
-// FirstUser creates spec.bootstrap.firstUser with a random password, so that somebody can
+// ensureFirstUser creates spec.bootstrap.firstUser with a random password, so that somebody can
 // sign in to a new server. If the server has other users, nothing is done.
-func (k *Keeper) FirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
+func (r *Reconciler) ensureFirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	if server.Spec.Bootstrap == nil || server.Spec.Bootstrap.FirstUser == nil {
 		return nil
 	}
-	secret, err := ReadSecret(ctx, firstUserKey(server), k.Client, k.Live)
+	secret, err := secrets.Read(ctx, firstUserKey(server), r.Client, r.Live)
 	if err != nil {
 		return err
 	}
 	if secret != nil && secret.Annotations[doneAnnotation] != "" {
-		_, err = k.writeFirstUser(ctx, server, secret, true) // no request, unless an earlier release has written it
+		_, err = r.writeFirstUser(ctx, server, secret, true) // no request, unless an earlier release has written it
 		return err
 	}
-	return k.createFirstUser(ctx, w, server, secret)
+	return r.createFirstUser(ctx, w, server, secret)
 }
 
-func (k *Keeper) createFirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
+// createFirstUser stores a password before it creates the user, so that a crash cannot lose it. secret may be nil.
+func (r *Reconciler) createFirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
 	first := server.Spec.Bootstrap.FirstUser
-	at, err := k.Servers.For(ctx, server)
+	at, err := r.Servers.For(ctx, server)
 	if err != nil {
 		return err
 	}
@@ -53,31 +54,31 @@ func (k *Keeper) createFirstUser(ctx context.Context, w *status.Writer, server *
 	case others, id != 0 && secret == nil: // people manage the users themselves
 		return nil
 	case secret == nil:
-		if secret, err = k.writeFirstUser(ctx, server, nil, false); err != nil {
+		if secret, err = r.writeFirstUser(ctx, server, nil, false); err != nil {
 			return err
 		}
 	}
-	return k.signIn(ctx, w, at, secret, first, id)
+	return r.setPassword(ctx, w, at, secret, first, id)
 }
 
 func firstUserKey(server *v1alpha1.TerdutServer) types.NamespacedName {
-	return secretKey(server.Namespace, v1alpha1.FirstUserSecretName(server.Name))
+	return types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.FirstUserSecretName(server.Name)}
 }
 
 // writeFirstUser applies the Secret with name and password.
-func (k *Keeper) writeFirstUser(ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done bool) (*corev1.Secret, error) {
+func (r *Reconciler) writeFirstUser(ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done bool) (*corev1.Secret, error) {
 	data := map[string][]byte{"username": []byte(server.Spec.Bootstrap.FirstUser.Username), "password": []byte(rand.Text())}
 	if live != nil {
 		data = live.Data
 	}
-	want := NewSecret(firstUserKey(server)).WithData(data)
+	want := secrets.New(firstUserKey(server)).WithData(data)
 	if done {
 		want.WithAnnotations(map[string]string{doneAnnotation: "true"})
 	}
 	if live != nil && metav1.GetControllerOf(live) != nil { // another tool provides the password
 		want.Labels, want.Data = nil, nil
 	}
-	return apply.Secret(ctx, k.Client, live, want)
+	return apply.Secret(ctx, r.Client, live, want)
 }
 
 // findUser returns the ID of a user, or 0, and whether the server has any other user that
@@ -95,8 +96,8 @@ func findUser(users []terdutapi.User, name string) (id int64, others bool) {
 	return id, others
 }
 
-// signIn creates the user, sets the password, and marks the Secret as done.
-func (k *Keeper) signIn(ctx context.Context, w *status.Writer, at *terdut.Server, secret *corev1.Secret, first *v1alpha1.FirstUser, id int64) error {
+// setPassword creates the user if id is 0, sets the password, and marks the Secret as done.
+func (r *Reconciler) setPassword(ctx context.Context, w *status.Writer, at *terdut.Server, secret *corev1.Secret, first *v1alpha1.FirstUser, id int64) error {
 	if id == 0 {
 		user, err := at.API().CreateUser(ctx, first.Username, first.Email)
 		if err != nil {
@@ -112,7 +113,7 @@ func (k *Keeper) signIn(ctx context.Context, w *status.Writer, at *terdut.Server
 	if err != nil {
 		return terdut.Explain(err, fmt.Sprintf("set the password of user %q", first.Username))
 	}
-	if _, err = k.writeFirstUser(ctx, at.Object, secret, true); err != nil {
+	if _, err = r.writeFirstUser(ctx, at.Object, secret, true); err != nil {
 		return err
 	}
 	w.Event(v1alpha1.EventCreated, "created user %q; the password is in Secret %q", first.Username, secret.Name)

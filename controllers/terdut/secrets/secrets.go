@@ -1,0 +1,42 @@
+// Package secrets keeps keys in Secrets. A terdut-server shows a key only once, so a key that is not stored is lost.
+package secrets
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+// New returns the configuration of an empty Secret with the operator's label.
+func New(name types.NamespacedName) *corev1ac.SecretApplyConfiguration {
+	return corev1ac.Secret(name.Name, name.Namespace).WithLabels(map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
+}
+
+// Read returns a Secret from the first reader that has it, or nil.
+func Read(ctx context.Context, name types.NamespacedName, from ...client.Reader) (*corev1.Secret, error) {
+	for _, reader := range from {
+		secret := &corev1.Secret{}
+		switch err := reader.Get(ctx, name, secret); {
+		case err == nil:
+			return secret, nil
+		case !apierrors.IsNotFound(err):
+			return nil, fmt.Errorf("read Secret %s: %w", name, err)
+		}
+	}
+	return nil, nil
+}
+
+// Delete deletes a Secret, unless it was replaced by another with the same name.
+func Delete(ctx context.Context, c client.Client, secret *corev1.Secret) error {
+	if err := c.Delete(ctx, secret, client.Preconditions{UID: &secret.UID}); client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("delete Secret %s/%s: %w", secret.Namespace, secret.Name, err)
+	}
+	return nil
+}
