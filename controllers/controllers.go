@@ -55,7 +55,9 @@ import (
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/deadman"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/escalation"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/team"
@@ -155,44 +157,41 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 }
 
 func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {
-	if err := errors.Join(access.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests), export(access.Released)); err != nil {
+	if err := errors.Join(record.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests), export(lifecycle.Released)); err != nil {
 		return err
 	}
-	c, live := mgr.GetClient(), mgr.GetAPIReader()
-	servers := terdut.New(terdut.Options{
-		Reader: c, Live: live, Resync: o.Resync, QPS: o.ServerQPS, Burst: o.ServerBurst, Now: o.Now,
-		Failures: o.ServerFailures, ProbePause: o.ServerProbePause,
-		Proxy: o.Proxy, APIServers: apiServers(mgr.GetConfig()), AllowLoopback: o.AllowLoopback, Transport: o.Transport,
-	})
-	resolver := &access.Resolver{Client: c, Live: live, Servers: servers, Scope: o.Namespaces}
-	keys := &operatorkey.Keeper{Client: c, Live: resolver.Scope.Reader(live), Servers: servers, Now: o.Now}
 	reporter, err := newReporter(mgr, o, v1alpha1.ManagedBy, v1alpha1.Domain)
 	if err != nil {
 		return err
 	}
-	applier := &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now}
+	c, live := mgr.GetClient(), mgr.GetAPIReader()
+	clients := terdut.New(terdut.Options{
+		Reader: c, Live: live, Resync: o.Resync, QPS: o.ServerQPS, Burst: o.ServerBurst, Now: o.Now,
+		Failures: o.ServerFailures, ProbePause: o.ServerProbePause,
+		Proxy: o.Proxy, APIServers: apiServers(mgr.GetConfig()), AllowLoopback: o.AllowLoopback, Transport: o.Transport,
+	})
+	resolver := &access.Resolver{Cache: c, Live: live, Servers: clients, Scope: o.Namespaces}
+	watches := &lifecycle.Watches{Cache: c, Scope: o.Namespaces}
 
-	installs := &server.Reconciler{Client: c, Live: live, Applier: applier, Access: resolver, Servers: servers, Keys: keys, Status: reporter, DefaultGateway: o.DefaultGateway}
-	if err = installs.SetupWithManager(ctx, mgr, allSecrets); err != nil {
-		return err
+	servers := &server.Reconciler{
+		Client: c, Live: live, Access: resolver, Servers: clients, Teams: watches, Status: reporter, DefaultGateway: o.DefaultGateway,
+		Applier: &apply.Applier{Client: c, Live: live, Resync: o.Resync, Now: o.Now},
+		Keys:    &operatorkey.Keeper{Client: c, Live: resolver.Scope.Reader(live), Servers: clients, Now: o.Now},
 	}
-	outbox := func(condition string) *secrets.Outbox {
-		return &secrets.Outbox{Client: c, Live: live, Condition: condition}
-	}
-	teamKeys := team.Keys{
-		Access: resolver, Outbox: outbox(v1alpha1.ConditionCredentialsReady), Unlabeled: cmp.Or[client.Reader](o.Unlabeled, allSecrets),
-	}
-	for _, r := range []interface{ SetupWithManager(ctrl.Manager) error }{
-		&team.Reconciler{Client: c, Access: resolver, Keys: teamKeys, Status: reporter},
-		&escalation.Reconciler{Client: c, Access: resolver, Status: reporter},
-		&deadman.Reconciler{Client: c, Access: resolver, Status: reporter},
-		&alertsource.Reconciler{Client: c, Live: live, Access: resolver, Secrets: outbox(v1alpha1.ConditionSynced), Status: reporter},
-	} {
-		if err = r.SetupWithManager(mgr); err != nil {
-			return err
-		}
-	}
-	return nil
+	teams := &team.Reconciler{Access: resolver, Status: reporter, Keys: team.Keys{
+		Outbox: &secrets.Outbox{Client: c, Live: live, Condition: v1alpha1.ConditionCredentialsReady},
+		Access: resolver, Unlabeled: cmp.Or[client.Reader](o.Unlabeled, allSecrets),
+	}}
+	rules := &escalation.Kind{}
+	switches := &deadman.Kind{}
+	sources := &alertsource.Kind{Secrets: &secrets.Outbox{Client: c, Live: live, Condition: v1alpha1.ConditionSynced}}
+	return errors.Join(
+		servers.SetupWithManager(ctx, mgr, allSecrets),
+		watches.ForTeams(mgr).Owns(&corev1.Secret{}).Complete(teams),
+		watches.ForMembers(mgr, rules.New()).Complete(lifecycle.NewReconciler(rules, resolver, reporter)),
+		watches.ForMembers(mgr, switches.New()).Complete(lifecycle.NewReconciler(switches, resolver, reporter)),
+		watches.ForMembers(mgr, sources.New()).Owns(&corev1.Secret{}).Complete(lifecycle.NewReconciler(sources, resolver, reporter)),
+	)
 }
 
 func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {

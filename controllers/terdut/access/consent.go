@@ -10,9 +10,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Allowed reports whether TerdutTeams of a namespace may refer to a server. The labels of
-// the namespace count only if NeedsLabels says so.
-func Allowed(namespace string, server *v1alpha1.TerdutServer, namespaceLabels map[string]string) bool {
+// isAllowed reports whether TerdutTeams of a namespace may refer to a server. The labels of
+// the namespace count only if needsLabels says so.
+func isAllowed(namespace string, server *v1alpha1.TerdutServer, namespaceLabels map[string]string) bool {
 	if namespace == server.Namespace {
 		return true
 	}
@@ -39,8 +39,8 @@ func CheckSelector(server *v1alpha1.TerdutServer) error {
 	return nil
 }
 
-// NeedsLabels reports whether Allowed looks at the labels of the namespace.
-func NeedsLabels(namespace string, server *v1alpha1.TerdutServer) bool {
+// needsLabels reports whether isAllowed looks at the labels of the namespace.
+func needsLabels(namespace string, server *v1alpha1.TerdutServer) bool {
 	return namespace != server.Namespace && server.Spec.AllowedTeams.Namespaces.From == v1alpha1.FromSelector
 }
 

@@ -1,27 +1,24 @@
-// Package alertsource reconciles TerdutAlertSources: each is an integration of its team. The
-// server shows the key of an integration once, in the answer to its creation; the operator
-// keeps it in a Secret.
+// Package alertsource keeps an integration of a team as its TerdutAlertSource asks. The server shows the key of an integration
+// only when it is created, and the operator keeps it in a Secret.
 package alertsource
 
 import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/paging"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
@@ -33,197 +30,163 @@ import (
 // defaultGrace is how long a key works after it was replaced, unless the spec says it.
 const defaultGrace = time.Hour
 
-// Reconciler reconciles TerdutAlertSources. All fields are required.
-type Reconciler struct {
-	Client  client.Client
-	Live    client.Reader
-	Access  *access.Resolver
+// Kind is the lifecycle.Kind of TerdutAlertSources. Secrets is required.
+type Kind struct {
 	Secrets *secrets.Outbox
-	Status  *status.Reporter
 }
 
-// SetupWithManager adds the controller to the manager.
-func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
-	return r.Access.Controller(mgr, &v1alpha1.TerdutAlertSource{}, &v1alpha1.TerdutAlertSourceList{}).Owns(&corev1.Secret{}).Complete(r)
+// New implements lifecycle.Kind.
+func (*Kind) New() *v1alpha1.TerdutAlertSource { return &v1alpha1.TerdutAlertSource{} }
+
+// Prepare stores a key that an earlier reconcile could not, and tells the source's Application whether the team can page.
+func (k *Kind) Prepare(ctx context.Context, w *status.Writer, source *v1alpha1.TerdutAlertSource) error {
+	if err := k.Secrets.Flush(ctx, source); err != nil {
+		return err
+	}
+	return paging.CopyToSource(ctx, w, source)
 }
 
-// Reconcile implements reconcile.Reconciler.
-func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	source := &v1alpha1.TerdutAlertSource{}
-	if err := r.Client.Get(ctx, req.NamespacedName, source); err != nil {
-		if apierrors.IsNotFound(err) {
-			r.Secrets.Forget(req.NamespacedName)
-		}
-		return ctrl.Result{}, client.IgnoreNotFound(err)
-	}
-	w := r.Status.For(source)
-	w.Requires(v1alpha1.ConditionReferencesResolved, v1alpha1.ConditionSynced)
-	if err := r.Access.Migrate(ctx, w, source); err != nil {
-		return w.Finish(ctx, err)
-	}
-	references := func(ctx context.Context) (*access.Target, error) {
-		return r.Access.OfTeam(ctx, source.Namespace, source.Spec.TeamRef.Name)
-	}
-	deleteFormer := func(ctx context.Context, at *access.Target, former remote.Record) error {
-		return remote.DeleteRecorded(ctx, w, r.kind(w, source, at), former)
-	}
-	if w.Deleting() {
-		if err := r.Access.FinalizeFormer(ctx, w, source, deleteFormer); err != nil {
-			return w.Finish(ctx, err)
-		}
-		return w.Finish(ctx, r.Access.Finalize(ctx, w, source, references, func(ctx context.Context, at *access.Target) error {
-			return r.kind(w, source, at).cleanUp(ctx)
-		}))
-	}
-	if err := r.Secrets.Flush(ctx, source); err != nil {
-		return w.Finish(ctx, err)
-	}
-	if err := r.repeatCannotPage(ctx, w, source); err != nil {
-		return w.Finish(ctx, err)
-	}
-	if w.Paused() {
-		return w.Pause(ctx)
-	}
-	at, err := references(ctx)
-	if err != nil {
-		return w.Finish(ctx, err)
-	}
-	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
-	k := r.kind(w, source, at)
-	if err = k.sync(ctx); err != nil {
-		return w.Finish(ctx, err, resolved)
-	}
-	k.observeTestAlert(ctx)
-	r.Access.ExpireFormer(ctx, w, source, k.Desired().Grace, deleteFormer)
-	return w.Finish(ctx, nil, resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the integration is on the server, and its key in the Secret"))
+// Forget drops a key that was never stored.
+func (k *Kind) Forget(name types.NamespacedName) { k.Secrets.Forget(name) }
+
+// Member implements lifecycle.Kind.
+func (k *Kind) Member(w *status.Writer, source *v1alpha1.TerdutAlertSource, at *access.Target) lifecycle.Member {
+	recorder := record.Recorder{Resource: source, Place: at.Place(), Cache: w.Client}
+	return &member{Recorder: recorder, outbox: k.Secrets, w: w, source: source, at: at}
 }
 
-// repeatCannotPage copies the condition CannotPage of the team to a source that has a controller, such as an Application,
-// which reads it there. Other sources are not written: an outage would cost a team two writes for each.
-func (r *Reconciler) repeatCannotPage(ctx context.Context, w *status.Writer, source *v1alpha1.TerdutAlertSource) error {
-	if metav1.GetControllerOfNoCopy(source) == nil || access.Recorded(source) == nil {
-		return nil
-	}
-	team := &v1alpha1.TerdutTeam{}
-	err := r.Client.Get(ctx, client.ObjectKey{Namespace: source.Namespace, Name: source.Spec.TeamRef.Name}, team)
-	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read TerdutTeam %s/%s: %w", source.Namespace, source.Spec.TeamRef.Name, err)
-	}
-	if c := access.CannotPage(team); c != nil {
-		return w.SaveConditions(ctx, *c)
-	}
-	meta.RemoveStatusCondition(&source.Status.Conditions, v1alpha1.ConditionCannotPage)
-	return w.Save(ctx)
-}
-
-// kind implements remote.Kind for one TerdutAlertSource.
-type kind struct {
-	access.Record
-	*Reconciler
+// member implements lifecycle.Member and remote.Kind for one TerdutAlertSource.
+type member struct {
+	record.Recorder
+	outbox *secrets.Outbox
 	w      *status.Writer
 	source *v1alpha1.TerdutAlertSource
+	at     *access.Target
 	// keyOf is the integration whose key the Secret had when the list was read or we last wrote it, or 0.
 	keyOf int64
 }
 
-func (r *Reconciler) kind(w *status.Writer, source *v1alpha1.TerdutAlertSource, at *access.Target) *kind {
-	return &kind{Reconciler: r, w: w, source: source, Record: access.Record{Resource: source, At: at, Cache: r.Client, Kind: &v1alpha1.TerdutAlertSourceList{}}}
+// Sync makes the integration and its Secret as the spec asks, and follows a test alert.
+func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
+	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
+	if err := m.syncIntegration(ctx); err != nil {
+		return []metav1.Condition{resolved}, err
+	}
+	m.observeTestAlert(ctx)
+	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the integration is on the server, and its key in the Secret")
+	return []metav1.Condition{resolved, synced}, nil
 }
 
-// sync makes the integration and its Secret as the spec asks.
-func (k *kind) sync(ctx context.Context) error {
-	if err := k.moveSecret(ctx); err != nil {
+func (m *member) syncIntegration(ctx context.Context) error {
+	if err := m.moveSecret(ctx); err != nil {
 		return err
 	}
-	if err := k.endGrace(ctx); err != nil {
+	if err := m.endGrace(ctx); err != nil {
 		return err
 	}
-	if err := k.Access.Move(ctx, k.w, k.source, k.At, k); err != nil {
+	if err := remote.Reconcile(ctx, m.w, m.source, m); err != nil {
 		return err
 	}
-	if err := remote.Reconcile(ctx, k.w, k.source, k); err != nil {
-		return err
-	}
-	return k.keepSecret(ctx)
+	return m.keepSecret(ctx)
 }
 
 // endGrace ends the grace period of the keys in former teams if a rotation is asked for: one of them may have leaked.
-func (k *kind) endGrace(ctx context.Context) error {
-	is := &k.source.Status
-	if k.Desired().Rotate == is.Rotated {
+func (m *member) endGrace(ctx context.Context) error {
+	is := &m.source.Status
+	if m.Desired().Rotate == is.Rotated {
 		return nil
 	}
 	for i := range is.Former {
-		if access.Time(is.Former[i].DeleteAfter).After(k.w.Now()) {
-			is.Former[i].DeleteAfter = access.MetaTime(k.w.Now())
+		if record.Time(is.Former[i].DeleteAfter).After(m.w.Now()) {
+			is.Former[i].DeleteAfter = record.MetaTime(m.w.Now())
 		}
 	}
-	return k.w.Save(ctx)
+	return m.w.Save(ctx)
 }
 
-// cleanUp deletes the integration, and all that it has replaced.
-func (k *kind) cleanUp(ctx context.Context) error {
-	for is := &k.source.Status; ; is.Retiring = is.Retiring.Earlier {
-		if err := remote.Delete(ctx, k.w, k.source, k); err != nil || is.Retiring == nil || is.Retiring.Earlier == nil {
+// Remove deletes the integration and all retiring ones. remote.Delete sees only the newest of those, so it runs once for each.
+func (m *member) Remove(ctx context.Context) error {
+	for {
+		if err := remote.Delete(ctx, m.w, m.source, m); err != nil {
 			return err
 		}
+		retiring := m.source.Status.Retiring
+		if retiring == nil || retiring.Earlier == nil {
+			return nil
+		}
+		m.source.Status.Retiring = retiring.Earlier
 	}
 }
 
-func (k *kind) Desired() remote.Desired {
+// RemoveFormer deletes the integration in a former team.
+func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
+	return remote.DeleteRecorded(ctx, m.w, m, former)
+}
+
+// Grace returns how long a key works after it was replaced.
+func (m *member) Grace() time.Duration {
+	return secrets.GracePeriod(m.source.Spec.RotationGrace, defaultGrace)
+}
+
+func (m *member) Desired() remote.Desired {
 	// A missing annotation is no request.
-	rotate := cmp.Or(v1alpha1.Token(k.source, v1alpha1.AnnotationRotate), k.source.Status.Rotated)
+	rotate := cmp.Or(v1alpha1.Token(m.source, v1alpha1.AnnotationRotate), m.source.Status.Rotated)
 	return remote.Desired{
-		Noun: "integration", Name: k.source.Spec.Name, Provisional: k.Provisional(), Grace: secrets.GracePeriod(k.source.Spec.RotationGrace, defaultGrace),
-		Rotate: rotate, Keep: k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
+		Noun: "integration", Name: m.source.Spec.Name, Provisional: m.Provisional(), Grace: m.Grace(),
+		Rotate: rotate, Keep: m.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
 	}
 }
 
-func (k *kind) Load() remote.State {
-	s := k.Record.Load()
-	s.Rotated = k.source.Status.Rotated
-	if retiring := k.source.Status.Retiring; retiring != nil {
-		s.Retiring, s.DeleteAfter = &remote.Record{ID: retiring.ID, CreatedAt: access.Time(retiring.CreatedAt)}, retiring.DeleteAfter.Time
+func (m *member) Load() remote.State {
+	state := m.Recorder.Load()
+	state.Rotated = m.source.Status.Rotated
+	if retiring := m.source.Status.Retiring; retiring != nil {
+		state.Retiring = &remote.Record{ID: retiring.ID, CreatedAt: record.Time(retiring.CreatedAt)}
+		state.DeleteAfter = retiring.DeleteAfter.Time
 	}
-	return s
+	return state
 }
 
-func (k *kind) Store(s remote.State) {
-	k.Record.Store(s)
-	is := &k.source.Status
-	is.Rotated, is.IntegrationID = s.Rotated, 0
-	if s.Current != nil {
-		is.IntegrationID, is.WebhookURLSecretRef = s.Current.ID, &v1alpha1.LocalRef{Name: k.secretName()}
+// Store keeps the retiring integrations as a stack: a new one is pushed, and a state without one pops the newest.
+func (m *member) Store(state remote.State) {
+	m.Recorder.Store(state)
+	is := &m.source.Status
+	is.Rotated = state.Rotated
+	is.IntegrationID = 0
+	if state.Current != nil {
+		is.IntegrationID = state.Current.ID
+		is.WebhookURLSecretRef = &v1alpha1.LocalRef{Name: m.secretName()}
 	}
-	switch { // the retiring integrations are a stack
-	case s.Retiring == nil && is.Retiring != nil:
+	switch retiring := state.Retiring; {
+	case retiring == nil && is.Retiring != nil:
 		is.Retiring = is.Retiring.Earlier
-	case s.Retiring != nil && (is.Retiring == nil || is.Retiring.ID != s.Retiring.ID):
+	case retiring != nil && (is.Retiring == nil || is.Retiring.ID != retiring.ID):
 		is.Retiring = &v1alpha1.RetiringIntegration{
-			ID: s.Retiring.ID, CreatedAt: access.MetaTime(s.Retiring.CreatedAt), DeleteAfter: metav1.NewTime(s.DeleteAfter), Earlier: is.Retiring,
+			ID: retiring.ID, CreatedAt: record.MetaTime(retiring.CreatedAt),
+			DeleteAfter: metav1.NewTime(state.DeleteAfter), Earlier: is.Retiring,
 		}
 	}
 }
 
 // List marks the integration whose key is in our Secret. Nobody can read a key again: any
 // other integration of ours has to be replaced.
-func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
-	integrations, err := k.At.Integrations(ctx, k.At.TeamID, fresh)
+func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
+	integrations, err := m.at.Integrations(ctx, m.at.TeamID, fresh)
 	if err != nil {
 		return nil, err
 	}
-	secret, err := k.secret(ctx, k.secretName(), fresh)
+	secret, err := m.secret(ctx, m.secretName(), fresh)
 	if err != nil {
 		return nil, err
 	}
 	owner := secrets.KeyOwnerOf(secret)
-	k.keyOf = owner.ID
+	m.keyOf = owner.ID
 	out := make([]remote.Object, 0, len(integrations))
 	for i := range integrations {
-		o := remote.Object{ID: integrations[i].ID, Name: integrations[i].Name, CreatedAt: access.Created(integrations[i].CreatedAt)}
+		o := remote.Object{ID: integrations[i].ID, Name: integrations[i].Name, CreatedAt: record.Created(integrations[i].CreatedAt)}
 		o.Ours = owner.Is(o.ID, o.CreatedAt)
 		o.KeyLost = !o.Ours
-		if err = terdut.CheckKind(integrations[i].Kind, string(k.source.Spec.Kind)); err != nil && o.Ours && !k.w.Deleting() {
+		if err = terdut.CheckKind(integrations[i].Kind, string(m.source.Spec.Kind)); err != nil && o.Ours && !m.w.Deleting() {
 			return nil, err
 		}
 		out = append(out, o)
@@ -233,25 +196,25 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 
 // Create makes sure that the Secret can be written before it creates an integration whose
 // key belongs there.
-func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
-	secret, err := k.prepareSecret(ctx)
+func (m *member) Create(ctx context.Context, name string) (remote.Object, error) {
+	secret, err := m.prepareSecret(ctx)
 	if err != nil {
 		return remote.Object{}, err
 	}
-	if now := secrets.KeyOwnerOf(secret).ID; now != 0 && now != k.keyOf { // another instance has created one since
+	if now := secrets.KeyOwnerOf(secret).ID; now != 0 && now != m.keyOf { // another instance has created one since
 		return remote.Object{}, status.ErrStale
 	}
-	made, err := k.At.CreateIntegration(ctx, k.At.TeamID, string(k.source.Spec.Kind), name)
+	made, err := m.at.CreateIntegration(ctx, m.at.TeamID, string(m.source.Spec.Kind), name)
 	if err != nil {
 		return remote.Object{}, err
 	}
-	o := remote.Object{ID: made.ID, Name: made.Name, CreatedAt: access.Created(made.CreatedAt)}
-	k.keyOf = o.ID
-	return o, errors.Join(k.publish(ctx, secret, o, made.URL, made.Key), terdut.CheckKind(made.Kind, string(k.source.Spec.Kind)))
+	o := remote.Object{ID: made.ID, Name: made.Name, CreatedAt: record.Created(made.CreatedAt)}
+	m.keyOf = o.ID
+	return o, errors.Join(m.publish(ctx, secret, o, made.URL, made.Key), terdut.CheckKind(made.Kind, string(m.source.Spec.Kind)))
 }
 
-func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
-	now, err := k.At.RenameIntegration(ctx, k.At.TeamID, o.ID, name)
+func (m *member) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
+	now, err := m.at.RenameIntegration(ctx, m.at.TeamID, o.ID, name)
 	if err != nil {
 		return remote.Object{}, err
 	}
@@ -259,6 +222,6 @@ func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote
 	return o, nil
 }
 
-func (k *kind) Delete(ctx context.Context, o remote.Object) error {
-	return k.At.DeleteIntegration(ctx, k.At.TeamID, o.ID)
+func (m *member) Delete(ctx context.Context, o remote.Object) error {
+	return m.at.DeleteIntegration(ctx, m.at.TeamID, o.ID)
 }

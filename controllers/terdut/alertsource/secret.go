@@ -23,25 +23,25 @@ import (
 )
 
 // secretName is the Secret that has the key: the one in the spec, once moveSecret is done.
-func (k *kind) secretName() string {
-	if ref := k.source.Status.WebhookURLSecretRef; ref != nil {
+func (m *member) secretName() string {
+	if ref := m.source.Status.WebhookURLSecretRef; ref != nil {
 		return ref.Name
 	}
-	return k.source.WebhookSecret()
+	return m.source.WebhookSecret()
 }
 
 // secret returns a webhook Secret, or nil. It returns an error if the source does not own it, except
 // during the clean-up. It reads from the API server if live is true, or if the cache has no such Secret.
-func (k *kind) secret(ctx context.Context, name string, live bool) (*corev1.Secret, error) {
-	readers := []client.Reader{k.Client, k.Live}
+func (m *member) secret(ctx context.Context, name string, live bool) (*corev1.Secret, error) {
+	readers := []client.Reader{m.w.Client, m.w.Live}
 	if live {
 		readers = readers[1:]
 	}
-	secret, err := secrets.Read(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: name}, readers...)
+	secret, err := secrets.Read(ctx, types.NamespacedName{Namespace: m.source.Namespace, Name: name}, readers...)
 	switch {
-	case secret == nil || k.isOurs(secret):
+	case secret == nil || m.isOurs(secret):
 		return secret, err
-	case k.w.Deleting():
+	case m.w.Deleting():
 		return nil, nil
 	}
 	return nil, status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
@@ -51,44 +51,44 @@ func (k *kind) secret(ctx context.Context, name string, live bool) (*corev1.Secr
 // isOurs reports whether the source may write a Secret. One without a controller was restored
 // from a backup or left by deletionPolicy Orphan. The label alone does not make it ours, because
 // the spec can name any Secret of the operator.
-func (k *kind) isOurs(secret *corev1.Secret) bool {
+func (m *member) isOurs(secret *corev1.Secret) bool {
 	if owner := metav1.GetControllerOf(secret); owner != nil {
-		return owner.Kind+"/"+owner.Name == k.ownerName()
+		return owner.Kind+"/"+owner.Name == m.ownerName()
 	}
 	if owner := secret.Annotations[apply.OwnerAnnotation]; owner != "" {
-		return owner == k.ownerName()
+		return owner == m.ownerName()
 	}
 	return secret.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy &&
-		(secret.Name == v1alpha1.WebhookSecretName(k.source.Name) || secrets.IsWebhookOfFormat01(secret))
+		(secret.Name == v1alpha1.WebhookSecretName(m.source.Name) || secrets.IsWebhookOfFormat01(secret))
 }
 
-func (k *kind) ownerName() string { return "TerdutAlertSource/" + k.source.Name }
+func (m *member) ownerName() string { return "TerdutAlertSource/" + m.source.Name }
 
 // emptySecret returns the Secret without a key. With deletionPolicy Orphan it has no owner
 // reference, or a deletion in the foreground would take the key along.
-func (k *kind) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
-	secret := secrets.New(types.NamespacedName{Namespace: k.source.Namespace, Name: name}).
-		WithAnnotations(map[string]string{apply.OwnerAnnotation: k.ownerName()})
-	if k.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
+func (m *member) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
+	secret := secrets.New(types.NamespacedName{Namespace: m.source.Namespace, Name: name}).
+		WithAnnotations(map[string]string{apply.OwnerAnnotation: m.ownerName()})
+	if m.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
 		return secret
 	}
-	return secret.WithOwnerReferences(apply.ControllerRef(k.source, v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource")))
+	return secret.WithOwnerReferences(apply.ControllerRef(m.source, v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource")))
 }
 
 // withKeyOf returns the Secret of a name with the key that another one has.
-func (k *kind) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApplyConfiguration {
-	return k.emptySecret(name).WithAnnotations(secrets.KeyOwnerOf(from).Annotations()).
-		WithData(addresses(k.At.Object, cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey])), string(from.Data[v1alpha1.KeyKey])))
+func (m *member) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApplyConfiguration {
+	return m.emptySecret(name).WithAnnotations(secrets.KeyOwnerOf(from).Annotations()).
+		WithData(addresses(m.at.Object, cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey])), string(from.Data[v1alpha1.KeyKey])))
 }
 
 // prepareSecret returns the Secret, and creates it without a key if it is missing.
-func (k *kind) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
-	secret, err := k.secret(ctx, k.secretName(), true)
+func (m *member) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
+	secret, err := m.secret(ctx, m.secretName(), true)
 	switch {
 	case err != nil:
 		return nil, err
 	case secret == nil:
-		return k.Secrets.Write(ctx, nil, k.emptySecret(k.secretName()))
+		return m.outbox.Write(ctx, nil, m.emptySecret(m.secretName()))
 	case secret.DeletionTimestamp != nil:
 		return nil, status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonProgressing, "Secret %q is being deleted: it is created again when it is gone", secret.Name)
 	}
@@ -96,39 +96,39 @@ func (k *kind) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
 }
 
 // publish writes URL and key of an integration into the Secret, and warns if senders have another key.
-func (k *kind) publish(ctx context.Context, secret *corev1.Secret, o remote.Object, address, key string) error {
-	if old := string(secret.Data[v1alpha1.KeyKey]); old != key && (old != "" || k.source.Status.WebhookURLSecretRef != nil) {
-		k.w.Warning(v1alpha1.EventRotated, "the webhook has a new URL and key (integration %d): whatever sends alerts must read Secret %q again", o.ID, secret.Name)
+func (m *member) publish(ctx context.Context, secret *corev1.Secret, o remote.Object, address, key string) error {
+	if old := string(secret.Data[v1alpha1.KeyKey]); old != key && (old != "" || m.source.Status.WebhookURLSecretRef != nil) {
+		m.w.Warning(v1alpha1.EventRotated, "the webhook has a new URL and key (integration %d): whatever sends alerts must read Secret %q again", o.ID, secret.Name)
 	}
 	owner := secrets.KeyOwner{ID: o.ID, CreatedAt: o.CreatedAt}
-	return k.Secrets.WriteKey(ctx, k.source, secret, k.emptySecret(secret.Name).WithAnnotations(owner.Annotations()).WithData(addresses(k.At.Object, address, key)))
+	return m.outbox.WriteKey(ctx, m.source, secret, m.emptySecret(secret.Name).WithAnnotations(owner.Annotations()).WithData(addresses(m.at.Object, address, key)))
 }
 
 // moveSecret moves the key to the Secret that spec.webhookSecretName names now.
-func (k *kind) moveSecret(ctx context.Context) error {
-	if k.secretName() == k.source.WebhookSecret() {
+func (m *member) moveSecret(ctx context.Context) error {
+	if m.secretName() == m.source.WebhookSecret() {
 		return nil
 	}
-	if err := k.w.RefreshSameSpec(ctx); err != nil || k.secretName() == k.source.WebhookSecret() {
+	if err := m.w.RefreshSameSpec(ctx); err != nil || m.secretName() == m.source.WebhookSecret() {
 		return err
 	}
-	name := k.source.WebhookSecret()
-	target, err := k.secret(ctx, name, true)
+	name := m.source.WebhookSecret()
+	target, err := m.secret(ctx, name, true)
 	if err != nil {
 		return err
 	}
-	old, err := secrets.Read(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: k.secretName()}, k.Live)
-	if secrets.KeyOwnerOf(old).ID != 0 && k.isOurs(old) {
-		if _, err = k.Secrets.Write(ctx, target, k.withKeyOf(name, old)); err == nil {
-			k.w.Event(v1alpha1.EventUpdated, "moved the webhook's URL and key from Secret %q to %q", old.Name, name)
-			err = secrets.Delete(ctx, k.Client, old)
+	old, err := secrets.Read(ctx, types.NamespacedName{Namespace: m.source.Namespace, Name: m.secretName()}, m.w.Live)
+	if secrets.KeyOwnerOf(old).ID != 0 && m.isOurs(old) {
+		if _, err = m.outbox.Write(ctx, target, m.withKeyOf(name, old)); err == nil {
+			m.w.Event(v1alpha1.EventUpdated, "moved the webhook's URL and key from Secret %q to %q", old.Name, name)
+			err = secrets.Delete(ctx, m.w.Client, old)
 		}
 	}
 	if err != nil {
 		return err
 	}
-	k.source.Status.WebhookURLSecretRef = &v1alpha1.LocalRef{Name: name}
-	return k.w.Save(ctx)
+	m.source.Status.WebhookURLSecretRef = &v1alpha1.LocalRef{Name: name}
+	return m.w.Save(ctx)
 }
 
 // addresses returns the content of the Secret. The server gives a path where it does not
@@ -150,26 +150,26 @@ func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]by
 }
 
 // keepSecret makes addresses and owner as they should be now, and leaves the key alone.
-func (k *kind) keepSecret(ctx context.Context) error {
-	secret, err := k.secret(ctx, k.secretName(), false)
+func (m *member) keepSecret(ctx context.Context) error {
+	secret, err := m.secret(ctx, m.secretName(), false)
 	if secrets.KeyOwnerOf(secret).ID != 0 { // else the cache lags behind
-		_, err = k.Secrets.Write(ctx, secret, k.withKeyOf(secret.Name, secret))
+		_, err = m.outbox.Write(ctx, secret, m.withKeyOf(secret.Name, secret))
 	}
 	return err
 }
 
 // Adopt takes over an existing integration if somebody has kept its key.
-func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
-	ref := k.source.Spec.ExistingKeySecretRef
+func (m *member) Adopt(ctx context.Context, o remote.Object) error {
+	ref := m.source.Spec.ExistingKeySecretRef
 	if ref == nil {
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyUnknown,
 			"the team has an integration %q already, and the server does not show its key again: name a Secret with its url and key in spec.existingKeySecretRef, choose another name, or delete the integration on the server", o.Name)
 	}
-	k.w.RequeueAfter(time.Minute) // this Secret is not watched
+	m.w.RequeueAfter(time.Minute) // this Secret is not watched
 	kept := &corev1.Secret{}
-	err := k.Live.Get(ctx, types.NamespacedName{Namespace: k.source.Namespace, Name: ref.Name}, kept)
+	err := m.w.Live.Get(ctx, types.NamespacedName{Namespace: m.source.Namespace, Name: ref.Name}, kept)
 	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read Secret %s/%s: %w", k.source.Namespace, ref.Name, err)
+		return fmt.Errorf("read Secret %s/%s: %w", m.source.Namespace, ref.Name, err)
 	}
 	address, key := strings.TrimSpace(string(kept.Data[v1alpha1.URLKey])), strings.TrimSpace(string(kept.Data[v1alpha1.KeyKey]))
 	u, parseErr := url.Parse(address)
@@ -184,9 +184,9 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 		return status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
 			"spec.existingKeySecretRef: Secret %q has no usable URL and key: copy them as the server has shown them", ref.Name)
 	}
-	secret, err := k.prepareSecret(ctx)
+	secret, err := m.prepareSecret(ctx)
 	if err != nil {
 		return err
 	}
-	return k.publish(ctx, secret, o, address, key)
+	return m.publish(ctx, secret, o, address, key)
 }

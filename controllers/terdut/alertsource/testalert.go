@@ -23,9 +23,9 @@ const (
 
 // observeTestAlert records what the server says about the test alert, until it has notified somebody. A look that fails
 // changes no condition: the source works all the same.
-func (k *kind) observeTestAlert(ctx context.Context) {
-	is := &k.source.Status
-	begin, err := time.Parse(time.RFC3339, k.source.Annotations[v1alpha1.AnnotationTestAlert])
+func (m *member) observeTestAlert(ctx context.Context) {
+	is := &m.source.Status
+	begin, err := time.Parse(time.RFC3339, m.source.Annotations[v1alpha1.AnnotationTestAlert])
 	if err != nil {
 		is.TestAlert = nil
 		return
@@ -35,31 +35,31 @@ func (k *kind) observeTestAlert(ctx context.Context) {
 		is.TestAlert = &v1alpha1.TestAlertStatus{Requested: metav1.NewTime(begin)}
 	}
 	test := is.TestAlert
-	age := k.w.Now().Sub(begin)
+	age := m.w.Now().Sub(begin)
 	switch {
 	case len(test.Notified) > 0, age > testWindow:
 		return
 	case age < 0:
-		k.w.RequeueAfter(begin.Sub(k.w.Now()))
+		m.w.RequeueAfter(begin.Sub(m.w.Now()))
 		return
 	}
 	test.Error = ""
-	if err = k.readIncident(ctx, test); err != nil {
+	if err = m.readIncident(ctx, test); err != nil {
 		test.Error = bounded(err.Error())
 	}
-	k.w.RequeueAfter(testInterval)
+	m.w.RequeueAfter(testInterval)
 }
 
 // readIncident finds the incident and its notifications. It leaves out their details, which may name a secret topic.
-func (k *kind) readIncident(ctx context.Context, test *v1alpha1.TestAlertStatus) error {
+func (m *member) readIncident(ctx context.Context, test *v1alpha1.TestAlertStatus) error {
 	if test.IncidentID == 0 {
-		id, err := k.At.OpenIncident(ctx, k.At.TeamID, v1alpha1.TestAlertName(k.source.Name, test.Requested.Time))
+		id, err := m.at.OpenIncident(ctx, m.at.TeamID, v1alpha1.TestAlertName(m.source.Name, test.Requested.Time))
 		if err != nil || id == 0 {
 			return err
 		}
 		test.IncidentID = id
 	}
-	events, err := k.At.Timeline(ctx, test.IncidentID)
+	events, err := m.at.Timeline(ctx, test.IncidentID)
 	if err != nil {
 		return err
 	}

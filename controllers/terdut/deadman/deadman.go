@@ -1,4 +1,4 @@
-// Package deadman reconciles TerdutDeadmanSwitches: each is a dead man's switch of its team.
+// Package deadman keeps a dead man's switch of a team as its TerdutDeadmanSwitch asks.
 //
 // The server can create and delete switches, not change or rename them, and a name is unique in
 // its team. So a switch is replaced by way of a stand-in under a provisional name, which is
@@ -11,122 +11,108 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
-	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutdeadmanswitches,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutdeadmanswitches/status,verbs=update
 
-// Reconciler reconciles TerdutDeadmanSwitches. All fields are required.
-type Reconciler struct {
-	Client client.Client
-	Access *access.Resolver
-	Status *status.Reporter
+// Kind is the lifecycle.Kind of TerdutDeadmanSwitches.
+type Kind struct{}
+
+// New implements lifecycle.Kind.
+func (*Kind) New() *v1alpha1.TerdutDeadmanSwitch { return &v1alpha1.TerdutDeadmanSwitch{} }
+
+// Prepare implements lifecycle.Kind. A switch has nothing to do without its server.
+func (*Kind) Prepare(context.Context, *status.Writer, *v1alpha1.TerdutDeadmanSwitch) error {
+	return nil
 }
 
-// SetupWithManager adds the controller to the manager.
-func (r *Reconciler) SetupWithManager(mgr ctrl.Manager) error {
-	return r.Access.Controller(mgr, &v1alpha1.TerdutDeadmanSwitch{}, &v1alpha1.TerdutDeadmanSwitchList{}).Complete(r)
+// Forget implements lifecycle.Kind. Nothing is kept in memory for a switch.
+func (*Kind) Forget(types.NamespacedName) {}
+
+// Member implements lifecycle.Kind.
+func (*Kind) Member(w *status.Writer, sw *v1alpha1.TerdutDeadmanSwitch, at *access.Target) lifecycle.Member {
+	return &member{Recorder: record.Recorder{Resource: sw, Place: at.Place(), Cache: w.Client}, w: w, sw: sw, at: at}
 }
 
-// Reconcile implements reconcile.Reconciler.
-func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	sw := &v1alpha1.TerdutDeadmanSwitch{}
-	if err := r.Client.Get(ctx, req.NamespacedName, sw); err != nil {
-		return ctrl.Result{}, client.IgnoreNotFound(err)
-	}
-	w := r.Status.For(sw)
-	w.Requires(v1alpha1.ConditionReferencesResolved, v1alpha1.ConditionSynced)
-	if err := r.Access.Migrate(ctx, w, sw); err != nil {
-		return w.Finish(ctx, err)
-	}
-	references := func(ctx context.Context) (*access.Target, error) {
-		return r.Access.OfTeam(ctx, sw.Namespace, sw.Spec.TeamRef.Name)
-	}
-	deleteFormer := func(ctx context.Context, at *access.Target, former remote.Record) error {
-		return remote.DeleteRecorded(ctx, w, r.kind(sw, at), former)
-	}
-	switch {
-	case w.Deleting():
-		if err := r.Access.FinalizeFormer(ctx, w, sw, deleteFormer); err != nil {
-			return w.Finish(ctx, err)
-		}
-		return w.Finish(ctx, r.Access.Finalize(ctx, w, sw, references, func(ctx context.Context, at *access.Target) error {
-			k := r.kind(sw, at)
-			if err := remote.Delete(ctx, w, sw, k); err != nil {
-				return err
-			}
-			return k.deleteSurplus(ctx)
-		}))
-	case w.Paused():
-		return w.Pause(ctx)
-	}
-	at, err := references(ctx)
-	if err != nil {
-		return w.Finish(ctx, err)
-	}
-	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
-	k := r.kind(sw, at)
-	if err = r.Access.Move(ctx, w, sw, at, k); err != nil {
-		return w.Finish(ctx, err)
-	}
-	if err = remote.Reconcile(ctx, w, sw, k); err == nil {
-		err = k.deleteSurplus(ctx)
-	}
-	if err != nil {
-		return w.Finish(ctx, err, resolved)
-	}
-	r.Access.ExpireFormer(ctx, w, sw, 0, deleteFormer)
-	applied := specOf(sw)
-	sw.Status.Applied = &applied
-	return w.Finish(ctx, nil, resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the switch on the server is as the spec asks"))
-}
-
-// kind implements remote.Kind for one TerdutDeadmanSwitch.
-type kind struct {
-	access.Record
+// member implements lifecycle.Member and remote.Kind for one TerdutDeadmanSwitch.
+type member struct {
+	record.Recorder
+	w  *status.Writer
 	sw *v1alpha1.TerdutDeadmanSwitch
+	at *access.Target
 	// standIn is the switch under the provisional name, or nil.
 	standIn *terdutapi.DeadmanSwitch
 }
 
-func (r *Reconciler) kind(sw *v1alpha1.TerdutDeadmanSwitch, at *access.Target) *kind {
-	return &kind{sw: sw, Record: access.Record{Resource: sw, At: at, Cache: r.Client, Kind: &v1alpha1.TerdutDeadmanSwitchList{}}}
+// Sync makes the switch as the spec asks, and deletes what a replacement has left.
+func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
+	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
+	err := remote.Reconcile(ctx, m.w, m.sw, m)
+	if err == nil {
+		err = m.deleteSurplus(ctx)
+	}
+	if err != nil {
+		return []metav1.Condition{resolved}, err
+	}
+	m.sw.Status.Applied = new(specOf(m.sw))
+	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the switch on the server is as the spec asks")
+	return []metav1.Condition{resolved, synced}, nil
 }
 
-func (k *kind) Desired() remote.Desired {
-	return remote.Desired{Noun: "dead man's switch", Name: k.sw.Spec.Name, Keep: k.sw.Spec.DeletionPolicy == v1alpha1.DeletionOrphan}
+// Remove deletes the switch, and what a replacement has left.
+func (m *member) Remove(ctx context.Context) error {
+	if err := remote.Delete(ctx, m.w, m.sw, m); err != nil {
+		return err
+	}
+	return m.deleteSurplus(ctx)
 }
 
-func (k *kind) Store(s remote.State) {
-	k.Record.Store(s)
-	k.sw.Status.SwitchID = 0
+// RemoveFormer deletes the switch in a former team.
+func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
+	return remote.DeleteRecorded(ctx, m.w, m, former)
+}
+
+// Grace returns 0: the switch in a former team would page in vain.
+func (*member) Grace() time.Duration { return 0 }
+
+func (m *member) Desired() remote.Desired {
+	return remote.Desired{Noun: "dead man's switch", Name: m.sw.Spec.Name, Keep: m.sw.Spec.DeletionPolicy == v1alpha1.DeletionOrphan}
+}
+
+func (m *member) Store(s remote.State) {
+	m.Recorder.Store(s)
+	m.sw.Status.SwitchID = 0
 	if s.Current != nil {
-		k.sw.Status.SwitchID = s.Current.ID
+		m.sw.Status.SwitchID = s.Current.ID
 	}
 }
 
-func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
-	switches, err := k.At.Switches(ctx, k.At.TeamID, fresh)
+func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
+	switches, err := m.at.Switches(ctx, m.at.TeamID, fresh)
 	out := make([]remote.Object, 0, len(switches))
-	named := slices.IndexFunc(switches, func(s terdutapi.DeadmanSwitch) bool { return s.Name == k.sw.Spec.Name })
-	k.standIn = nil
+	named := slices.IndexFunc(switches, func(s terdutapi.DeadmanSwitch) bool { return s.Name == m.sw.Spec.Name })
+	m.standIn = nil
 	for i := range switches {
-		o := k.object(&switches[i])
+		o := m.object(&switches[i])
 		if named >= 0 && named != i { // its replacement could not get the name, so it stays as it is
 			o.Differs = nil
 		}
-		if o.Name == k.Provisional() {
-			k.standIn = &switches[i]
+		if o.Name == m.Provisional() {
+			m.standIn = &switches[i]
 		}
 		out = append(out, o)
 	}
@@ -134,12 +120,13 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 }
 
 // object compares a switch with the spec. It returns the zero value for nil.
-func (k *kind) object(s *terdutapi.DeadmanSwitch) remote.Object {
+func (m *member) object(s *terdutapi.DeadmanSwitch) remote.Object {
 	if s == nil {
 		return remote.Object{}
 	}
-	o := remote.Object{ID: s.ID, Name: s.Name, CreatedAt: access.Created(s.CreatedAt), Differs: terdut.SwitchDiff(request(specOf(k.sw)), s)}
-	o.Ours = access.Recorded(k.sw) == nil && s.Name == k.sw.Spec.Name && len(o.Differs) == 0
+	o := remote.Object{ID: s.ID, Name: s.Name, CreatedAt: record.Created(s.CreatedAt)}
+	o.Differs = terdut.SwitchDiff(request(specOf(m.sw)), s)
+	o.Ours = record.Of(m.sw) == nil && s.Name == m.sw.Spec.Name && len(o.Differs) == 0
 	return o
 }
 
@@ -153,70 +140,70 @@ func specOf(sw *v1alpha1.TerdutDeadmanSwitch) v1alpha1.AppliedSwitch {
 
 // Create creates the switch. If the server refuses it and nothing stands in, the previous one is
 // created again: a typo must not leave a team without its switch after a restore.
-func (k *kind) Create(ctx context.Context, _ string) (remote.Object, error) {
-	spec, previous := specOf(k.sw), k.sw.Status.Applied
-	made, err := k.At.CreateSwitch(ctx, k.At.TeamID, request(spec))
+func (m *member) Create(ctx context.Context, _ string) (remote.Object, error) {
+	spec, previous := specOf(m.sw), m.sw.Status.Applied
+	made, err := m.at.CreateSwitch(ctx, m.at.TeamID, request(spec))
 	failure, explained := errors.AsType[*status.Error](err)
 	switch {
 	case err == nil:
-		k.sw.Status.Applied = &spec
-	case made == nil && k.standIn != nil && explained:
-		failure.Message += fmt.Sprintf(". Meanwhile the switch %q does its work", k.standIn.Name)
+		m.sw.Status.Applied = &spec
+	case made == nil && m.standIn != nil && explained:
+		failure.Message += fmt.Sprintf(". Meanwhile the switch %q does its work", m.standIn.Name)
 	case errors.Is(err, terdutapi.ErrInvalid) && previous != nil && *previous != spec:
-		restored, previousErr := k.At.CreateSwitch(ctx, k.At.TeamID, request(*previous))
-		return k.object(restored), errors.Join(err, previousErr)
+		restored, previousErr := m.at.CreateSwitch(ctx, m.at.TeamID, request(*previous))
+		return m.object(restored), errors.Join(err, previousErr)
 	}
-	return k.object(made), err
+	return m.object(made), err
 }
 
 // Update replaces the switch.
-func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
-	if err := k.createStandIn(ctx); err != nil {
+func (m *member) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
+	if err := m.createStandIn(ctx); err != nil {
 		return remote.Object{}, err
 	}
-	if err := k.Delete(ctx, o); err != nil {
+	if err := m.Delete(ctx, o); err != nil {
 		return remote.Object{}, err
 	}
-	return k.Create(ctx, name)
+	return m.Create(ctx, name)
 }
 
 // createStandIn makes sure that a stand-in with the values of the spec exists. That also shows
 // that the server accepts them.
-func (k *kind) createStandIn(ctx context.Context) (err error) {
-	want := request(specOf(k.sw))
-	want.Name = k.Provisional()
-	if k.standIn != nil && len(terdut.SwitchDiff(want, k.standIn)) == 0 {
+func (m *member) createStandIn(ctx context.Context) (err error) {
+	want := request(specOf(m.sw))
+	want.Name = m.Provisional()
+	if m.standIn != nil && len(terdut.SwitchDiff(want, m.standIn)) == 0 {
 		return nil
 	}
-	if err = k.deleteStandIn(ctx); err != nil {
+	if err = m.deleteStandIn(ctx); err != nil {
 		return err
 	}
-	k.standIn, err = k.At.CreateSwitch(ctx, k.At.TeamID, want)
+	m.standIn, err = m.at.CreateSwitch(ctx, m.at.TeamID, want)
 	if errors.Is(err, terdut.ErrNoEffect) { // with other values it would page in vain
-		return errors.Join(err, k.deleteStandIn(ctx))
+		return errors.Join(err, m.deleteStandIn(ctx))
 	}
 	return err
 }
 
-func (k *kind) deleteStandIn(ctx context.Context) error {
-	if k.standIn == nil {
+func (m *member) deleteStandIn(ctx context.Context) error {
+	if m.standIn == nil {
 		return nil
 	}
-	return k.At.DeleteSwitch(ctx, k.At.TeamID, k.standIn.ID)
+	return m.at.DeleteSwitch(ctx, m.at.TeamID, m.standIn.ID)
 }
 
 // deleteSurplus deletes the switches that a replacement has left.
-func (k *kind) deleteSurplus(ctx context.Context) error {
-	return errors.Join(k.deleteStandIn(ctx), k.deleteRetiredOfFormat01(ctx))
+func (m *member) deleteSurplus(ctx context.Context) error {
+	return errors.Join(m.deleteStandIn(ctx), m.deleteRetiredOfFormat01(ctx))
 }
 
-func (k *kind) Delete(ctx context.Context, o remote.Object) error {
-	return k.At.DeleteSwitch(ctx, k.At.TeamID, o.ID)
+func (m *member) Delete(ctx context.Context, o remote.Object) error {
+	return m.at.DeleteSwitch(ctx, m.at.TeamID, o.ID)
 }
 
 // Adopt permits every switch of the team: the TerdutTeam has the team with everything on it.
 // Applied describes another switch, and must not stand for this one.
-func (k *kind) Adopt(context.Context, remote.Object) error {
-	k.sw.Status.Applied = nil
+func (m *member) Adopt(context.Context, remote.Object) error {
+	m.sw.Status.Applied = nil
 	return nil
 }

@@ -4,8 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	. "github.com/onsi/gomega"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -31,9 +34,32 @@ func TestObject(t *testing.T) {
 	} {
 		sw := &v1alpha1.TerdutDeadmanSwitch{Spec: spec}
 		sw.Status.Remote, sw.Status.Applied = c.remote, c.applied
-		got := (&kind{sw: sw, Record: access.Record{Resource: sw}}).object(&c.server)
+		got := (&member{sw: sw}).object(&c.server)
 		if strings.Join(got.Differs, " ") != c.differs || got.Ours != c.ours {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
+}
+
+func TestSwitchIsReplacedWithoutAGap(t *testing.T) {
+	f := terduttest.New(t)
+	team := f.Team("ops").Status.TeamID
+	switches := lifecycle.NewReconciler(&Kind{}, f.Resolver, f.Reporter)
+	sw := &v1alpha1.TerdutDeadmanSwitch{ObjectMeta: terduttest.Meta("tenant", "dog"), Spec: v1alpha1.TerdutDeadmanSwitchSpec{
+		TeamRef: v1alpha1.LocalRef{Name: "ops"}, Name: "dog", Matcher: "a=b", Timeout: "15m", Severity: "critical",
+	}}
+	f.Create(sw)
+	f.Expect(f.Reconcile(switches, sw)).To(Equal("True Ready"))
+
+	sw.Spec.Timeout = "20m"
+	sw.Generation++
+	f.Update(sw)
+	f.Remote.ResetRequests()
+	f.Expect(f.Reconcile(switches, sw)).To(Equal("True Ready"))
+	f.Expect(f.Remote.Writes()).To(HaveExactElements(HavePrefix("POST"), HavePrefix("DELETE"), HavePrefix("POST"), HavePrefix("DELETE")))
+	f.Expect(f.Remote.Switches(team)).To(ConsistOf(HaveField("Timeout", "20m0s")))
+
+	f.Delete(sw)
+	f.Expect(f.Reconcile(switches, sw)).To(Equal("gone"))
+	f.Expect(f.Remote.Switches(team)).To(BeEmpty())
 }

@@ -12,18 +12,18 @@ import (
 )
 
 // deleteRetiredOfFormat01 deletes the switches that 0.1 has replaced and not deleted yet.
-func (k *kind) deleteRetiredOfFormat01(ctx context.Context) error {
-	for _, old := range k.sw.Status.Retiring {
-		all, err := k.List(ctx, true)
+func (m *member) deleteRetiredOfFormat01(ctx context.Context) error {
+	for _, old := range m.sw.Status.Retiring {
+		all, err := m.List(ctx, true)
 		created, _ := time.Parse(time.RFC3339, old.CreatedAt) // zero if the server does not say
 		i := slices.IndexFunc(all, func(o remote.Object) bool { return o.ID == old.ID && remote.SameTime(o.CreatedAt, created) })
-		if i >= 0 && old.ID != k.sw.Status.SwitchID {
-			err = k.Delete(ctx, all[i])
+		if i >= 0 && old.ID != m.sw.Status.SwitchID {
+			err = m.Delete(ctx, all[i])
 		}
 		if err != nil {
 			return err
 		}
 	}
-	k.sw.Status.Retiring = nil
+	m.sw.Status.Retiring = nil
 	return nil
 }

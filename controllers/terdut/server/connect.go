@@ -74,7 +74,7 @@ func unavailable(err error) error {
 // distributeKeys keeps the copies of the operator's key, and creates the first user.
 func (r *Reconciler) distributeKeys(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
 	server.Status.OperatorCredentialsSecretRef = &v1alpha1.LocalRef{Name: v1alpha1.CredentialsSecretName(server.Name)}
-	err := r.Keys.Mirror(ctx, w, server, func(live bool) ([]string, error) { return r.Access.Mirrored(ctx, server, live) })
+	err := r.Keys.Mirror(ctx, w, server, func(live bool) ([]string, error) { return r.mirrorNamespaces(ctx, server, live) })
 	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
 	if err = r.ensureFirstUser(ctx, w, server); err != nil && !apierrors.IsConflict(err) { // never keeps the server from being Ready
 		w.Warning(v1alpha1.ReasonProgressing, "spec.bootstrap.firstUser: %s", status.Shorten(err.Error()))
@@ -95,12 +95,12 @@ func (r *Reconciler) verify(ctx context.Context, w *status.Writer, server *v1alp
 		return err
 	}
 	w.RequeueAfter(at.NextProbe())
-	teams, err := r.Access.Verify(ctx, at, reread)
+	teams, err := r.requeueLostTeams(ctx, at, reread)
 	if err != nil {
 		return err
 	}
 	// While many teams come or go, each new count would cause a reconcile that finds another one.
-	if server.Status.AttachedTeams != int32(teams) && !r.Access.TeamsPending(ctx, server, w.Now().Add(-terdut.ProbeInterval)) {
+	if server.Status.AttachedTeams != int32(teams) && !r.hasPendingTeams(ctx, server, w.Now().Add(-terdut.ProbeInterval)) {
 		server.Status.AttachedTeams = int32(teams)
 	}
 	// These are information, and stay as they were if they cannot be read.

@@ -18,7 +18,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
 // ChildKinds are the kinds of the children, in the order of their deletion.
@@ -53,7 +54,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 // noteOrphaning notes a deletion with --cascade=orphan, and passes every event. The garbage
 // collector removes its finalizer within moments, so a reconcile may never see it.
 func (r *Reconciler) noteOrphaning(server client.Object) bool {
-	if controllerutil.ContainsFinalizer(server, metav1.FinalizerOrphanDependents) && access.CleaningUp(server) {
+	if controllerutil.ContainsFinalizer(server, metav1.FinalizerOrphanDependents) && record.IsCleaningUp(server) {
 		r.orphaned.Store(server.GetUID(), true)
 	}
 	return true
@@ -75,7 +76,7 @@ func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.Terdut
 // detach does the part of the clean-up that needs the server. In a namespace that is being
 // deleted, what fails is skipped: the pods are gone, or will be. If forced, teams and keys stay.
 func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, forced bool, unstored error) error {
-	terminating, err := r.Access.Terminating(ctx, server.Namespace)
+	terminating, err := lifecycle.IsTerminating(ctx, r.Live, server.Namespace)
 	if err != nil {
 		return err
 	}
@@ -114,7 +115,7 @@ const cleanupPoll = 5 * time.Second
 
 // waitForTeams returns an error while anything on the server needs it.
 func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, terminating bool) error {
-	teams, err := r.Access.Attached(ctx, server, terminating)
+	teams, err := r.blockingTeams(ctx, server, terminating)
 	if err != nil {
 		return err
 	}
@@ -125,7 +126,7 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 			"%d TerdutTeams live on this server (%s), which runs until they are gone: delete them first. If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
 			len(teams), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
-	busy, err := r.Access.CleaningUp(ctx, server)
+	busy, err := r.hasMembersCleaningUp(ctx, server)
 	if !busy {
 		return err
 	}

@@ -24,6 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey"
 )
 
@@ -45,6 +46,7 @@ type Reconciler struct {
 	Access  *access.Resolver
 	Servers *terdut.Clients
 	Keys    *operatorkey.Keeper
+	Teams   *lifecycle.Watches
 	Status  *status.Reporter
 	// DefaultGateway, as namespace/name, is for servers that name only a listener. It may be empty.
 	DefaultGateway string
@@ -129,7 +131,7 @@ func (r *Reconciler) reconcileExternal(ctx context.Context, w *status.Writer, se
 
 // apply makes the children as rendered, and deletes those that are not rendered any more.
 func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, in Inputs) error {
-	namespace, err := r.Access.Namespace(ctx, server.Namespace)
+	namespace, err := r.Access.Namespace(ctx, server.Namespace, false)
 	if err != nil {
 		return err
 	}

@@ -13,12 +13,12 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -27,7 +27,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
 // bySecret finds TerdutServers by the name of a Secret that their spec names.
@@ -52,7 +53,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	b := fairqueue.For(mgr, &v1alpha1.TerdutServer{}, controller.Options{}, predicate.NewPredicateFuncs(r.noteOrphaning)).
 		Owns(&appsv1.Deployment{}).
 		Owns(&corev1.Service{}).
-		Watches(&v1alpha1.TerdutTeam{}, r.enqueueServerOfTeam(), builder.WithPredicates(access.TeamChanged())).
+		Watches(&v1alpha1.TerdutTeam{}, r.enqueueServerOfTeam(), lifecycle.OnTeamChange()).
 		WatchesRawSource(source.Channel(r.Servers.Outages(), &handler.EnqueueRequestForObject{})).
 		WatchesRawSource(source.Kind(secrets, named, handler.TypedEnqueueRequestsFromMapFunc(r.serversOfSecret),
 			predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
@@ -92,7 +93,7 @@ const teamsDelay = time.Second
 func (r *Reconciler) enqueueServerOfTeam() handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	add := func(team client.Object, q queue) {
-		if server := access.ServerOf(team.(*v1alpha1.TerdutTeam)); r.Access.Scope.Contains(server.Namespace) {
+		if server := record.ServerOf(team.(*v1alpha1.TerdutTeam)); r.Access.Scope.Contains(server.Namespace) {
 			q.AddAfter(reconcile.Request{NamespacedName: server}, teamsDelay)
 		}
 	}
@@ -118,6 +119,14 @@ func (r *Reconciler) serversOfCluster(ctx context.Context, cluster client.Object
 	return r.servers(ctx, client.InNamespace(cluster.GetNamespace()))
 }
 
-func (r *Reconciler) servers(ctx context.Context, opts ...client.ListOption) []reconcile.Request {
-	return r.Access.Find(ctx, &v1alpha1.TerdutServerList{}, opts...)
+// servers returns a request for each cached TerdutServer that the options select. If that fails, the resync makes up for it.
+func (r *Reconciler) servers(ctx context.Context, options ...client.ListOption) (requests []reconcile.Request) {
+	list := &v1alpha1.TerdutServerList{}
+	if err := r.Client.List(ctx, list, options...); err != nil {
+		logf.FromContext(ctx).Error(err, "find the TerdutServers that a change concerns")
+	}
+	for i := range list.Items {
+		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&list.Items[i])})
+	}
+	return requests
 }

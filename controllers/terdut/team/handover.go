@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
 // A TerdutTeam is renamed by creating another one with its displayName, and deleting it. The deleted one keeps its record
@@ -23,7 +24,7 @@ const handoverRetry = 2 * time.Second
 // cleanUp deletes the team and its key, or leaves both to a successor.
 func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) error {
 	defer at.Share()()
-	successor, err := r.Access.Successor(ctx, team)
+	successor, err := record.Successor(ctx, w.Client, team)
 	if err != nil {
 		return err
 	}
@@ -33,7 +34,7 @@ func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alph
 			successor.Name)
 		return errors.Join(status.RetryAfter(waiting, handoverRetry), r.withdrawKey(ctx, w, team))
 	}
-	k := r.kind(w, team, at)
+	k := newKind(w, team, at)
 	handedOver, err := k.handedOver(ctx)
 	switch {
 	case err != nil:
@@ -50,23 +51,23 @@ func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alph
 
 // handedOver reports whether another TerdutTeam of the namespace has recorded the team, and stays.
 func (k *kind) handedOver(ctx context.Context) (bool, error) {
-	record := k.Load().Current
-	if record == nil {
+	current := k.Load().Current
+	if current == nil {
 		return false, nil
 	}
-	holders, err := k.Holders(ctx, remote.Object{ID: record.ID, CreatedAt: record.CreatedAt})
+	holders, err := k.Holders(ctx, remote.Object{ID: current.ID, CreatedAt: current.CreatedAt})
 	return slices.ContainsFunc(holders, func(o client.Object) bool { return o.GetNamespace() == k.team.Namespace }), err
 }
 
 // Holders leaves out predecessors: they hand the team over.
 func (k *kind) Holders(ctx context.Context, o remote.Object) ([]client.Object, error) {
-	holders, err := k.Record.Holders(ctx, o)
+	holders, err := k.Recorder.Holders(ctx, o)
 	return slices.DeleteFunc(holders, k.isPredecessor), err
 }
 
 // inherits reports whether a predecessor has recorded a team.
 func (k *kind) inherits(ctx context.Context, o remote.Object) (bool, error) {
-	holders, err := k.Record.Holders(ctx, o)
+	holders, err := k.Recorder.Holders(ctx, o)
 	return slices.ContainsFunc(holders, k.isPredecessor), err
 }
 

@@ -39,8 +39,8 @@ type Keys struct {
 
 // teamID returns the ID that a TerdutTeam has recorded, or -1.
 func teamID(team *v1alpha1.TerdutTeam) int64 {
-	if record := access.Recorded(team); record != nil {
-		return record.ID
+	if recorded := record.Of(team); recorded != nil {
+		return recorded.ID
 	}
 	return -1
 }

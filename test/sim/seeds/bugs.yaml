@@ -73,7 +73,7 @@
   what: A switch is deleted before anything does its work.
   file: controllers/terdut/deadman/deadman.go
   old: |-
-    err := k.createStandIn(ctx)
+    err := m.createStandIn(ctx)
   new: |-
     err := ctx.Err()
 - name: timeout-never-changed
@@ -91,7 +91,7 @@
   new: 'if equality.Semantic.DeepEqual(w.obj, nil) {'
 - name: released-before-the-clean-up
   what: The finalizer is removed although the clean-up has failed.
-  file: controllers/terdut/access/finalize.go
+  file: controllers/terdut/lifecycle/finalize.go
   old: |-
     if err != nil {
     		return err
@@ -104,9 +104,9 @@
     	if orphaned != "" {
 - name: clean-up-needs-consent
   what: A deletion goes where the references lead now, not where the record does.
-  file: controllers/terdut/access/finalize.go
-  old: 'orphaned, err = r.cleanRecorded(ctx, record, clean)'
-  new: 'err = cleanUnrecorded(ctx, references, clean)'
+  file: controllers/terdut/lifecycle/finalize.go
+  old: 'orphaned, err = cleanUpAt(ctx, resolver, record.PlaceOf(resource), cleanUp)'
+  new: 'err = cleanUpUnrecorded(ctx, resolver, resource, cleanUp)'
 - name: bootstrap-key-written-once
   what: The key of a bootstrap, which exists nowhere else, is written without a retry.
   file: controllers/terdut/operatorkey/pending.go
@@ -131,11 +131,9 @@
     	for _, namespace := range namespaces {
 - name: copy-outlives-consent
   what: A namespace that is not admitted any more keeps its copy of the key.
-  file: controllers/terdut/access/attached.go
-  old: |-
-    func(_ string, ok bool) bool { return !ok }
-  new: |-
-    func(name string, _ bool) bool { return name == server.Namespace }
+  file: controllers/terdut/server/teams.go
+  old: 'if admitted {'
+  new: 'if admitted || true {'
 - name: revoked-twice-is-an-error
   what: A key that is revoked already cannot be revoked, which is tried for ever.
   file: controllers/terdut/operatorkey/rotate.go
@@ -380,7 +378,7 @@
 - name: removal-is-a-rotation
   what: Removing the annotation rotate gives an alert source a new key.
   file: controllers/terdut/alertsource/alertsource.go
-  old: 'v1alpha1.AnnotationRotate), k.source.Status.Rotated)'
+  old: 'v1alpha1.AnnotationRotate), m.source.Status.Rotated)'
   new: 'v1alpha1.AnnotationRotate), "")'
   foundBy: Scenarios/webhook-request-removed
 - name: request-cut-inside-a-character

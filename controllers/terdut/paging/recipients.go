@@ -1,21 +1,14 @@
-package team
+package paging
 
 import (
-	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
-
-// topicRetry is the time between two reads of the users while a team reaches none of them. Nothing announces a new topic.
-const topicRetry = time.Minute
 
 // reachability says whom a page can reach.
 type reachability int
@@ -63,26 +56,37 @@ func recipientsOfPolicy(policy *terdutapi.EscalationPolicy) recipients {
 	return out
 }
 
-// reach finds out whether a recipient has an ntfy topic. It returns nobody only after a fresh read of the users, and then requeues.
-func (r recipients) reach(ctx context.Context, w *status.Writer, at *access.Target) (reachability, error) {
-	notify := notifySettings(at.Object)
-	if notify == nil {
-		return unknown, nil
+// recipients returns the targets of the active rule, or else of the policy on the server.
+func (f *facts) recipients() recipients {
+	if rule := f.activeRule(); rule != nil {
+		return recipientsOfRule(rule)
 	}
-	if r.hasFallback || notify.FallbackTopic != "" {
-		return somebody, nil
+	return recipientsOfPolicy(f.policy)
+}
+
+// needsUsers reports whether the condition depends on the server's users.
+func (f *facts) needsUsers() bool {
+	if f.isPending() || f.activeRule() == nil && len(f.policy.Levels) == 0 {
+		return false
 	}
-	for _, fresh := range []bool{w.Forced(), true} {
-		users, err := at.Users(ctx, fresh)
-		if err != nil {
-			return unknown, err
-		}
-		if reached := r.among(users); reached != nobody {
-			return reached, nil
-		}
+	return notifySettings(f.server) != nil && !f.hasFallback()
+}
+
+// hasFallback reports whether the escalation or the server's spec has a topic for pages that reach nobody else.
+func (f *facts) hasFallback() bool {
+	notify := notifySettings(f.server)
+	return f.recipients().hasFallback || notify != nil && notify.FallbackTopic != ""
+}
+
+// reach returns whom a page for the team can reach.
+func (f *facts) reach() reachability {
+	switch {
+	case notifySettings(f.server) == nil:
+		return unknown
+	case f.hasFallback():
+		return somebody
 	}
-	w.RequeueAfter(topicRetry)
-	return nobody, nil
+	return f.recipients().among(f.users)
 }
 
 // among looks for a recipient among the users with a topic. Any of them may be on call.
@@ -108,4 +112,10 @@ func notifySettings(server *v1alpha1.TerdutServer) *v1alpha1.ServerNotify {
 		return nil
 	}
 	return new(ptr.Deref(server.Spec.Notify, v1alpha1.ServerNotify{}))
+}
+
+// lacksNtfy reports whether the spec of a server shows that it cannot send any page.
+func lacksNtfy(server *v1alpha1.TerdutServer) bool {
+	notify := notifySettings(server)
+	return notify != nil && notify.NtfyURL == ""
 }

@@ -1,0 +1,77 @@
+package escalation
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// Remove clears the policy, unless the rule has never recorded it or asks to keep it.
+func (m *member) Remove(ctx context.Context) error {
+	if record.Of(m.rule) == nil || m.rule.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
+		return nil
+	}
+	teams, err := m.ownTeams(ctx)
+	if err != nil {
+		return err
+	}
+	return m.clear(ctx, teams)
+}
+
+// RemoveFormer clears the policy of a team that the rule has left, if that team still belongs to the rule's namespace.
+func (m *member) RemoveFormer(ctx context.Context, _ remote.Record) error {
+	teams, err := m.ownTeams(ctx)
+	if err != nil || len(teams) == 0 {
+		return err
+	}
+	listed, err := m.at.Teams(ctx, true)
+	if err != nil || !record.IsListed(record.Of(teams[0]), listed) {
+		return err
+	}
+	return m.clear(ctx, teams)
+}
+
+// ownTeams returns the TerdutTeams of the rule's namespace that have recorded the team. There are two during a handover.
+func (m *member) ownTeams(ctx context.Context) ([]*v1alpha1.TerdutTeam, error) {
+	return record.List(ctx, m.Cache, &v1alpha1.TerdutTeam{}, record.At(m.Place), client.InNamespace(m.rule.Namespace))
+}
+
+// clear removes the policy, unless another rule waits for one of the teams and will replace it.
+func (m *member) clear(ctx context.Context, teams []*v1alpha1.TerdutTeam) error {
+	if wanted, err := m.isWanted(ctx, teams); err != nil || wanted {
+		return err
+	}
+	if err := m.at.SetPolicy(ctx, m.at.TeamID, terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{}}); err != nil {
+		return err
+	}
+	m.w.Event(v1alpha1.EventDeleted, "cleared the escalation policy of team %d", m.at.TeamID)
+	return nil
+}
+
+// isWanted reports whether another rule that stays refers to one of the TerdutTeams, or without any to the rule's teamRef.
+func (m *member) isWanted(ctx context.Context, teams []*v1alpha1.TerdutTeam) (bool, error) {
+	var names []types.NamespacedName
+	for _, team := range teams {
+		names = append(names, client.ObjectKeyFromObject(team))
+	}
+	if len(names) == 0 {
+		names = append(names, record.TeamOf(m.rule))
+	}
+	stays := func(other *v1alpha1.TerdutEscalationRule) bool {
+		return other.UID != m.rule.UID && other.DeletionTimestamp == nil
+	}
+	for _, name := range names {
+		rules, err := record.List(ctx, m.Cache, m.rule, record.InTeam(name))
+		if err != nil || slices.ContainsFunc(rules, stays) {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}

@@ -1,0 +1,143 @@
+package lifecycle
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=terdutalertsources.terdut.ryuvia.com;terdutdeadmanswitches.terdut.ryuvia.com;terdutescalationrules.terdut.ryuvia.com;terdutservers.terdut.ryuvia.com;terdutteams.terdut.ryuvia.com,verbs=get
+
+// cleanupRetry is the time between two attempts of a clean-up while its TerdutServer waits to be deleted.
+const cleanupRetry = 10 * time.Second
+
+// Why a resource is released without its clean-up.
+const (
+	forceOrphan       = "ForceOrphan"
+	crdDeleted        = "CRDDeleted"
+	teamGone          = "TeamGone"
+	serverGone        = "ServerGone"
+	serverTerminating = "ServerTerminating"
+)
+
+var orphanedBecause = map[string]string{
+	forceOrphan:       "it or its TerdutServer has the annotation force-orphan",
+	crdDeleted:        "its CRD is being deleted",
+	teamGone:          "its TerdutTeam is gone, and its status does not name the server",
+	serverGone:        "its TerdutServer is gone",
+	serverTerminating: "the namespace of its TerdutServer is being deleted, and the server does not answer",
+}
+
+// Released counts the resources that were released without their clean-up.
+var Released = prometheus.NewCounterVec(prometheus.CounterOpts{
+	Name: "terdut_released_without_cleanup_total", Help: "Resources that were deleted while their objects stay on the server.",
+}, []string{"kind", "reason"})
+
+// CleanUp deletes what a resource has in a team, or on a server.
+type CleanUp func(at *access.Target) error
+
+// Finalize runs the clean-up of a resource that is being deleted, and removes its finalizer. The clean-up goes to the place in
+// the resource's record, and needs no consent. If it is skipped, an Event says why.
+func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, resource record.Resource, cleanUp CleanUp) error {
+	if !w.HasFinalizer() {
+		return nil
+	}
+	definitionDeleted, err := w.DefinitionDeleted(ctx)
+	if err != nil {
+		return err
+	}
+	if err = w.Refresh(ctx); err != nil {
+		return err
+	}
+	orphaned := ""
+	switch recorded := record.Of(resource); {
+	case v1alpha1.IsOn(resource, v1alpha1.AnnotationForceOrphan):
+		orphaned = forceOrphan
+	case definitionDeleted:
+		orphaned = crdDeleted
+	case recorded == nil:
+		err = cleanUpUnrecorded(ctx, resolver, resource, cleanUp)
+	case recorded.Server == "":
+		orphaned = teamGone
+	default:
+		orphaned, err = cleanUpAt(ctx, resolver, record.PlaceOf(resource), cleanUp)
+	}
+	if err != nil {
+		return err
+	}
+	if orphaned != "" {
+		w.Warning(v1alpha1.EventOrphaned, "what this resource made on the server stays there: %s", orphanedBecause[orphaned])
+		Released.WithLabelValues(record.KindOf(resource), orphaned).Inc()
+	}
+	return w.RemoveFinalizer(ctx)
+}
+
+// cleanUpUnrecorded deletes what was created just before a crash, and so is not recorded. It follows the references. If they
+// lead nowhere, nothing was created.
+func cleanUpUnrecorded(ctx context.Context, resolver *access.Resolver, resource record.Resource, cleanUp CleanUp) error {
+	at, err := resolver.Resolve(ctx, resource)
+	if unresolved, ok := errors.AsType[*status.Error](err); ok && unresolved.Condition == v1alpha1.ConditionReferencesResolved {
+		return nil
+	}
+	if err == nil {
+		err = cleanUp(at)
+	}
+	if errors.Is(err, terdutapi.ErrNotFound) {
+		return nil // the object went with its team
+	}
+	return err
+}
+
+// cleanUpAt runs a clean-up in a recorded place. If it has to skip the clean-up for good, it returns the reason.
+func cleanUpAt(ctx context.Context, resolver *access.Resolver, place record.Place, cleanUp CleanUp) (orphaned string, err error) {
+	server := &v1alpha1.TerdutServer{}
+	switch err = resolver.Live.Get(ctx, place.ServerKey(), server); {
+	case apierrors.IsNotFound(err):
+		return serverGone, nil
+	case err != nil:
+		return "", fmt.Errorf("read TerdutServer %s: %w", place.Server, err)
+	}
+	serverDeleted := !server.DeletionTimestamp.IsZero()
+	if serverDeleted && v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan) {
+		return forceOrphan, nil
+	}
+	at, err := resolver.Servers.For(ctx, server)
+	if err == nil {
+		err = cleanUp(&access.Target{Server: at, TeamID: place.TeamID})
+	}
+	if err == nil || errors.Is(err, terdutapi.ErrNotFound) { // the object went with its team
+		return "", nil
+	}
+	if _, throttled := errors.AsType[status.Later](err); throttled || !serverDeleted {
+		return "", err
+	}
+	terminating, namespaceErr := IsTerminating(ctx, resolver.Live, server.Namespace)
+	if terminating {
+		return serverTerminating, nil
+	}
+	return "", errors.Join(status.RetryAfter(err, cleanupRetry), namespaceErr)
+}
+
+// IsTerminating reports whether a namespace is being deleted, or gone.
+func IsTerminating(ctx context.Context, live client.Reader, name string) (bool, error) {
+	namespace := &corev1.Namespace{}
+	switch err := live.Get(ctx, client.ObjectKey{Name: name}, namespace); {
+	case apierrors.IsNotFound(err):
+		return true, nil
+	case err != nil:
+		return false, fmt.Errorf("read Namespace %q: %w", name, err)
+	}
+	return !namespace.DeletionTimestamp.IsZero(), nil
+}

@@ -1,0 +1,43 @@
+package paging
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+)
+
+// outageGrace is how long a server is down before its teams say so. A quick restart then writes to none of them.
+const outageGrace = 15 * time.Second
+
+// answering are the reasons for which a server is not Available although it runs as before. If it also stops answering, it
+// gets another reason.
+var answering = []string{
+	v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing, v1alpha1.ReasonInvalid, v1alpha1.ReasonApplyFailed,
+	v1alpha1.ReasonNameConflict, v1alpha1.ReasonRateLimited,
+}
+
+// DownSince returns since when a server has been down, or the zero time if it is up or nil.
+func DownSince(server *v1alpha1.TerdutServer) time.Time {
+	if server == nil {
+		return time.Time{}
+	}
+	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionAvailable)
+	if c == nil || c.Status == metav1.ConditionTrue || slices.Contains(answering, c.Reason) {
+		return time.Time{}
+	}
+	return c.LastTransitionTime.Time
+}
+
+// serverDown returns the condition of a team during an outage. The message leaves out the cause, which may change many times
+// and is the business of the server's owner.
+func serverDown(team *v1alpha1.TerdutTeam) metav1.Condition {
+	return status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonServerDown,
+		fmt.Sprintf("TerdutServer %s is down, so alerts page nobody: tell its owner", record.ServerOf(team)))
+}

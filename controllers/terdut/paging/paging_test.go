@@ -1,0 +1,141 @@
+package paging
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// The users of the server in all rows. Only alice has a topic.
+const (
+	alice = iota + 1
+	bob
+	// carol has left.
+	carol
+)
+
+// A fact changes the facts of a row. They begin as a team with a source on a server with ntfy, and with no rule and no policy.
+type fact func(*facts)
+
+func noSource(f *facts) { f.hasSource = false }
+
+func noNtfy(f *facts) { f.server.Spec.Notify = nil }
+
+func serverFallback(f *facts) { f.server.Spec.Notify.FallbackTopic = "everybody" }
+
+func external(f *facts) {
+	f.server.Spec = v1alpha1.TerdutServerSpec{External: &v1alpha1.ServerExternal{}}
+}
+
+func ntfyInExtraEnv(f *facts) {
+	f.server.Spec.ExtraEnv = []v1alpha1.ServerEnvVar{{Name: "TERDUT_NTFY_URL"}}
+}
+
+func leaving(f *facts) { f.ruleIsLeaving = true }
+
+func noTopics(f *facts) { f.users[0].NtfyTopic = "" }
+
+// rule adds a rule with a reason of Ready and with targets, which are usernames or "oncall". Without a reason it is new.
+func rule(reason string, targets ...string) fact {
+	return func(f *facts) {
+		r := &v1alpha1.TerdutEscalationRule{ObjectMeta: terduttest.Meta("tenant", "policy")}
+		r.Spec.Levels = make([]v1alpha1.EscalationLevel, 1)
+		for _, name := range targets {
+			target := v1alpha1.EscalationTarget{Kind: v1alpha1.TargetUser, Username: name}
+			if name == "oncall" {
+				target = v1alpha1.EscalationTarget{Kind: v1alpha1.TargetOnCall}
+			}
+			r.Spec.Levels[0].Targets = append(r.Spec.Levels[0].Targets, target)
+		}
+		ready := metav1.Condition{Type: v1alpha1.ConditionReady, Status: metav1.ConditionFalse, Reason: reason, ObservedGeneration: 1}
+		ready.Message = "the message of " + reason
+		if reason == v1alpha1.ReasonReady {
+			ready.Status = metav1.ConditionTrue
+			r.Status.ObservedGeneration = 1
+		}
+		if reason != "" {
+			r.Status.Conditions = []metav1.Condition{ready}
+		}
+		f.rules = append(f.rules, r)
+	}
+}
+
+func ruleFallback(f *facts) { f.rules[0].Spec.FallbackTopic = "ops" }
+
+func edited(f *facts) { f.rules[0].Generation++ }
+
+// policy gives the server a policy for the team. The ID 0 stands for whoever is on call.
+func policy(userIDs ...int64) fact {
+	return func(f *facts) {
+		f.policy.Levels = make([]terdutapi.EscalationLevel, 1)
+		for _, id := range userIDs {
+			target := terdutapi.EscalationTarget{Kind: terdutapi.TargetUser, UserID: &id}
+			if id == 0 {
+				target = terdutapi.EscalationTarget{Kind: "oncall"}
+			}
+			f.policy.Levels[0].Targets = append(f.policy.Levels[0].Targets, target)
+		}
+	}
+}
+
+func TestCondition(t *testing.T) {
+	const cannotPage, unmanaged, cannotTell = "True NobodyToPage", "False UnmanagedPolicy", "Unknown UnmanagedPolicy"
+	for name, c := range map[string]struct {
+		facts []fact
+		// want is "Status Reason", or "" for no condition. says is a part of the message.
+		want, says string
+	}{
+		"no source":           {[]fact{noSource}, "", ""},
+		"no ntfy":             {[]fact{noNtfy, rule("Ready", "alice")}, cannotPage, "spec.notify.ntfyURL"},
+		"ntfy from extraEnv":  {[]fact{noNtfy, ntfyInExtraEnv, rule("Ready", "alice")}, "", ""},
+		"no rule, no policy":  {nil, cannotPage, "has no TerdutEscalationRule"},
+		"the same, external":  {[]fact{external}, cannotPage, "has no TerdutEscalationRule"},
+		"a rule that is new":  {[]fact{rule("", "bob")}, "", ""},
+		"a rule that changes": {[]fact{rule("Ready", "bob"), edited}, "", ""},
+		"a rule that leaves":  {[]fact{leaving}, "", ""},
+
+		"a user with a topic":            {[]fact{rule("Ready", "bob", "alice")}, "", ""},
+		"a user without a topic":         {[]fact{rule("Ready", "bob")}, cannotPage, "spec.fallbackTopic of TerdutEscalationRule policy"},
+		"the rule has a fallback":        {[]fact{rule("Ready", "bob"), ruleFallback}, "", ""},
+		"the server has a fallback":      {[]fact{rule("Ready", "bob"), serverFallback}, "", ""},
+		"the server may have one":        {[]fact{rule("Ready", "bob"), external}, "", ""},
+		"somebody may be on call":        {[]fact{rule("Ready", "oncall")}, "", ""},
+		"nobody on call has a topic":     {[]fact{rule("Ready", "oncall"), noTopics}, cannotPage, "no user with an ntfy topic"},
+		"a second rule waits":            {[]fact{rule("WaitingForRule", "bob"), rule("Ready", "alice")}, "", ""},
+		"the server refuses the rule":    {[]fact{rule("Invalid", "alice")}, cannotPage, "is not applied"},
+		"the rule is paused at once":     {[]fact{rule("Paused", "alice")}, cannotPage, "is not applied"},
+		"a policy that reaches a user":   {[]fact{policy(bob, alice)}, unmanaged, "The server has an escalation policy"},
+		"a policy that reaches nobody":   {[]fact{policy(bob, carol)}, cannotPage, "its policy on the server has no user"},
+		"a policy with only a schedule":  {[]fact{policy(0)}, cannotTell, "only a test alert"},
+		"a policy of an external server": {[]fact{policy(bob), external}, cannotTell, "only a test alert"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := &facts{
+				team: terduttest.NewTeam("tenant", "ops"), hasSource: true, policy: &terdutapi.EscalationPolicy{},
+				server: &v1alpha1.TerdutServer{Spec: v1alpha1.TerdutServerSpec{Notify: &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com"}}},
+				users:  []terdutapi.User{{ID: alice, Username: "alice", NtfyTopic: "a"}, {ID: bob, Username: "bob"}},
+			}
+			for _, change := range c.facts {
+				change(f)
+			}
+			// The condition must not depend on what is not read.
+			if !f.needsUsers() {
+				f.users = nil
+			}
+			if !f.needsPolicy() {
+				f.policy = nil
+			}
+			got := ptr.Deref(condition(f), metav1.Condition{})
+			g := NewWithT(t)
+			g.Expect(strings.TrimSpace(string(got.Status) + " " + got.Reason)).To(Equal(c.want))
+			g.Expect(got.Message).To(ContainSubstring(c.says))
+		})
+	}
+}

@@ -1,0 +1,73 @@
+package paging
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
+)
+
+func TestReportOutage(t *testing.T) {
+	f := terduttest.New(t)
+	team := f.Team("ops")
+	available := func(is metav1.ConditionStatus, reason string) {
+		f.Server.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.ConditionAvailable, Status: is, Reason: reason, LastTransitionTime: metav1.NewTime(f.Now)},
+		}
+		f.Update(f.Server)
+	}
+	// after lets time pass, and returns whether the server is down and the reason of the team's condition.
+	after := func(d time.Duration) string {
+		f.Now = f.Now.Add(d)
+		down, err := ReportOutage(t.Context(), f.Resolver, f.Reporter.For(team), team)
+		f.Must(err)
+		return fmt.Sprint(down, " ", ptr.Deref(current(team), metav1.Condition{Reason: "none"}).Reason)
+	}
+
+	available(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound)
+	f.Expect(after(time.Hour)).To(Equal("false none"), "the pods run on")
+	available(metav1.ConditionUnknown, v1alpha1.ReasonServerUnreachable)
+	f.Expect(after(time.Second)).To(Equal("true none"), "it may be a restart")
+	f.Expect(after(outageGrace)).To(Equal("true ServerDown"))
+	available(metav1.ConditionTrue, v1alpha1.ReasonAvailable)
+	f.Expect(after(0)).To(Equal("false none"))
+}
+
+func TestObserveAndCopyToSource(t *testing.T) {
+	f := terduttest.New(t)
+	f.Server.Spec.Notify = &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com"}
+	at, err := f.Resolver.Servers.For(t.Context(), f.Server)
+	f.Must(err)
+	team := f.Team("ops")
+	alerts := &v1alpha1.TerdutAlertSource{ObjectMeta: terduttest.Meta("tenant", "shop")}
+	alerts.OwnerReferences = []metav1.OwnerReference{{Kind: "Application", Name: "shop", Controller: new(true)}}
+	alerts.Spec.TeamRef.Name = "ops"
+	alerts.Status.Remote = &v1alpha1.RemoteIdentity{OwnerUID: alerts.UID}
+	f.Create(alerts)
+	observe := func() []metav1.Condition {
+		f.Remote.ResetRequests()
+		w := f.Reporter.For(team)
+		f.Must(w.SaveConditions(t.Context(), Observe(t.Context(), w, team, at)...))
+		f.Must(CopyToSource(t.Context(), f.Reporter.For(alerts), alerts))
+		return alerts.Status.Conditions
+	}
+
+	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
+	f.Now = f.Now.Add(24 * time.Hour)
+	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
+	f.Expect(f.Remote.Calls("GET")).To(BeEmpty(), "a team without a policy costs no request at a resync")
+
+	applied := &facts{}
+	rule("Ready", v1alpha1.ManagedBy)(applied)
+	applied.rules[0].Spec.TeamRef.Name = "ops"
+	f.Create(applied.rules[0])
+	f.Expect(observe()).To(ConsistOf(HaveField("Message", ContainSubstring("no user with an ntfy topic"))))
+	f.Must(f.Remote.Admin().SetUserNotify(t.Context(), f.Remote.Users()[0].ID, "topic"))
+	f.Expect(observe()).To(BeEmpty())
+}

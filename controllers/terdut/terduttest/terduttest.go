@@ -1,0 +1,166 @@
+// Package terduttest is the fixture of the tests in module terdut: a cluster in memory, and a reference server.
+package terduttest
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta/testrestmapper"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/events"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+)
+
+// Fixture has the namespaces home and tenant, and the TerdutServer home/pager, which admits all namespaces.
+type Fixture struct {
+	*gomega.WithT
+	Cluster client.Client
+	// Server is the TerdutServer, and Remote the terdut-server behind it.
+	Server *v1alpha1.TerdutServer
+	Remote *refserver.Server
+
+	Resolver *access.Resolver
+	Reporter *status.Reporter
+	Events   *events.FakeRecorder
+	// Now is the time that the Reporter sees.
+	Now time.Time
+
+	t *testing.T
+}
+
+// New returns a fixture without any team.
+func New(t *testing.T) *Fixture {
+	t.Helper()
+	f := &Fixture{WithT: gomega.NewWithT(t), Events: events.NewFakeRecorder(100), Now: time.Now(), t: t}
+	f.Cluster = f.newCluster()
+	now := func() time.Time { return f.Now }
+	f.Reporter = &status.Reporter{Client: f.Cluster, Live: f.Cluster, Recorder: f.Events, Resync: time.Hour, Domain: v1alpha1.Domain, Now: now}
+
+	var err error
+	f.Remote, err = refserver.New(refserver.Options{SkipValidation: true})
+	f.Must(err)
+	_, key, err := f.Remote.AddUser(v1alpha1.ManagedBy)
+	f.Must(err)
+	clients := terdut.New(terdut.Options{Reader: f.Cluster, Live: f.Cluster, Resync: time.Hour, Transport: f.Remote.Transport(), Now: now})
+	f.Resolver = &access.Resolver{Cache: f.Cluster, Live: f.Cluster, Servers: clients}
+
+	f.Server = &v1alpha1.TerdutServer{ObjectMeta: Meta("home", "pager")}
+	f.Server.Spec.AllowedTeams.Namespaces.From = v1alpha1.FromAll
+	f.Create(
+		&corev1.Namespace{ObjectMeta: Meta("", "home")},
+		&corev1.Namespace{ObjectMeta: Meta("", "tenant")},
+		&corev1.Secret{ObjectMeta: Meta("home", v1alpha1.CredentialsSecretName("pager")), Data: map[string][]byte{v1alpha1.KeyKey: []byte(key)}},
+		f.Server,
+	)
+	return f
+}
+
+func (f *Fixture) newCluster() client.Client {
+	scheme := runtime.NewScheme()
+	f.Must(errors.Join(corev1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
+	cluster := fake.NewClientBuilder().WithScheme(scheme).WithRESTMapper(testrestmapper.TestOnlyStaticRESTMapper(scheme))
+	for _, kind := range append(record.MemberKinds(), &v1alpha1.TerdutTeam{}) {
+		cluster.WithStatusSubresource(kind)
+	}
+	f.Must(record.Index(f.t.Context(), indexer{cluster}))
+	return cluster.Build()
+}
+
+// indexer adds indexes to a fake client before it is built.
+type indexer struct{ *fake.ClientBuilder }
+
+func (i indexer) IndexField(_ context.Context, kind client.Object, name string, values client.IndexerFunc) error {
+	i.WithIndex(kind, name, values)
+	return nil
+}
+
+// Meta returns the metadata of a new object, with a UID.
+func Meta(namespace, name string) metav1.ObjectMeta {
+	return metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID(name + "." + namespace + ".uid"), Generation: 1}
+}
+
+// Must fails the test for an error.
+func (f *Fixture) Must(err error) {
+	f.t.Helper()
+	f.Expect(err).NotTo(gomega.HaveOccurred())
+}
+
+// Create creates objects, with their status.
+func (f *Fixture) Create(objects ...client.Object) {
+	f.t.Helper()
+	for _, o := range objects {
+		f.Must(f.Cluster.Create(f.t.Context(), o))
+	}
+}
+
+// Update writes an object, without its status.
+func (f *Fixture) Update(o client.Object) {
+	f.t.Helper()
+	f.Must(f.Cluster.Update(f.t.Context(), o))
+}
+
+// Delete deletes an object, and reads it again if a finalizer keeps it.
+func (f *Fixture) Delete(o client.Object) {
+	f.t.Helper()
+	f.Must(f.Cluster.Delete(f.t.Context(), o))
+	f.Read(o)
+}
+
+// Read reads an object again, and reports whether it exists.
+func (f *Fixture) Read(o client.Object) bool {
+	f.t.Helper()
+	err := f.Cluster.Get(f.t.Context(), client.ObjectKeyFromObject(o), o)
+	f.Must(client.IgnoreNotFound(err))
+	return err == nil
+}
+
+// NewTeam returns a TerdutTeam of the server that is not created yet.
+func NewTeam(namespace, name string) *v1alpha1.TerdutTeam {
+	ref := v1alpha1.ServerRef{Namespace: "home", Name: "pager"}
+	return &v1alpha1.TerdutTeam{ObjectMeta: Meta(namespace, name), Spec: v1alpha1.TerdutTeamSpec{ServerRef: ref, DisplayName: name}}
+}
+
+// Team creates a team on the server, and a TerdutTeam in namespace tenant that has recorded it.
+func (f *Fixture) Team(name string) *v1alpha1.TerdutTeam {
+	f.t.Helper()
+	made, err := f.Remote.Admin().CreateTeam(f.t.Context(), name)
+	f.Must(err)
+	team := NewTeam("tenant", name)
+	team.Finalizers = []string{v1alpha1.Finalizer}
+	team.Status.TeamID = made.ID
+	recorder := record.Recorder{Resource: team, Place: record.Place{Server: "home/pager"}}
+	recorder.Store(remote.State{Current: &remote.Record{ID: made.ID, CreatedAt: record.Created(made.CreatedAt), Name: name}})
+	f.Create(team)
+	return team
+}
+
+// Reconcile reconciles a resource once, and reads it again. It returns Ready as "Status Reason", or "gone".
+func (f *Fixture) Reconcile(reconciler reconcile.Reconciler, resource record.Resource) string {
+	f.t.Helper()
+	_, err := reconciler.Reconcile(f.t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(resource)})
+	if err != nil {
+		f.t.Log("the reconcile is retried:", err)
+	}
+	if !f.Read(resource) {
+		return "gone"
+	}
+	ready := record.Ready(resource)
+	return fmt.Sprint(ready.Status, " ", ready.Reason)
+}
