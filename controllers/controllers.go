@@ -111,8 +111,11 @@ var modules = map[string]func(ctx context.Context, mgr ctrl.Manager, o Options, 
 // kindsByModule are the resources of each module whose conditions are exported as metrics.
 var kindsByModule = map[string]map[string]client.ObjectList{
 	"terdut": {
-		"TerdutServer": &v1alpha1.TerdutServerList{}, "TerdutTeam": &v1alpha1.TerdutTeamList{}, "TerdutEscalationRule": &v1alpha1.TerdutEscalationRuleList{},
-		"TerdutDeadmanSwitch": &v1alpha1.TerdutDeadmanSwitchList{}, "TerdutAlertSource": &v1alpha1.TerdutAlertSourceList{},
+		"TerdutServer":         &v1alpha1.TerdutServerList{},
+		"TerdutTeam":           &v1alpha1.TerdutTeamList{},
+		"TerdutEscalationRule": &v1alpha1.TerdutEscalationRuleList{},
+		"TerdutDeadmanSwitch":  &v1alpha1.TerdutDeadmanSwitchList{},
+		"TerdutAlertSource":    &v1alpha1.TerdutAlertSourceList{},
 	},
 	"steward": {"Application": &stewardv1alpha1.ApplicationList{}},
 	"tend":    {"App": &tendv1alpha1.AppList{}},

@@ -75,10 +75,15 @@ func (m *member) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
 	return secret.WithOwnerReferences(apply.ControllerRef(m.source, v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource")))
 }
 
-// withKeyOf returns the Secret of a name with the key that another one has.
+// withKeyOf returns the Secret of a name with the key that another Secret has.
 func (m *member) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApplyConfiguration {
-	return m.emptySecret(name).WithAnnotations(secrets.KeyOwnerOf(from).Annotations()).
-		WithData(addresses(m.at.Object, cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey])), string(from.Data[v1alpha1.KeyKey])))
+	address := cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey]))
+	return m.withKey(name, secrets.KeyOwnerOf(from), address, secrets.Key(from))
+}
+
+// withKey returns the Secret of a name with the address and the key of an integration.
+func (m *member) withKey(name string, owner secrets.KeyOwner, address, key string) *corev1ac.SecretApplyConfiguration {
+	return m.emptySecret(name).WithAnnotations(owner.Annotations()).WithData(addresses(m.at.Object, address, key))
 }
 
 // prepareSecret returns the Secret, and creates it without a key if it is missing.
@@ -90,7 +95,8 @@ func (m *member) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
 	case secret == nil:
 		return m.outbox.Write(ctx, nil, m.emptySecret(m.secretName()))
 	case secret.DeletionTimestamp != nil:
-		return nil, status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonProgressing, "Secret %q is being deleted: it is created again when it is gone", secret.Name)
+		return nil, status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonProgressing,
+			"Secret %q is being deleted: it is created again when it is gone", secret.Name)
 	}
 	return secret, nil
 }
@@ -98,10 +104,11 @@ func (m *member) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
 // publish writes URL and key of an integration into the Secret, and warns if senders have another key.
 func (m *member) publish(ctx context.Context, secret *corev1.Secret, o remote.Object, address, key string) error {
 	if old := string(secret.Data[v1alpha1.KeyKey]); old != key && (old != "" || m.source.Status.WebhookURLSecretRef != nil) {
-		m.w.Warning(v1alpha1.EventRotated, "the webhook has a new URL and key (integration %d): whatever sends alerts must read Secret %q again", o.ID, secret.Name)
+		m.w.Warning(v1alpha1.EventRotated,
+			"the webhook has a new URL and key (integration %d): whatever sends alerts must read Secret %q again", o.ID, secret.Name)
 	}
 	owner := secrets.KeyOwner{ID: o.ID, CreatedAt: o.CreatedAt}
-	return m.outbox.WriteKey(ctx, m.source, secret, m.emptySecret(secret.Name).WithAnnotations(owner.Annotations()).WithData(addresses(m.at.Object, address, key)))
+	return m.outbox.WriteKey(ctx, m.source, secret, m.withKey(secret.Name, owner, address, key))
 }
 
 // moveSecret moves the key to the Secret that spec.webhookSecretName names now.
@@ -163,7 +170,9 @@ func (m *member) Adopt(ctx context.Context, o remote.Object) error {
 	ref := m.source.Spec.ExistingKeySecretRef
 	if ref == nil {
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyUnknown,
-			"the team has an integration %q already, and the server does not show its key again: name a Secret with its url and key in spec.existingKeySecretRef, choose another name, or delete the integration on the server", o.Name)
+			"the team has an integration %q already, and the server does not show its key again: "+
+				"name a Secret with its url and key in spec.existingKeySecretRef, choose another name, "+
+				"or delete the integration on the server", o.Name)
 	}
 	m.w.RequeueAfter(time.Minute) // this Secret is not watched
 	kept := &corev1.Secret{}

@@ -38,9 +38,11 @@ func explainSilence(err error, doing string) *status.Error {
 			"%s: %s, which the operator never calls: correct the server's URL", doing, refused).Because(err)
 	case errors.Is(err, terdutapi.ErrCertificate):
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
-			"%s: the server's certificate is not trusted: name its certificate authority in spec.external.caSecretRef, or correct the certificate", doing).Because(err)
+			"%s: the server's certificate is not trusted: "+
+				"name its certificate authority in spec.external.caSecretRef, or correct the certificate", doing).Because(err)
 	}
-	e := status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable, "the server does not answer: %s", silence(err)).Because(err)
+	e := status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
+		"the server does not answer: %s", silence(err)).Because(err)
 	e.Outage = true
 	return e
 }
@@ -70,11 +72,13 @@ func explainAnswer(e *terdutapi.Error, doing string) *status.Error {
 	var out *status.Error
 	switch {
 	case errors.Is(e, terdutapi.ErrConflict):
-		out = status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict, "%s: the name is in use on the server%s: choose another name", doing, said)
+		out = status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
+			"%s: the name is in use on the server%s: choose another name", doing, said)
 	case errors.Is(e, terdutapi.ErrInvalid):
 		out = status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid, "%s: the server refuses it%s: correct the spec", doing, said)
 	case errors.Is(e, terdutapi.ErrUnauthorized):
-		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyRejected, "%s: the server rejects the operator's key: see the TerdutServer", doing)
+		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyRejected,
+			"%s: the server rejects the operator's key: see the TerdutServer", doing)
 		out.Outage = true
 	case errors.Is(e, terdutapi.ErrRateLimited):
 		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonRateLimited, "%s: the server asks to wait", doing)
@@ -82,7 +86,8 @@ func explainAnswer(e *terdutapi.Error, doing string) *status.Error {
 	case e.Status >= http.StatusBadGateway && e.Status <= http.StatusGatewayTimeout:
 		out = explainSilence(errUnavailable, doing)
 	case errors.Is(e, terdutapi.ErrUnavailable):
-		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable, "%s: %s %s: the server fails (%d): see its log", doing, e.Method, e.Path, e.Status)
+		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
+			"%s: %s %s: the server fails (%d): see its log", doing, e.Method, e.Path, e.Status)
 	default:
 		out = unexpected(doing, e)
 	}

@@ -56,7 +56,10 @@ type limits struct {
 }
 
 func (c *Clients) newLimits(server *v1alpha1.TerdutServer, next http.RoundTripper) *limits {
-	l := &limits{next: next, rate: rate.NewLimiter(rate.Limit(c.QPS), c.Burst), about: event.GenericEvent{Object: server.DeepCopy()}, outages: c.outages}
+	l := &limits{
+		next: next, rate: rate.NewLimiter(rate.Limit(c.QPS), c.Burst),
+		about: event.GenericEvent{Object: server.DeepCopy()}, outages: c.outages,
+	}
 	l.latest = func(ctx context.Context) (string, error) { return keyFrom(ctx, c.Live, server) }
 	none := ""
 	l.key.Store(&none)

@@ -203,13 +203,12 @@ func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time)
 		}
 		return append([]terdutapi.ServiceAccount{}, accounts...), err
 	}
+	capabilities := func(ctx context.Context) ([]v1alpha1.ServerCapability, error) { return readCapabilities(ctx, api) }
 	sharers := &atomic.Int32{}
 	return lists{
-		sharers: sharers,
-		teams:   &list[terdutapi.Team]{read: readTeams, resync: resync, now: now, sharers: sharers},
-		capabilities: &list[v1alpha1.ServerCapability]{resync: capabilitiesInterval, now: now, read: func(ctx context.Context) ([]v1alpha1.ServerCapability, error) {
-			return readCapabilities(ctx, api)
-		}},
+		sharers:      sharers,
+		teams:        &list[terdutapi.Team]{read: readTeams, resync: resync, now: now, sharers: sharers},
+		capabilities: &list[v1alpha1.ServerCapability]{resync: capabilitiesInterval, now: now, read: capabilities},
 		users:        &list[terdutapi.User]{read: api.ListUsers, resync: resync, now: now},
 		accounts:     &list[terdutapi.ServiceAccount]{read: readAccounts, resync: resync, now: now, sharers: sharers},
 		mu:           &sync.Mutex{},
@@ -239,7 +238,7 @@ func ofTeam[T any](l *lists, all map[int64]*list[T], team int64, read func(conte
 	return one
 }
 
-// Invalidate drops all lists but that of the teams, which Probe reads: the server may have
+// Invalidate drops all lists except the teams, which Probe reads: the server may have
 // other data or another version than before.
 func (l *lists) Invalidate() {
 	l.users.invalidate()

@@ -117,7 +117,8 @@ func (s *Server) CreateSwitch(ctx context.Context, team int64, r terdutapi.Deadm
 	if err == nil {
 		var got terdutapi.DeadmanSwitch
 		if got, err = readBack(ctx, s.switchesOf(team), func(d *terdutapi.DeadmanSwitch) bool { return d.ID == made.ID }); err == nil {
-			err = noEffect("POST /api/teams/{}/deadman-switches", diff(SwitchDiff(r, &got)).unless(remote.SameName(got.Name, r.Name), "name")...)
+			differs := diff(SwitchDiff(r, &got)).unless(remote.SameName(got.Name, r.Name), "name")
+			err = noEffect("POST /api/teams/{}/deadman-switches", differs...)
 		}
 		if err == nil {
 			made = &got
@@ -129,7 +130,8 @@ func (s *Server) CreateSwitch(ctx context.Context, team int64, r terdutapi.Deadm
 // DeleteSwitch deletes a dead man's switch. One that is not there is no error.
 func (s *Server) DeleteSwitch(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteDeadmanSwitch(ctx, team, id)
-	err = confirmDeleted(ctx, s.switchesOf(team), "/api/teams/{}/deadman-switches/{}", err, func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id })
+	isDeleted := func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id }
+	err = confirmDeleted(ctx, s.switchesOf(team), "/api/teams/{}/deadman-switches/{}", err, isDeleted)
 	return explain(err, "delete dead man's switch %d", id)
 }
 
@@ -147,7 +149,9 @@ func (s *Server) Integrations(ctx context.Context, team int64, fresh bool) ([]te
 func (s *Server) CreateIntegration(ctx context.Context, team int64, kind, name string) (*terdutapi.CreatedIntegration, error) {
 	made, err := s.api.CreateIntegration(ctx, team, terdutapi.CreateIntegrationRequest{Kind: kind, Name: name})
 	s.integrationsOf(team).wrote(err, func(all []terdutapi.Integration) []terdutapi.Integration {
-		return append(all, terdutapi.Integration{ID: made.ID, TeamID: made.TeamID, Kind: made.Kind, Name: made.Name, CreatedAt: made.CreatedAt})
+		return append(all, terdutapi.Integration{
+			ID: made.ID, TeamID: made.TeamID, Kind: made.Kind, Name: made.Name, CreatedAt: made.CreatedAt,
+		})
 	})
 	return made, s.explainBelow(ctx, team, err, "create integration %q", name)
 }
@@ -167,13 +171,15 @@ func (s *Server) RenameIntegration(ctx context.Context, team, id int64, name str
 
 // CheckKind returns an error unless an integration is of the kind that it was created with.
 func CheckKind(got, want string) error {
-	return explain(noEffect("POST /api/teams/{}/integrations", diff{}.unless(strings.EqualFold(got, want), "kind")...), "create the integration")
+	differs := diff{}.unless(strings.EqualFold(got, want), "kind")
+	return explain(noEffect("POST /api/teams/{}/integrations", differs...), "create the integration")
 }
 
 // DeleteIntegration deletes an integration. One that is not there is no error.
 func (s *Server) DeleteIntegration(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteIntegration(ctx, team, id)
-	err = confirmDeleted(ctx, s.integrationsOf(team), "/api/teams/{}/integrations/{}", err, func(i *terdutapi.Integration) bool { return i.ID == id })
+	isDeleted := func(i *terdutapi.Integration) bool { return i.ID == id }
+	err = confirmDeleted(ctx, s.integrationsOf(team), "/api/teams/{}/integrations/{}", err, isDeleted)
 	return explain(err, "delete integration %d", id)
 }
 

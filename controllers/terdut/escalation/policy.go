@@ -55,7 +55,8 @@ func userNotFound(field, name string, users []terdutapi.User, server string) err
 // namesUsers reports whether any target of a rule is a user.
 func namesUsers(rule *v1alpha1.TerdutEscalationRule) bool {
 	isUser := func(target v1alpha1.EscalationTarget) bool { return target.Kind == v1alpha1.TargetUser }
-	return slices.ContainsFunc(rule.Spec.Levels, func(level v1alpha1.EscalationLevel) bool { return slices.ContainsFunc(level.Targets, isUser) })
+	hasUser := func(level v1alpha1.EscalationLevel) bool { return slices.ContainsFunc(level.Targets, isUser) }
+	return slices.ContainsFunc(rule.Spec.Levels, hasUser)
 }
 
 // precedes reports whether another rule of the team has the better right to its policy. The rule that has recorded the policy

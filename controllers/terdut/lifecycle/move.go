@@ -30,7 +30,8 @@ func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, 
 		return nil
 	}
 	if record.Of(resource) != nil {
-		teams, err := record.List(ctx, r.resolver.Cache, &v1alpha1.TerdutTeam{}, record.At(from), client.InNamespace(resource.GetNamespace()))
+		ownNamespace := client.InNamespace(resource.GetNamespace())
+		teams, err := record.List(ctx, r.resolver.Cache, &v1alpha1.TerdutTeam{}, record.At(from), ownNamespace)
 		if err != nil {
 			return err
 		}

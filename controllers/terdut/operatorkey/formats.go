@@ -32,9 +32,10 @@ func ownedByServer(secret *corev1.Secret) bool {
 func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 	annotations := ring.live.Annotations
 	if id := secrets.ParseID(annotations[revokeAnnotation]); id != 0 {
-		ring.retiring = append(ring.retiring, (&apiKey{id: id, owner: ring.owner, account: ring.account}).retire(ring.live.CreationTimestamp.Time))
+		old := apiKey{id: id, owner: ring.owner, account: ring.account}
+		ring.retiring = append(ring.retiring, old.retire(ring.live.CreationTimestamp.Time))
 	}
-	if ring.issuer != "" || ring.source == "" { // only 0.1 wrote the one without the other
+	if ring.issuer != "" || ring.source == "" { // only 0.1 wrote a source without an issuer
 		return
 	}
 	ring.owner = secrets.ParseID(annotations[v1alpha1.AnnotationUserID])
@@ -53,7 +54,8 @@ func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 	if recorded.Retiring != nil {
 		ring.retiring = append(ring.retiring, *recorded.Retiring)
 	}
-	if ring.source == sourceMinted && slices.ContainsFunc(recorded.Exposed, func(e v1alpha1.ExposedKey) bool { return e.KeyID == ring.id }) {
+	isExposed := slices.ContainsFunc(recorded.Exposed, func(e v1alpha1.ExposedKey) bool { return e.KeyID == ring.id })
+	if ring.source == sourceMinted && isExposed {
 		ring.source = sourceBootstrap // 0.1 was about to rotate it
 	}
 }
@@ -77,7 +79,8 @@ func (k *Keeper) migrate(ctx context.Context, server *v1alpha1.TerdutServer, rin
 	}
 	for _, secret := range obsolete {
 		if before := secret.DeepCopy(); controllerutil.RemoveFinalizer(secret, v1alpha1.Finalizer) {
-			if err := k.Client.Patch(ctx, secret, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); client.IgnoreNotFound(err) != nil {
+			patch := client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})
+			if err := k.Client.Patch(ctx, secret, patch); client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("remove the finalizer of Secret %s/%s: %w", secret.Namespace, secret.Name, err)
 			}
 		}
@@ -88,6 +91,7 @@ func (k *Keeper) migrate(ctx context.Context, server *v1alpha1.TerdutServer, rin
 	return nil
 }
 
+// retireUnfinished keeps the key of a rotation that 0.1 has not finished as the previous key, and makes it due for revocation.
 func (r *keyring) retireUnfinished(next *keyring, now time.Time) {
 	if next.source == "" || next.key == "" || next.key == r.key || next.key == r.previous {
 		return

@@ -39,7 +39,7 @@ const (
 
 	attemptRefused = "refused"
 
-	// Sources of a key. One of the bootstrap has no known ID, and is replaced at once.
+	// Sources of a key. The key of a bootstrap has no known ID, and is replaced at once.
 	sourceBootstrap = "Bootstrap"
 	sourceMinted    = "Minted"
 	sourceProvided  = "Provided"
@@ -55,7 +55,10 @@ type apiKey struct {
 // retire returns what is needed to revoke the key later.
 func (k *apiKey) retire(at time.Time) v1alpha1.RetiringKey {
 	return v1alpha1.RetiringKey{
-		KeyID: k.id, UserID: cmp.Or(k.account, k.owner), ServiceAccount: k.account != 0, RevokeAfter: metav1.NewTime(at.Truncate(time.Second)),
+		KeyID:          k.id,
+		UserID:         cmp.Or(k.account, k.owner),
+		ServiceAccount: k.account != 0,
+		RevokeAfter:    metav1.NewTime(at.Truncate(time.Second)),
 	}
 }
 
@@ -66,7 +69,7 @@ type keyring struct {
 	live *corev1.Secret
 
 	apiKey
-	// issuer is the host that the keys may be sent to, and issued a time.
+	// issuer is the host that the keys may be sent to, and issued is when the key was created.
 	issuer, issued string
 	// rotated is the last value of the annotation rotate that was handled.
 	rotated string
@@ -92,13 +95,22 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 	}
 	a := secret.Annotations
 	ring := &keyring{
-		name: keyringName(server), live: secret,
+		name: keyringName(server),
+		live: secret,
 		apiKey: apiKey{
-			key: string(secret.Data[v1alpha1.KeyKey]), source: a[sourceAnnotation],
-			id: secrets.ParseID(a[keyIDAnnotation]), owner: secrets.ParseID(a[ownerAnnotation]), account: secrets.ParseID(a[accountAnnotation]),
+			key:     string(secret.Data[v1alpha1.KeyKey]),
+			source:  a[sourceAnnotation],
+			id:      secrets.ParseID(a[keyIDAnnotation]),
+			owner:   secrets.ParseID(a[ownerAnnotation]),
+			account: secrets.ParseID(a[accountAnnotation]),
 		},
-		issuer: a[v1alpha1.AnnotationIssuer], issued: a[issuedAnnotation], rotated: a[rotatedAnnotation], previous: string(secret.Data[previousKey]),
-		attempt: a[attemptAnnotation], answer: string(secret.Data[answerKey]), problem: a[problemAnnotation],
+		issuer:   a[v1alpha1.AnnotationIssuer],
+		issued:   a[issuedAnnotation],
+		rotated:  a[rotatedAnnotation],
+		previous: string(secret.Data[previousKey]),
+		attempt:  a[attemptAnnotation],
+		answer:   string(secret.Data[answerKey]),
+		problem:  a[problemAnnotation],
 	}
 	if json.Unmarshal([]byte(a[retiringAnnotation]), &ring.retiring) != nil {
 		ring.retiring = nil
@@ -113,8 +125,15 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 // render returns the Secret.
 func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 	annotations := map[string]string{
-		sourceAnnotation: r.source, keyIDAnnotation: secrets.FormatID(r.id), ownerAnnotation: secrets.FormatID(r.owner), accountAnnotation: secrets.FormatID(r.account),
-		v1alpha1.AnnotationIssuer: r.issuer, issuedAnnotation: r.issued, rotatedAnnotation: r.rotated, attemptAnnotation: r.attempt, problemAnnotation: r.problem,
+		sourceAnnotation:          r.source,
+		keyIDAnnotation:           secrets.FormatID(r.id),
+		ownerAnnotation:           secrets.FormatID(r.owner),
+		accountAnnotation:         secrets.FormatID(r.account),
+		v1alpha1.AnnotationIssuer: r.issuer,
+		issuedAnnotation:          r.issued,
+		rotatedAnnotation:         r.rotated,
+		attemptAnnotation:         r.attempt,
+		problemAnnotation:         r.problem,
 	}
 	if raw, err := json.Marshal(r.retiring); err == nil && len(r.retiring) > 0 {
 		annotations[retiringAnnotation] = string(raw)
@@ -198,7 +217,8 @@ func (k *Keeper) write(ctx context.Context, server *v1alpha1.TerdutServer, ring 
 
 func notWritable(ring *keyring) error {
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonNameConflict,
-		"Secret %q belongs to another controller or is immutable, and the server rejects its key: put a valid key into it, or let the operator have a Secret of this name", ring.name.Name)
+		"Secret %q belongs to another controller or is immutable, and the server rejects its key: "+
+			"put a valid key into it, or let the operator have a Secret of this name", ring.name.Name)
 }
 
 // Restore creates the Secret with the operator's key again if somebody has deleted it, and

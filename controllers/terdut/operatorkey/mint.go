@@ -11,8 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// mint creates and checks a key of the operator's own with another key, which belongs to the
-// user unless that is 0. It returns nil if the server offers no way to do so.
+// mint creates a key for the operator, and checks it. It signs in with another key. user is the owner of that key, or 0 if
+// unknown. It returns nil if the server offers no way to create a key.
 //
 // An answer without a usable key is not retried by itself: each attempt would leave an
 // administrator's key on the server that cannot be revoked.
@@ -37,7 +37,8 @@ func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 	}
 	// A key that cannot be checked now is kept. If it is rejected later, the previous one is still there.
 	if accepted, tryErr := k.try(ctx, server, made.key); tryErr == nil && !accepted {
-		return nil, errors.Join(unusableKey(`GET /api/teams: the server rejects the "key" that it has just created`), k.revoke(ctx, server, with, made.retire(k.Now())))
+		rejected := unusableKey(`GET /api/teams: the server rejects the "key" that it has just created`)
+		return nil, errors.Join(rejected, k.revoke(ctx, server, with, made.retire(k.Now())))
 	}
 	return made, nil
 }
@@ -64,6 +65,7 @@ func createKey(ctx context.Context, api *terdutapi.Client, name string, user int
 	return nil, err
 }
 
+// createAccountKey adds a key to the service account that exists already.
 func createAccountKey(ctx context.Context, api *terdutapi.Client, name string, conflict error) (*apiKey, error) {
 	account, err := api.FindServiceAccount(ctx, name)
 	if err != nil {
@@ -80,7 +82,7 @@ func createAccountKey(ctx context.Context, api *terdutapi.Client, name string, c
 	return &apiKey{key: key.Key, source: sourceMinted, id: key.ID, account: account.ID}, nil
 }
 
-// createUserKey needs the ID of the key's user, which servers before v0.10.2 do not tell.
+// createUserKey creates a key for the client's user. It returns nil if the user's ID is unknown: servers before v0.10.2 do not tell it.
 func createUserKey(ctx context.Context, api *terdutapi.Client, name string, user int64) (*apiKey, error) {
 	me, err := api.Me(ctx)
 	switch {

@@ -25,7 +25,9 @@ const maxMirrorNamespaces = 50
 // Mirror keeps a copy of the operator's key in the namespaces that wanted returns, from the
 // cache or live, and deletes every other copy. When all copies have the latest key, it revokes
 // the keys that are due. It reports keys and copies in the status.
-func (k *Keeper) Mirror(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, wanted func(live bool) ([]string, error)) error {
+func (k *Keeper) Mirror(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, wanted func(live bool) ([]string, error),
+) error {
 	ring, err := k.read(ctx, w, server)
 	if err != nil {
 		return err
@@ -53,10 +55,14 @@ func (k *Keeper) Mirror(ctx context.Context, w *status.Writer, server *v1alpha1.
 	return nil
 }
 
+// report puts the keys and their copies into the status, and requeues for the next revocation.
 func report(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, mirrors []string) {
 	before := ptr.Deref(server.Status.Credentials, v1alpha1.ServerCredentialsStatus{})
 	server.Status.Credentials = &v1alpha1.ServerCredentialsStatus{
-		Mode: before.Mode, Rotated: ring.rotated, Mirrors: int32(len(mirrors)), MirrorNamespaces: mirrors[:min(len(mirrors), maxMirrorNamespaces)],
+		Mode:             before.Mode,
+		Rotated:          ring.rotated,
+		Mirrors:          int32(len(mirrors)),
+		MirrorNamespaces: mirrors[:min(len(mirrors), maxMirrorNamespaces)],
 	}
 	for _, old := range ring.retiring {
 		server.Status.Credentials.Retiring = &old
@@ -65,7 +71,9 @@ func report(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, mirr
 }
 
 // syncMirrors does the work of Mirror with live reads, and returns the copies that are left.
-func (k *Keeper) syncMirrors(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, namespaces []string) (map[string]*corev1.Secret, error) {
+func (k *Keeper) syncMirrors(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, namespaces []string,
+) (map[string]*corev1.Secret, error) {
 	copies, err := copiesOf(ctx, k.Live, server)
 	if err == nil {
 		err = k.refresh(ctx, server, ring)
@@ -73,7 +81,8 @@ func (k *Keeper) syncMirrors(ctx context.Context, w *status.Writer, server *v1al
 	if err != nil {
 		return nil, err
 	}
-	surplus := slices.DeleteFunc(slices.Collect(maps.Values(copies)), func(one *corev1.Secret) bool { return slices.Contains(namespaces, one.Namespace) })
+	isWanted := func(one *corev1.Secret) bool { return slices.Contains(namespaces, one.Namespace) }
+	surplus := slices.DeleteFunc(slices.Collect(maps.Values(copies)), isWanted)
 	if err = k.withdraw(ctx, w, server, ring, surplus); err != nil {
 		return nil, err
 	}
@@ -97,7 +106,9 @@ func (k *Keeper) syncMirrors(ctx context.Context, w *status.Writer, server *v1al
 
 // withdraw makes every key due that the namespaces of the surplus copies may have read. It
 // rotates the operator's key if one of them has it.
-func (k *Keeper) withdraw(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, surplus []*corev1.Secret) error {
+func (k *Keeper) withdraw(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, surplus []*corev1.Secret,
+) error {
 	if len(surplus) == 0 || ring.key == "" || ring.readOnly() {
 		return nil
 	}
@@ -133,19 +144,24 @@ func renderMirror(server *v1alpha1.TerdutServer, ring *keyring, namespace string
 
 // mirror writes the copy of one namespace, and returns it or nil. What a tenant can prevent is
 // only an Event: it must not stop the server, nor the revocation of a key.
-func (k *Keeper) mirror(ctx context.Context, w *status.Writer, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
+func (k *Keeper) mirror(
+	ctx context.Context, w *status.Writer, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration,
+) (*corev1.Secret, error) {
 	applied, err := apply.Secret(ctx, k.Client, live, want)
 	switch {
 	case status.IsNamespaceTerminating(err):
 	case live != nil && !ptr.Deref(live.Immutable, false):
 		return applied, err
 	case apierrors.IsConflict(err):
-		w.Warning(v1alpha1.ReasonApplyFailed, "namespace %q gets no copy of the operator's key: it has another Secret %q", *want.Namespace, *want.Name)
+		w.Warning(v1alpha1.ReasonApplyFailed,
+			"namespace %q gets no copy of the operator's key: it has another Secret %q", *want.Namespace, *want.Name)
 	case err != nil:
-		w.Warning(v1alpha1.ReasonApplyFailed, "namespace %q gets no copy of the operator's key: %s", *want.Namespace, status.Shorten(err.Error()))
+		w.Warning(v1alpha1.ReasonApplyFailed,
+			"namespace %q gets no copy of the operator's key: %s", *want.Namespace, status.Shorten(err.Error()))
 	case live == nil:
 		w.Warning(v1alpha1.EventCredentialsMirrored,
-			"namespace %q has a copy of the operator's key: whoever reads Secret %q is an administrator of the whole server", *want.Namespace, *want.Name)
+			"namespace %q has a copy of the operator's key: whoever reads Secret %q is an administrator of the whole server",
+			*want.Namespace, *want.Name)
 	}
 	return applied, nil
 }

@@ -118,8 +118,8 @@ func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.
 	return k.fromAdministrator(ctx, w, server, ring)
 }
 
-// tryKnown tries the keys in the Secret. It goes back to the one before the last rotation if
-// the server accepts only that: it was restored from an older backup.
+// tryKnown tries the keys in the Secret. A server that was restored from a backup may accept only the previous key, which then
+// becomes the current one again.
 func (k *Keeper) tryKnown(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) (accepted bool, err error) {
 	if !ring.isFor(server) {
 		return false, nil
@@ -140,7 +140,7 @@ func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server
 	if ref == nil || ref.Name == "" {
 		return refusedBootstrap(server, ring, k.Now())
 	}
-	given, err := k.given(ctx, server, field, ref)
+	given, err := k.readAdminKey(ctx, server, field, ref)
 	if err != nil {
 		return err
 	}
@@ -176,7 +176,9 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	if err != nil {
 		return false, err
 	}
-	result, err := api.Bootstrap(context.WithoutCancel(ctx), terdutapi.BootstrapRequest{Username: v1alpha1.ManagedBy, Email: v1alpha1.ManagedBy + "@" + server.Namespace + ".invalid"})
+	email := v1alpha1.ManagedBy + "@" + server.Namespace + ".invalid"
+	administrator := terdutapi.BootstrapRequest{Username: v1alpha1.ManagedBy, Email: email}
+	result, err := api.Bootstrap(context.WithoutCancel(ctx), administrator)
 	var failure *terdutapi.Error
 	switch {
 	case errors.Is(err, terdutapi.ErrForbidden) && first: // so it was not our answer that was lost
@@ -185,18 +187,20 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	case errors.Is(err, terdutapi.ErrForbidden):
 		return false, nil
 	case errors.As(err, &failure) && failure.BootstrapAnswer() != nil:
-		return false, k.replace(ctx, w, server, ring, &pendingKey{apiKey: apiKey{source: sourceBootstrap}, answer: string(failure.BootstrapAnswer()), problem: err.Error()})
+		return false, k.replace(ctx, w, server, ring, &pendingKey{
+			apiKey: apiKey{source: sourceBootstrap}, answer: string(failure.BootstrapAnswer()), problem: err.Error(),
+		})
 	case err != nil:
 		return false, terdut.Explain(err, "bootstrap the server")
 	}
 	return true, k.replace(ctx, w, server, ring, &pendingKey{
-		apiKey: apiKey{key: result.Key, owner: result.User.ID, source: sourceBootstrap},
-		reason: v1alpha1.EventBootstrapped, message: fmt.Sprintf("created the first administrator; the key is in Secret %q", ring.name.Name),
+		apiKey:  apiKey{key: result.Key, owner: result.User.ID, source: sourceBootstrap},
+		reason:  v1alpha1.EventBootstrapped,
+		message: fmt.Sprintf("created the first administrator; the key is in Secret %q", ring.name.Name),
 	})
 }
 
-// refusedBootstrap is the error for a server that was bootstrapped without the operator, as
-// far as we know.
+// refusedBootstrap returns the error for a server that has users, and accepts no key of the operator.
 func refusedBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time) error {
 	field, _ := adminKeyRef(server)
 	attempt, err := time.Parse(time.RFC3339, ring.attempt)
@@ -207,21 +211,24 @@ func refusedBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Tim
 			ring.problem, answerKey, ring.name.Name, v1alpha1.KeyKey)
 	case ring.key != "":
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
-			"the server rejects the operator's key: set %s to an administrator's key, or restore Secret %q from a backup", field, ring.name.Name)
+			"the server rejects the operator's key: set %s to an administrator's key, or restore Secret %q from a backup",
+			field, ring.name.Name)
 	case err != nil:
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonAlreadyBootstrapped,
-			"the server has users already, and the operator has no key: set %s to an administrator's key, or restore Secret %q from a backup", field, ring.name.Name)
+			"the server has users already, and the operator has no key: "+
+				"set %s to an administrator's key, or restore Secret %q from a backup", field, ring.name.Name)
 	case now.Sub(attempt) < lostAfter:
 		e := status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonProgressing, "the server is being bootstrapped")
 		e.After = lostAfter
 		return e
 	}
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapKeyLost,
-		"the answer to the operator's bootstrap call of %s was lost, and with it the first administrator's key: empty the database if it is new, or set %s to an administrator's key",
+		"the answer to the operator's bootstrap call of %s was lost, and with it the first administrator's key: "+
+			"empty the database if it is new, or set %s to an administrator's key",
 		ring.attempt, field)
 }
 
-// adminKeyRef is where the spec names an administrator's key.
+// adminKeyRef returns where the spec names an administrator's key.
 func adminKeyRef(server *v1alpha1.TerdutServer) (field string, ref *v1alpha1.SecretKeyRef) {
 	switch {
 	case server.Spec.External != nil:
@@ -232,8 +239,10 @@ func adminKeyRef(server *v1alpha1.TerdutServer) (field string, ref *v1alpha1.Sec
 	return "spec.bootstrap.adminKeySecretRef", nil
 }
 
-// given reads the administrator's key that the spec names.
-func (k *Keeper) given(ctx context.Context, server *v1alpha1.TerdutServer, field string, ref *v1alpha1.SecretKeyRef) (string, error) {
+// readAdminKey reads the administrator's key that the spec names.
+func (k *Keeper) readAdminKey(
+	ctx context.Context, server *v1alpha1.TerdutServer, field string, ref *v1alpha1.SecretKeyRef,
+) (string, error) {
 	name := ref.Key
 	if name == "" {
 		name = v1alpha1.KeyKey
@@ -253,7 +262,8 @@ func (k *Keeper) given(ctx context.Context, server *v1alpha1.TerdutServer, field
 			"%s: Secret %q has no key %q: add it", field, ref.Name, name)
 	case secrets.IsMalformed(value):
 		return "", status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
-			"%s: the value of %q in Secret %q is not an API key: it has spaces, control characters or non-ASCII characters in it", field, name, ref.Name)
+			"%s: the value of %q in Secret %q is not an API key: it has spaces, control characters or non-ASCII characters in it",
+			field, name, ref.Name)
 	}
 	return value, nil
 }

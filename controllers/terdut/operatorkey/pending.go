@@ -21,7 +21,7 @@ type pendingKey struct {
 	apiKey
 	// answer and problem take the place of the key if a bootstrap could not be read.
 	answer, problem string
-	// issuer and rotated are those of the TerdutServer when the key was made.
+	// issuer and rotated are the TerdutServer's host and annotation rotate when the key was made.
 	issuer, rotated string
 	// replaces is the key that the Secret had then.
 	replaces string
@@ -34,13 +34,19 @@ type pendingKey struct {
 
 // replace puts a new key into the Secret. The server shows a key once, so it is held in memory
 // until that has succeeded.
-func (k *Keeper) replace(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, next *pendingKey) (err error) {
-	next.replaces, next.issuer, next.rotated = ring.key, terdut.Host(server), v1alpha1.Token(server, v1alpha1.AnnotationRotate)
+func (k *Keeper) replace(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, next *pendingKey,
+) (err error) {
+	next.replaces = ring.key
+	next.issuer = terdut.Host(server)
+	next.rotated = v1alpha1.Token(server, v1alpha1.AnnotationRotate)
 	k.pending.Store(ring.name, next)
-	_ = wait.PollUntilContextTimeout(context.WithoutCancel(ctx), time.Second, secrets.WriteTimeout, true, func(ctx context.Context) (bool, error) { // err says more
+	attempt := func(ctx context.Context) (bool, error) {
 		err = k.store(ctx, w, server, ring, next)
 		return !k.isPending(ring.name), nil
-	})
+	}
+	// If the time runs out, the error of the last attempt says more.
+	_ = wait.PollUntilContextTimeout(context.WithoutCancel(ctx), time.Second, secrets.WriteTimeout, true, attempt)
 	return k.explainPending(ring.name, err)
 }
 
@@ -67,7 +73,7 @@ func (k *Keeper) explainPending(name types.NamespacedName, err error) error {
 }
 
 // store is one attempt to store a pending key. If another instance has stored a key meanwhile,
-// that of a bootstrap is written all the same, and any other one is revoked.
+// a bootstrap's key is written all the same, and a minted key is revoked.
 func (k *Keeper) store(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, next *pendingKey) error {
 	if err := k.refresh(ctx, server, ring); err != nil {
 		return err

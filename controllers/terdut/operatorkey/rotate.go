@@ -39,7 +39,9 @@ func (k *Keeper) rotate(ctx context.Context, w *status.Writer, server *v1alpha1.
 }
 
 // renew replaces the key in a Secret that was read live.
-func (k *Keeper) renew(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, grace time.Duration, reason string) error {
+func (k *Keeper) renew(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, grace time.Duration, reason string,
+) error {
 	made, err := k.mint(ctx, w, server, ring.key, ring.owner)
 	if err != nil || made == nil {
 		return err
@@ -97,7 +99,7 @@ func (k *Keeper) revokeRetired(ctx context.Context, w *status.Writer, server *v1
 	return nil
 }
 
-// revoke deletes a key that we have created. One that is not there, or whose ID is not known, is no error.
+// revoke deletes a key that the operator has created. It is no error if the key is gone or its ID is unknown.
 func (k *Keeper) revoke(ctx context.Context, server *v1alpha1.TerdutServer, with string, old v1alpha1.RetiringKey) error {
 	api, err := k.Servers.With(ctx, server, with)
 	if err != nil {
@@ -115,15 +117,16 @@ func (k *Keeper) revoke(ctx context.Context, server *v1alpha1.TerdutServer, with
 }
 
 // Release ends the operator's access to a server whose TerdutServer is being deleted. The
-// key of an external server is revoked, and its Secret deleted. That of any other server
-// stays: its database may live on.
+// key of an external server is revoked, and its Secret deleted. The key of a managed server
+// stays, because its database may live on.
 func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	ring := parseKeyring(server, nil)
 	if err := k.refresh(ctx, server, ring); err != nil || ring.key == "" {
 		return err
 	}
 	if server.Spec.External == nil {
-		w.Event(v1alpha1.EventKeyKept, "Secret %q stays: it has the administrator's key of the database. Delete it when you have deleted the database", ring.name.Name)
+		w.Event(v1alpha1.EventKeyKept,
+			"Secret %q stays: it has the administrator's key of the database. Delete it when you have deleted the database", ring.name.Name)
 		return nil
 	}
 	if ring.source != sourceMinted || ring.readOnly() || !ring.isFor(server) {

@@ -58,7 +58,8 @@ func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.Terd
 // returned reports whether the server is Available and Bootstrapped again after it was not.
 func returned(server *v1alpha1.TerdutServer, found *status.Findings) bool {
 	was := server.Status.Conditions
-	return found.Err == nil && (!meta.IsStatusConditionTrue(was, v1alpha1.ConditionAvailable) || !meta.IsStatusConditionTrue(was, v1alpha1.ConditionBootstrapped))
+	wasUp := meta.IsStatusConditionTrue(was, v1alpha1.ConditionAvailable) && meta.IsStatusConditionTrue(was, v1alpha1.ConditionBootstrapped)
+	return found.Err == nil && !wasUp
 }
 
 // unavailable returns the failure of a call in the condition Available. It has no backoff: the

@@ -23,7 +23,9 @@ import (
 )
 
 // ChildKinds are the kinds of the children, in the order of their deletion.
-var ChildKinds = []schema.GroupVersionKind{route.Kind, appsv1.SchemeGroupVersion.WithKind("Deployment"), corev1.SchemeGroupVersion.WithKind("Service")}
+var ChildKinds = []schema.GroupVersionKind{
+	route.Kind, appsv1.SchemeGroupVersion.WithKind("Deployment"), corev1.SchemeGroupVersion.WithKind("Service"),
+}
 
 // finalize waits for the teams of the server, ends the operator's access to it, and only then
 // deletes its children. unstored is the error of a key that is in no Secret yet.
@@ -106,7 +108,8 @@ func (r *Reconciler) checkKey(ctx context.Context, server *v1alpha1.TerdutServer
 		return err
 	}
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonAlreadyBootstrapped,
-		"the operator has no key, and cannot clean up the teams: restore Secret %q from a backup, or set the annotation %s=true to leave them on the server",
+		"the operator has no key, and cannot clean up the teams: "+
+			"restore Secret %q from a backup, or set the annotation %s=true to leave them on the server",
 		ref.Name, v1alpha1.AnnotationForceOrphan)
 }
 
@@ -123,7 +126,8 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 	if len(teams) > 0 {
 		w.RequeueAfter(time.Minute)
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
-			"%d TerdutTeams live on this server (%s), which runs until they are gone: delete them first. If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
+			"%d TerdutTeams live on this server (%s), which runs until they are gone: delete them first. "+
+				"If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
 			len(teams), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
 	busy, err := r.hasMembersCleaningUp(ctx, server)

@@ -66,7 +66,9 @@ func firstUserKey(server *v1alpha1.TerdutServer) types.NamespacedName {
 }
 
 // writeFirstUser applies the Secret with name and password.
-func (r *Reconciler) writeFirstUser(ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done bool) (*corev1.Secret, error) {
+func (r *Reconciler) writeFirstUser(
+	ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done bool,
+) (*corev1.Secret, error) {
 	data := map[string][]byte{"username": []byte(server.Spec.Bootstrap.FirstUser.Username), "password": []byte(rand.Text())}
 	if live != nil {
 		data = live.Data
@@ -97,7 +99,9 @@ func findUser(users []terdutapi.User, name string) (id int64, others bool) {
 }
 
 // setPassword creates the user if id is 0, sets the password, and marks the Secret as done.
-func (r *Reconciler) setPassword(ctx context.Context, w *status.Writer, at *terdut.Server, secret *corev1.Secret, first *v1alpha1.FirstUser, id int64) error {
+func (r *Reconciler) setPassword(
+	ctx context.Context, w *status.Writer, at *terdut.Server, secret *corev1.Secret, first *v1alpha1.FirstUser, id int64,
+) error {
 	if id == 0 {
 		user, err := at.API().CreateUser(ctx, first.Username, first.Email)
 		if err != nil {

@@ -174,7 +174,9 @@ func (r *Reconciler) applyChild(
 }
 
 // prune deletes the children that are not rendered any more.
-func (r *Reconciler) prune(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, rendered []runtime.ApplyConfiguration) error {
+func (r *Reconciler) prune(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, rendered []runtime.ApplyConfiguration,
+) error {
 	routes := &unstructured.UnstructuredList{}
 	routes.SetGroupVersionKind(route.Kind.GroupVersion().WithKind(route.Kind.Kind + "List"))
 	pruned, err := r.Applier.For(server).Prune(ctx, rendered, &appsv1.DeploymentList{}, &corev1.ServiceList{}, routes)
@@ -198,6 +200,7 @@ func (r *Reconciler) warnUnwatched(w *status.Writer, server *v1alpha1.TerdutServ
 	from := server.Spec.AllowedTeams.Namespaces.From
 	if len(r.Access.Scope) > 0 && !w.IsApplied() && (from == v1alpha1.FromAll || from == v1alpha1.FromSelector) {
 		w.Warning(v1alpha1.EventNamespaceNotWatched,
-			"spec.allowedTeams admits other namespaces, and the operator watches only %v: add the others to --watch-namespaces", []string(r.Access.Scope))
+			"spec.allowedTeams admits other namespaces, and the operator watches only %v: add the others to --watch-namespaces",
+			[]string(r.Access.Scope))
 	}
 }

@@ -59,7 +59,7 @@ func (k *kind) handedOver(ctx context.Context) (bool, error) {
 	return slices.ContainsFunc(holders, func(o client.Object) bool { return o.GetNamespace() == k.team.Namespace }), err
 }
 
-// Holders leaves out predecessors: they hand the team over.
+// Holders returns the other TerdutTeams that have recorded a team, without the predecessors that are handing it over.
 func (k *kind) Holders(ctx context.Context, o remote.Object) ([]client.Object, error) {
 	holders, err := k.Recorder.Holders(ctx, o)
 	return slices.DeleteFunc(holders, k.isPredecessor), err

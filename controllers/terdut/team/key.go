@@ -11,16 +11,13 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -35,24 +32,6 @@ type Keys struct {
 	Access *access.Resolver
 	// Unlabeled reads the cached metadata of all Secrets.
 	Unlabeled client.Reader
-}
-
-// teamID returns the ID that a TerdutTeam has recorded, or -1.
-func teamID(team *v1alpha1.TerdutTeam) int64 {
-	if recorded := record.Of(team); recorded != nil {
-		return recorded.ID
-	}
-	return -1
-}
-
-// accountName is the service account of a team. It contains the team's ID on the server: the
-// UID changes when a cluster is restored. Only one TerdutTeam can have recorded the team.
-func accountName(team *v1alpha1.TerdutTeam) string {
-	return fmt.Sprintf("terdut-team-%d", teamID(team))
-}
-
-func teamSecretName(team *v1alpha1.TerdutTeam) types.NamespacedName {
-	return types.NamespacedName{Namespace: team.Namespace, Name: v1alpha1.TeamCredentialsSecretName(team.Name)}
 }
 
 // Ensure keeps the key of a team if the mode of the server is Scoped, and removes it in every
@@ -99,7 +78,8 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 	}
 	if all == nil {
 		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-			"spec.credentials.mode of the TerdutServer is Scoped, and the server has no GET /api/service-accounts: choose another mode, or a newer server")
+			"spec.credentials.mode of the TerdutServer is Scoped, and the server has no GET /api/service-accounts: "+
+				"choose another mode, or a newer server")
 	}
 	accounts := accountsOf(team, all)
 	if isNew && len(accounts) == 0 && k.isNameFree(ctx, teamSecretName(team)) {
@@ -119,7 +99,7 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 		case tryErr != nil:
 			return tryErr
 		case !rejected:
-			team.Status.Credentials = &v1alpha1.TeamCredentials{SecretName: secret.Name, Account: accounts[i].Name, AccountID: accounts[i].ID}
+			team.Status.Credentials = describeKey(team, accounts[i].Name, accounts[i].ID)
 			_, err = k.Write(ctx, secret, renderTeamKey(team, at.Object, secrets.KeyOwnerOf(secret), secrets.Key(secret)))
 			return err
 		}
@@ -161,7 +141,7 @@ func (k Keys) isNameFree(ctx context.Context, name types.NamespacedName) bool {
 	return apierrors.IsNotFound(k.Unlabeled.Get(ctx, name, secret))
 }
 
-// confirm returns an error if a key may be missing on purpose, and the cache does not show why.
+// confirm returns an error unless live reads show that the team may have a key. It may be missing because it was just revoked.
 func (k Keys) confirm(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer) error {
 	if err := k.Access.ConfirmConsent(ctx, team, server); err != nil {
 		return err
@@ -195,8 +175,9 @@ func (k Keys) replace(
 	if team.Status.Credentials != nil {
 		w.Warning(v1alpha1.EventRotated, "the team's key was lost or revoked: Secret %q gets a new one", teamSecretName(team).Name)
 	}
-	team.Status.Credentials = &v1alpha1.TeamCredentials{SecretName: teamSecretName(team).Name, Account: made.Name, AccountID: made.ID}
-	return k.WriteKey(ctx, team, secret, renderTeamKey(team, at.Object, secrets.KeyOwner{ID: made.ID, CreatedAt: made.CreatedAt}, made.Key.Key))
+	team.Status.Credentials = describeKey(team, made.Name, made.ID)
+	owner := secrets.KeyOwner{ID: made.ID, CreatedAt: made.CreatedAt}
+	return k.WriteKey(ctx, team, secret, renderTeamKey(team, at.Object, owner, made.Key.Key))
 }
 
 // Revoke revokes the key of a team and deletes its Secret.
@@ -240,17 +221,6 @@ func (k Keys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *terd
 	}))
 }
 
-// accountsOf returns the service accounts that the operator has created for a team.
-func accountsOf(team *v1alpha1.TerdutTeam, all []terdutapi.ServiceAccount) (accounts []terdutapi.ServiceAccount) {
-	name := accountName(team)
-	for i := range all {
-		if all[i].Name == name || isAccountOfFormat01(team, &all[i]) {
-			accounts = append(accounts, all[i])
-		}
-	}
-	return accounts
-}
-
 func deleteAccounts(ctx context.Context, at *terdut.Server, accounts []terdutapi.ServiceAccount) error {
 	for i := range accounts {
 		if err := at.DeleteServiceAccount(ctx, accounts[i].ID); err != nil {
@@ -258,19 +228,4 @@ func deleteAccounts(ctx context.Context, at *terdut.Server, accounts []terdutapi
 		}
 	}
 	return nil
-}
-
-// isTeamSecret reports whether a Secret belongs to the team. One that was restored from a backup
-// has no owner.
-func isTeamSecret(secret *corev1.Secret, team *v1alpha1.TerdutTeam) bool {
-	return secret != nil && (metav1.IsControlledBy(secret, team) ||
-		metav1.GetControllerOf(secret) == nil && secret.Labels[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam)
-}
-
-func renderTeamKey(team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer, account secrets.KeyOwner, key string) *corev1ac.SecretApplyConfiguration {
-	return secrets.New(teamSecretName(team)).
-		WithLabels(map[string]string{v1alpha1.LabelCredentials: v1alpha1.CredentialsOfTeam}).
-		WithAnnotations(account.Annotations()).
-		WithOwnerReferences(apply.ControllerRef(team, v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"))).
-		WithData(secrets.APIKeyData(server, key))
 }

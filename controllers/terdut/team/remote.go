@@ -46,6 +46,7 @@ func (k *kind) Store(s remote.State) {
 	}
 }
 
+// List returns the teams that have the recorded ID, the wanted name or the provisional name.
 func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	id, name, provisional := k.team.Status.TeamID, k.team.Spec.DisplayName, k.Provisional()
 	concerns := func(t *terdutapi.Team) bool { return t.ID == id || t.Name == name || t.Name == provisional }
@@ -89,8 +90,8 @@ func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote
 
 func (k *kind) Delete(ctx context.Context, o remote.Object) error { return k.at.DeleteTeam(ctx, o.ID) }
 
-// Adopt permits the server's own namespace, those that its owner has named, and the one that has the team:
-// any other tenant could take over a team by knowing its name.
+// Adopt permits the server's own namespace, the namespaces that its owner has named, and the namespace of a predecessor.
+// Otherwise any tenant could take over a team by knowing its name.
 func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	server, name := k.at.Object, k.team.Spec.DisplayName
 	if k.team.Spec.AdoptionPolicy == v1alpha1.AdoptionNever {
@@ -102,12 +103,15 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	}
 	k.team.Status.Adoptable = &v1alpha1.AdoptableTeam{ID: o.ID, Name: name}
 	grant := fmt.Sprintf("{namespace: %s, names: [%q]}", k.team.Namespace, name)
-	if c := meta.FindStatusCondition(k.team.Status.Conditions, v1alpha1.ConditionSynced); c == nil || c.Reason != v1alpha1.ReasonNameConflict {
+	synced := meta.FindStatusCondition(k.team.Status.Conditions, v1alpha1.ConditionSynced)
+	if synced == nil || synced.Reason != v1alpha1.ReasonNameConflict {
 		status.Emit(k.w.Recorder, server, corev1.EventTypeNormal, v1alpha1.EventAdoptionRequested,
-			fmt.Sprintf("TerdutTeam %s/%s wants the existing team %q: to permit it, add %s to spec.allowedTeams.adopt", k.team.Namespace, k.team.Name, name, grant))
+			fmt.Sprintf("TerdutTeam %s/%s wants the existing team %q: to permit it, add %s to spec.allowedTeams.adopt",
+				k.team.Namespace, k.team.Name, name, grant))
 	}
 	return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-		"the server has a team %q already: choose another name, or ask the owner of TerdutServer %s/%s to add %s to spec.allowedTeams.adopt",
+		"the server has a team %q already: "+
+			"choose another name, or ask the owner of TerdutServer %s/%s to add %s to spec.allowedTeams.adopt",
 		name, server.Namespace, server.Name, grant)
 }
 
@@ -118,6 +122,7 @@ func (k *kind) answer(team *terdutapi.Team, err error) (remote.Object, error) {
 	return k.object(team), nil
 }
 
+// object compares a team with the spec.
 func (k *kind) object(team *terdutapi.Team) remote.Object {
 	o := remote.Object{ID: team.ID, Name: team.Name, CreatedAt: record.Created(team.CreatedAt)}
 	desired := k.groups()
