@@ -3,7 +3,8 @@ package operatorkey
 import (
 	"context"
 	"errors"
-	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -17,7 +18,7 @@ import (
 // An answer without a usable key is not retried by itself: each attempt would leave an
 // administrator's key on the server that cannot be revoked.
 func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, with string, user int64) (*apiKey, error) {
-	if refusal := w.Refusal(v1alpha1.ConditionStalled, v1alpha1.ReasonUnexpectedAnswer); refusal != nil && strings.HasSuffix(refusal.Error(), mintAgain) {
+	if refusal := earlierUnusableKey(w, server); refusal != nil {
 		return nil, refusal
 	}
 	if err := w.CheckFresh(ctx); err != nil { // the server may be deleted, or its annotation rotate be an older one
@@ -43,11 +44,20 @@ func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 	return made, nil
 }
 
-const mintAgain = "The operator tries again when the spec or the annotation " + v1alpha1.AnnotationReconcile + " changes"
-
+// unusableKey returns the error for a key that the server has created, and that the operator cannot use.
 func unusableKey(problem string) error {
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
-		"create a key: %s. "+status.CheckServer+". %s", problem, mintAgain)
+		"create a key: %s. "+status.CheckServer+". The operator tries again when the spec or the annotation %s changes",
+		problem, v1alpha1.AnnotationReconcile)
+}
+
+// earlierUnusableKey returns the error of unusableKey if the status has it for this spec, or nil. An unreadable bootstrap stalls
+// with the same reason, but leaves Bootstrapped Unknown.
+func earlierUnusableKey(w *status.Writer, server *v1alpha1.TerdutServer) error {
+	if !meta.IsStatusConditionFalse(server.Status.Conditions, v1alpha1.ConditionBootstrapped) {
+		return nil
+	}
+	return w.Refusal(v1alpha1.ConditionStalled, v1alpha1.ReasonUnexpectedAnswer)
 }
 
 // createKey creates a key for the operator's service account where the server has them, else

@@ -206,9 +206,11 @@ func refusedBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Tim
 	attempt, err := time.Parse(time.RFC3339, ring.attempt)
 	switch {
 	case ring.problem != "":
-		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
+		unreadable := status.Unknown(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
 			"%s. The whole answer is kept as %q in Secret %q: copy the administrator's key from it to %q in that Secret",
 			ring.problem, answerKey, ring.name.Name, v1alpha1.KeyKey)
+		unreadable.Stalled = true
+		return unreadable
 	case ring.key != "":
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
 			"the server rejects the operator's key: set %s to an administrator's key, or restore Secret %q from a backup",
