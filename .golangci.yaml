@@ -140,6 +140,46 @@ linters:
           list-mode: lax
           deny:
             - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/steward/decide, desc: it is a higher layer}
+        # The layers of module terdut. The kinds are the top layer: see siblings.
+        terdut-client:
+          files: ["**/controllers/terdut/client/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/paging, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey, desc: it is not a lower layer}
+        terdut-record:
+          files: ["**/controllers/terdut/record/*", "**/controllers/terdut/secrets/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/paging, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey, desc: it is not a lower layer}
+        terdut-access:
+          files: ["**/controllers/terdut/access/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/paging, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey, desc: it is not a lower layer}
+        terdut-paging:
+          files: ["**/controllers/terdut/paging/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey, desc: it is not a lower layer}
+        terdut-lifecycle:
+          files: ["**/controllers/terdut/lifecycle/*", "**/controllers/terdut/operatorkey/*", "!$test"]
+          list-mode: lax
+          deny:
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle, desc: it is not a lower layer}
+            - {pkg: git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey, desc: it is not a lower layer}
         siblings:
           files: ["**/controllers/terdut/**", "!$test"]
           list-mode: lax
