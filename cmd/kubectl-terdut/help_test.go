@@ -1,6 +1,7 @@
 package main
 
 import (
+	"net/url"
 	"os"
 	"strings"
 	"testing"
@@ -68,4 +69,9 @@ func TestCompletionOfFlags(t *testing.T) {
 		stdout, _, err := execute("__complete " + typed)
 		NewWithT(t).Expect(strings.Join(strings.Fields(stdout), " "), err).To(Equal(want), typed)
 	}
+}
+
+func TestUnansweredAddressIsWhole(t *testing.T) {
+	err := &url.Error{Op: "Get", URL: "https://api.prod.example.com:6443/apis?timeout=32s", Err: os.ErrDeadlineExceeded}
+	NewWithT(t).Expect(explain(err)).To(HavePrefix("no answer from https://api.prod.example.com:6443: check"))
 }

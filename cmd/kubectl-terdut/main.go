@@ -267,7 +267,10 @@ func explain(err error) string {
 	case apierrors.IsNotFound(err):
 		return text + ": check the name and the --namespace"
 	case errors.As(err, &unanswered):
-		address, _, _ := strings.Cut(unanswered.URL, "/api")
+		address := unanswered.URL
+		if parsed, parseErr := url.Parse(address); parseErr == nil {
+			address = parsed.Scheme + "://" + parsed.Host
+		}
 		return fmt.Sprintf("no answer from %s: check --context and the network (%v)", address, unanswered.Err)
 	}
 	return withAdvice(text)
