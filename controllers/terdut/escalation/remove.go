@@ -2,6 +2,7 @@ package escalation
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -22,6 +23,11 @@ func (m *member) Remove(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if len(teams) == 0 {
+		if held, heldErr := m.isHeldByOthers(ctx); held || heldErr != nil {
+			return heldErr
+		}
+	}
 	return m.clear(ctx, teams)
 }
 
@@ -29,10 +35,6 @@ func (m *member) Remove(ctx context.Context) error {
 func (m *member) RemoveFormer(ctx context.Context, _ remote.Record) error {
 	teams, err := m.ownTeams(ctx)
 	if err != nil || len(teams) == 0 {
-		return err
-	}
-	listed, err := m.at.Teams(ctx, true)
-	if err != nil || !record.IsListed(record.Of(teams[0]), listed) {
 		return err
 	}
 	return m.clear(ctx, teams)
@@ -45,6 +47,12 @@ func (m *member) ownTeams(ctx context.Context) ([]*v1alpha1.TerdutTeam, error) {
 
 // clear removes the policy, unless another rule waits for one of the teams and will replace it.
 func (m *member) clear(ctx context.Context, teams []*v1alpha1.TerdutTeam) error {
+	if len(teams) > 0 { // after a restore of the server, another team may have the ID
+		listed, err := m.at.Teams(ctx, true)
+		if err != nil || !record.IsListed(record.Of(teams[0]), listed) {
+			return err
+		}
+	}
 	if wanted, err := m.isWanted(ctx, teams); err != nil || wanted {
 		return err
 	}
@@ -74,4 +82,11 @@ func (m *member) isWanted(ctx context.Context, teams []*v1alpha1.TerdutTeam) (bo
 		}
 	}
 	return false, nil
+}
+
+// isHeldByOthers reports whether a TerdutTeam or another rule, in any namespace, has recorded the team.
+func (m *member) isHeldByOthers(ctx context.Context) (bool, error) {
+	teams, teamsErr := record.List(ctx, m.Cache, &v1alpha1.TerdutTeam{}, record.At(m.Place))
+	rules, rulesErr := m.Holders(ctx, remote.Object{ID: m.Place.TeamID})
+	return len(teams)+len(rules) > 0, errors.Join(teamsErr, rulesErr)
 }

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -183,11 +184,10 @@ func (k Keys) replace(
 // Revoke revokes the key of a team and deletes its Secret.
 func (k Keys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
 	k.Forget(client.ObjectKeyFromObject(team))
-	all, err := at.ServiceAccounts(ctx, true)
+	accounts, err := ownAccounts(ctx, team, at)
 	if err != nil {
 		return err
 	}
-	accounts := accountsOf(team, all)
 	if err = deleteAccounts(ctx, at, accounts); err != nil {
 		return err
 	}
@@ -211,12 +211,12 @@ func (k Keys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *terd
 	if err != nil {
 		return err
 	}
-	all, err := at.ServiceAccounts(ctx, true)
+	accounts, err := ownAccounts(ctx, team, at)
 	if err != nil {
 		return err
 	}
 	recorded := ptr.Deref(team.Status.Credentials, v1alpha1.TeamCredentials{}).AccountID
-	return deleteAccounts(ctx, at, slices.DeleteFunc(accountsOf(team, all), func(a terdutapi.ServiceAccount) bool {
+	return deleteAccounts(ctx, at, slices.DeleteFunc(accounts, func(a terdutapi.ServiceAccount) bool {
 		return a.ID != recorded && !secrets.KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) && !isAccountOfFormat01(team, &a)
 	}))
 }
@@ -228,4 +228,19 @@ func deleteAccounts(ctx context.Context, at *terdut.Server, accounts []terdutapi
 		}
 	}
 	return nil
+}
+
+// ownAccounts reads the service accounts of a team. There are none if a restored server has given the team's ID, and with it
+// the name of the account, to another team.
+func ownAccounts(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) ([]terdutapi.ServiceAccount, error) {
+	all, err := at.ServiceAccounts(ctx, true)
+	accounts := accountsOf(team, all)
+	if err != nil || len(accounts) == 0 {
+		return nil, err
+	}
+	teams, err := at.Teams(ctx, false)
+	if err != nil || terdut.FindTeam(teams, teamID(team)) != nil && !record.IsListed(record.Of(team), teams) {
+		return nil, err
+	}
+	return accounts, nil
 }
