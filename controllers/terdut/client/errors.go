@@ -116,8 +116,12 @@ func Unreadable(err error) bool {
 	return errors.As(err, &answer) && errors.Is(answer, terdutapi.ErrUnexpectedAnswer) && answer.Status < http.StatusMultipleChoices
 }
 
+// ErrTeamMissing means that the server has listed its teams, and one is not among them. A 404 does not show that, because a
+// proxy may send it during an outage.
+var ErrTeamMissing = errors.New("the team is not on the server")
+
 // TeamMissing is the error of a rule, a switch or a source whose team is not on the server.
 func TeamMissing(team int64) error {
 	return status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForTeam,
-		"team %d is not on the server any more: its TerdutTeam creates it again, or says why not", team).Because(terdutapi.ErrNotFound)
+		"team %d is not on the server any more: its TerdutTeam creates it again, or says why not", team).Because(ErrTeamMissing)
 }

@@ -198,8 +198,9 @@ func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time)
 	}
 	readAccounts := func(ctx context.Context) ([]terdutapi.ServiceAccount, error) {
 		accounts, err := api.ListServiceAccounts(ctx)
-		if NotOffered(err) {
-			return nil, nil
+		if NotOffered(err) { // a proxy says that of every route during an outage
+			_, err = api.ListTeams(ctx)
+			return nil, err
 		}
 		return append([]terdutapi.ServiceAccount{}, accounts...), err
 	}

@@ -132,7 +132,7 @@ func (s *Server) DeleteSwitch(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteDeadmanSwitch(ctx, team, id)
 	isDeleted := func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id }
 	err = confirmDeleted(ctx, s.switchesOf(team), "/api/teams/{}/deadman-switches/{}", err, isDeleted)
-	return explain(err, "delete dead man's switch %d", id)
+	return ignoreMissingTeam(s.explainBelow(ctx, team, err, "delete dead man's switch %d", id))
 }
 
 func (s *Server) switchesOf(team int64) *list[terdutapi.DeadmanSwitch] {
@@ -180,7 +180,7 @@ func (s *Server) DeleteIntegration(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteIntegration(ctx, team, id)
 	isDeleted := func(i *terdutapi.Integration) bool { return i.ID == id }
 	err = confirmDeleted(ctx, s.integrationsOf(team), "/api/teams/{}/integrations/{}", err, isDeleted)
-	return explain(err, "delete integration %d", id)
+	return ignoreMissingTeam(s.explainBelow(ctx, team, err, "delete integration %d", id))
 }
 
 func (s *Server) integrationsOf(team int64) *list[terdutapi.Integration] {
@@ -279,11 +279,8 @@ func confirmDeleted[T any](ctx context.Context, l *list[T], path string, err err
 		return err
 	}
 	item, err := readBack(ctx, l, match)
-	switch {
-	case match(&item):
+	if match(&item) {
 		return fmt.Errorf("DELETE %s: %w: the server still lists the object", path, ErrNoEffect)
-	case errors.Is(err, terdutapi.ErrNotFound): // its team is gone
-		return nil
 	}
 	return err
 }
@@ -312,4 +309,12 @@ func without[T any](match func(*T) bool) func([]T) []T {
 
 func explain(err error, format string, args ...any) error {
 	return Explain(err, fmt.Sprintf(format, args...))
+}
+
+// ignoreMissingTeam returns nil if a deletion has failed because the object went with its team.
+func ignoreMissingTeam(err error) error {
+	if errors.Is(err, ErrTeamMissing) {
+		return nil
+	}
+	return err
 }

@@ -14,8 +14,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/access"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
-	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=terdutalertsources.terdut.ryuvia.com;terdutdeadmanswitches.terdut.ryuvia.com;terdutescalationrules.terdut.ryuvia.com;terdutservers.terdut.ryuvia.com;terdutteams.terdut.ryuvia.com,verbs=get
@@ -94,7 +94,7 @@ func cleanUpUnrecorded(ctx context.Context, resolver *access.Resolver, resource 
 	if err == nil {
 		err = cleanUp(at)
 	}
-	if errors.Is(err, terdutapi.ErrNotFound) {
+	if errors.Is(err, terdut.ErrTeamMissing) {
 		return nil // the object went with its team
 	}
 	return err
@@ -117,7 +117,7 @@ func cleanUpAt(ctx context.Context, resolver *access.Resolver, place record.Plac
 	if err == nil {
 		err = cleanUp(&access.Target{Server: at, TeamID: place.TeamID})
 	}
-	if err == nil || errors.Is(err, terdutapi.ErrNotFound) { // the object went with its team
+	if err == nil || errors.Is(err, terdut.ErrTeamMissing) { // the object went with its team
 		return "", nil
 	}
 	if _, throttled := errors.AsType[status.Later](err); throttled || !serverDeleted {

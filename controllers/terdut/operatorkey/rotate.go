@@ -111,7 +111,8 @@ func (k *Keeper) revoke(ctx context.Context, server *v1alpha1.TerdutServer, with
 		err = api.DeleteAPIKey(ctx, old.UserID, old.KeyID)
 	}
 	if errors.Is(err, terdutapi.ErrNotFound) || errors.Is(err, terdutapi.ErrBadArgument) {
-		return nil
+		_, err = k.try(ctx, server, with) // a proxy may send a 404 during an outage
+		return err
 	}
 	return terdut.Explain(err, fmt.Sprintf("revoke key %d", old.KeyID))
 }

@@ -1,0 +1,68 @@
+package faults
+
+import (
+	"io"
+	"net/http"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+)
+
+// These tests have a server that is down, while something still answers in its place.
+
+// answersWith is an answer with a body that is no JSON error.
+func answersWith(code int, contentType, body string) refserver.Fault {
+	return func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+		w.Header().Set("Content-Type", contentType)
+		w.WriteHeader(code)
+		_, _ = io.WriteString(w, body)
+	}
+}
+
+// outages are what the operator gets from a server without its database, or from a proxy without its server.
+var outages = map[string]refserver.Fault{
+	"500":           refserver.JSONError(http.StatusInternalServerError, "no database"),
+	"502":           refserver.BadGateway,
+	"404 as JSON":   refserver.JSONError(http.StatusNotFound, "no route matched"),
+	"404 as text":   answersWith(http.StatusNotFound, "text/plain", "404 page not found\n"),
+	"403 of a page": answersWith(http.StatusForbidden, "text/html", "<html>"),
+	"400":           refserver.JSONError(http.StatusBadRequest, "unknown host"),
+	"429":           refserver.TooMany(30 * time.Second),
+	"a web page":    answersWith(http.StatusOK, "text/html", "<html>"),
+}
+
+// externalPager installs an external server.
+func externalPager() steps {
+	return steps{
+		serve(everything), apply(namespaces), apply(somebodysDeployment, "terdut"), passes(time.Second), bootstrapped, handOver,
+		apply(authority, aCertificate), apply(externalServer), passes(time.Second),
+	}
+}
+
+func TestNoAnswerOfAnOutageEndsACleanUp(t *testing.T) {
+	for name, fault := range outages {
+		down, up := withFault(refserver.Below("", fault)), together(withFault(nil), passes(soon))
+		t.Run(name+"/team", func(t *testing.T) {
+			playOnce(t, settled("Scoped", copyKey(teamKey), down, remove(theirChain...), passes(time.Minute), areStillThere(theirChain...),
+				up, absent(theirChain...), copiedKeyWorks(false), noStrays)...)
+		})
+		t.Run(name+"/revocation", func(t *testing.T) {
+			playOnce(t, settled("Scoped", copyKey(teamKey), down, patch(theServer, "spec: {credentials: {mode: OperatorOnly}}"),
+				passes(time.Minute), up, copiedKeyWorks(false))...)
+		})
+		t.Run(name+"/external server", func(t *testing.T) {
+			playOnce(t, externalPager().and(copyKey(credentials), down, remove(theServer), passes(time.Minute),
+				up, absent(theServer), copiedKeyWorks(false))...)
+		})
+	}
+}
+
+// areStillThere checks that objects exist.
+func areStillThere(objects ...string) step {
+	return each(objects, func(object string) step {
+		return on(object, func(*run, *unstructured.Unstructured) error { return nil })
+	})
+}
