@@ -219,7 +219,7 @@ func TestRetryAfter(t *testing.T) {
 	w := &wire{answer: says(429, `{"error":"slow down"}`)}
 	c := clients(w)
 	at := connect(t, c)
-	_, err := at.Teams(t.Context(), true)
+	_, err := at.CreateTeam(t.Context(), "ops")
 	var known *status.Error
 	if !errors.As(err, &known) || known.After != 7*time.Second || known.Outage {
 		t.Errorf("is %+v", err)
