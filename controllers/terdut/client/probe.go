@@ -1,12 +1,14 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 	"time"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -77,4 +79,27 @@ func readCapabilities(ctx context.Context, api *terdutapi.Client) ([]v1alpha1.Se
 	add(v1alpha1.CapabilityServiceAccounts, "probe", !NotOffered(accountsErr))
 	add(v1alpha1.CapabilityVersion, "probe", false)
 	return all, nil
+}
+
+// explainProbe explains the error of a request for the list of teams. Any failure of that request is an outage, whatever the
+// server or a proxy has answered. The TerdutServer reports the same failure in its conditions.
+func explainProbe(err error) error {
+	explained := Explain(err, "list teams")
+	if errors.Is(err, terdutapi.ErrInvalid) || errors.Is(err, terdutapi.ErrConflict) { // the request has no spec and no name
+		explained = unexpected("list teams", err).Because(err)
+	}
+	if known, ok := errors.AsType[*status.Error](explained); ok {
+		known.Outage = true
+	}
+	return explained
+}
+
+// diagnose explains the error of a call. After an error answer it probes the server, and returns the outage if there is one.
+func (s *Server) diagnose(ctx context.Context, err error, format string, args ...any) error {
+	explained := explain(err, format, args...)
+	if _, answered := errors.AsType[*terdutapi.Error](err); !answered || IsOutage(explained) {
+		return explained
+	}
+	_, probeErr := s.Teams(ctx, true)
+	return cmp.Or(probeErr, explained)
 }

@@ -17,7 +17,7 @@ import (
 // Teams returns all teams, sorted by ID. If fresh is false, the list may be as old as the last probe.
 func (s *Server) Teams(ctx context.Context, fresh bool) ([]terdutapi.Team, error) {
 	teams, err := s.teams.get(ctx, fresh)
-	return teams, explain(err, "list teams")
+	return teams, explainProbe(err)
 }
 
 // HadNoTeamJustNow reports whether a list that several reconciles share has shown a moment ago that no team matches.
@@ -228,13 +228,13 @@ func (s *Server) policyOf(team int64) *list[terdutapi.EscalationPolicy] {
 // Users returns all users.
 func (s *Server) Users(ctx context.Context, fresh bool) ([]terdutapi.User, error) {
 	users, err := s.users.get(ctx, fresh)
-	return users, explain(err, "list users")
+	return users, s.diagnose(ctx, err, "list users")
 }
 
 // ServiceAccounts returns all service accounts, or nil if the server does not offer them.
 func (s *Server) ServiceAccounts(ctx context.Context, fresh bool) ([]terdutapi.ServiceAccount, error) {
 	accounts, err := s.accounts.get(ctx, fresh)
-	return accounts, explain(err, "list service accounts")
+	return accounts, s.diagnose(ctx, err, "list service accounts")
 }
 
 // CreateServiceAccount creates an account that reaches one team. Its key is in this answer
@@ -285,12 +285,16 @@ func confirmDeleted[T any](ctx context.Context, l *list[T], path string, err err
 	return err
 }
 
-// explainBelow is explain for calls below a team, whose 404 may mean that the team is gone.
+// explainBelow is diagnose for calls below a team, whose 404 may mean that the team is gone.
 func (s *Server) explainBelow(ctx context.Context, team int64, err error, format string, args ...any) error {
-	if errors.Is(err, terdutapi.ErrNotFound) {
-		if found, listErr := s.Team(ctx, team, true); found == nil && listErr == nil {
-			return TeamMissing(team)
-		}
+	if !errors.Is(err, terdutapi.ErrNotFound) {
+		return s.diagnose(ctx, err, format, args...)
+	}
+	switch found, probeErr := s.Team(ctx, team, true); {
+	case probeErr != nil:
+		return probeErr
+	case found == nil:
+		return TeamMissing(team)
 	}
 	return explain(err, format, args...)
 }

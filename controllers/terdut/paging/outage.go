@@ -16,11 +16,14 @@ import (
 // outageGrace is how long a server is down before its teams say so. A quick restart then writes to none of them.
 const outageGrace = 15 * time.Second
 
+// rateLimitGrace is how long a server may answer its probe with 429 before it counts as down.
+const rateLimitGrace = 2 * time.Minute
+
 // answering are the reasons for which a server is not Available although it runs as before. If it also stops answering, it
 // gets another reason.
 var answering = []string{
 	v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing, v1alpha1.ReasonInvalid, v1alpha1.ReasonApplyFailed,
-	v1alpha1.ReasonNameConflict, v1alpha1.ReasonRateLimited,
+	v1alpha1.ReasonNameConflict,
 }
 
 // DownSince returns since when a server has been down, or the zero time if it is up or nil.
@@ -31,6 +34,9 @@ func DownSince(server *v1alpha1.TerdutServer) time.Time {
 	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionAvailable)
 	if c == nil || c.Status == metav1.ConditionTrue || slices.Contains(answering, c.Reason) {
 		return time.Time{}
+	}
+	if c.Reason == v1alpha1.ReasonRateLimited {
+		return c.LastTransitionTime.Add(rateLimitGrace)
 	}
 	return c.LastTransitionTime.Time
 }

@@ -66,7 +66,7 @@ func returned(server *v1alpha1.TerdutServer, found *status.Findings) bool {
 // return of the pager must show soon.
 func unavailable(err error) error {
 	retry := terdut.ProbeInterval / 4
-	if terdut.IsOutage(err) {
+	if terdut.IsOutage(err) && status.HasReason(err, v1alpha1.ReasonServerUnreachable) && !status.IsStalled(err) {
 		retry = outageRetry
 	}
 	return status.RetryAfter(status.On(err, v1alpha1.ConditionAvailable), retry)

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
@@ -65,4 +66,30 @@ func areStillThere(objects ...string) step {
 	return each(objects, func(object string) step {
 		return on(object, func(*run, *unstructured.Unstructured) error { return nil })
 	})
+}
+
+func TestEveryOutageLeavesSettledResourcesReady(t *testing.T) {
+	for name, fault := range outages {
+		down := withFault(refserver.Below("/api", fault))
+		// The alert TerdutServerDown follows the condition Available.
+		reported := together(ready(theirChain...), says(theirTeam, "CannotPage", serverIsDown),
+			says(theServer, "Available", "Unknown ServerUnreachable", "Unknown UnexpectedAnswer", "Unknown RateLimited"))
+		over := together(withFault(nil), passes(inTime), says(theirTeam, "CannotPage", ""), ready(allOfThem...))
+		t.Run(name, func(t *testing.T) {
+			outage := together(down, passes(4*time.Minute), reported, passes(resync), reported,
+				withFault(refserver.Below("", refserver.BadGateway)), passes(time.Minute), reported, over)
+			playOnce(t, settled("Auto", writesTo(outage, map[string]int{theirTeam: 2, theirRule: 0, theirSwitch: 0, theirSource: 0}))...)
+		})
+		for _, member := range theirChildren {
+			t.Run(name+"/before the probe/"+member, func(t *testing.T) {
+				playOnce(t, settled("Auto", down, annotate(member, v1alpha1.AnnotationReconcile, "1"), passes(time.Second), ready(member))...)
+			})
+		}
+	}
+}
+
+func TestOneFailingRouteIsNoOutage(t *testing.T) {
+	failing := onRoute("GET /api/teams/{teamID}/integrations", refserver.JSONError(http.StatusInternalServerError, "internal error"))
+	playOnce(t, settled("Auto", withFault(failing), passes(3*resync),
+		says(theirSource, "Ready", "Unknown ServerUnreachable"), ready(theServer, theirTeam), says(theirTeam, "CannotPage", ""))...)
 }
