@@ -137,7 +137,8 @@ func holderState(holder record.Resource) string {
 
 // ruleState is what a TerdutTeam reads of a rule.
 func ruleState(rule *v1alpha1.TerdutEscalationRule) string {
-	return fmt.Sprint(rule.Spec.TeamRef.Name, paging.IsStuck(rule), rule.Status.ObservedGeneration)
+	ready := record.Ready(rule)
+	return fmt.Sprint(rule.Spec.TeamRef.Name, ready.Reason, ready.ObservedGeneration, rule.Status.ObservedGeneration)
 }
 
 // sourceState is what a TerdutTeam reads of a source.
@@ -154,7 +155,7 @@ func serverState(server *v1alpha1.TerdutServer) string {
 // teamState is what members and the TerdutServer read of a TerdutTeam.
 func teamState(team *v1alpha1.TerdutTeam) string {
 	createdAt := ptr.Deref(record.Of(team), v1alpha1.RemoteIdentity{}).CreatedAt
-	cannotPage := ptr.Deref(paging.CannotPage(team), metav1.Condition{})
+	cannotPage := ptr.Deref(paging.Current(team), metav1.Condition{})
 	return fmt.Sprint(
 		record.Key(team), record.Time(createdAt).Unix(), record.Ready(team).Reason,
 		team.DeletionTimestamp.IsZero(), record.IsCleaningUp(team), cannotPage.Message)

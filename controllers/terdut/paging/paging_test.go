@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -39,6 +40,12 @@ func ntfyInExtraEnv(f *facts) {
 }
 
 func leaving(f *facts) { f.ruleIsLeaving = true }
+
+func unreadable(f *facts) { f.policy = nil }
+
+func reported(f *facts) {
+	f.team.Status.Conditions = []metav1.Condition{status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage, "as before")}
+}
 
 func noTopics(f *facts) { f.users[0].NtfyTopic = "" }
 
@@ -99,7 +106,14 @@ func TestCondition(t *testing.T) {
 		"the same, external":  {[]fact{external}, cannotPage, "has no TerdutEscalationRule"},
 		"a rule that is new":  {[]fact{rule("", "bob")}, "", ""},
 		"a rule that changes": {[]fact{rule("Ready", "bob"), edited}, "", ""},
-		"a rule that leaves":  {[]fact{leaving}, "", ""},
+		"a rule that leaves":  {[]fact{leaving, policy(alice)}, "", ""},
+
+		"a rule leaves without a policy": {[]fact{leaving}, cannotPage, "has no TerdutEscalationRule"},
+		"a new rule ends nothing":        {[]fact{reported, rule("", "alice")}, cannotPage, "as before"},
+		"the PUT fails":                  {[]fact{rule("ServerUnreachable", "alice")}, cannotPage, "is not applied"},
+		"the GET fails too":              {[]fact{rule("UnexpectedAnswer", "alice"), unreadable}, cannotPage, "shows no policy"},
+		"an unknown user":                {[]fact{rule("UserNotFound"), policy(alice, carol)}, unmanaged, "of UserNotFound"},
+		"the only user left, external":   {[]fact{external, rule("UserNotFound"), policy(carol)}, cannotPage, "of UserNotFound"},
 
 		"a user with a topic":            {[]fact{rule("Ready", "bob", "alice")}, "", ""},
 		"a user without a topic":         {[]fact{rule("Ready", "bob")}, cannotPage, "spec.fallbackTopic of TerdutEscalationRule policy"},

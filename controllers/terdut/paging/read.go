@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -34,7 +35,7 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 	if err != nil {
 		return nil, err
 	}
-	if f.activeRule() == nil {
+	if f.appliedRule() == nil {
 		f.ruleIsLeaving, err = isRuleLeaving(ctx, w.Client, team)
 		if err != nil {
 			return nil, err
@@ -44,9 +45,10 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 		w.RequeueAfter(policyRetry) // no event of that rule leads to this team
 	}
 	if f.needsPolicy() {
-		f.policy, err = readPolicy(ctx, w, team, at)
+		f.policy, err = readPolicy(ctx, w, f, at)
 		if err != nil {
-			return nil, err
+			logf.FromContext(ctx).Error(err, "read the policy of the team")
+			w.RequeueAfter(policyRetry)
 		}
 	}
 	if f.needsUsers() {
@@ -69,9 +71,10 @@ func isRuleLeaving(ctx context.Context, cache client.Reader, team *v1alpha1.Terd
 }
 
 // readPolicy returns the policy on the server. A team that is reported without a policy causes no request at a resync.
-func readPolicy(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) (*terdutapi.EscalationPolicy, error) {
+func readPolicy(ctx context.Context, w *status.Writer, f *facts, at *terdut.Server) (*terdutapi.EscalationPolicy, error) {
+	team := f.team
 	id := record.Of(team).ID
-	fresh := current(team) == nil || w.Forced()
+	fresh := w.Forced() || Current(team) == nil && !f.ruleIsLeaving
 	if !fresh && at.HadNoPolicy(id) {
 		return &terdutapi.EscalationPolicy{}, nil
 	}

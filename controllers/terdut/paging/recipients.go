@@ -56,9 +56,9 @@ func recipientsOfPolicy(policy *terdutapi.EscalationPolicy) recipients {
 	return out
 }
 
-// recipients returns the targets of the active rule, or else of the policy on the server.
+// recipients returns the targets of the applied rule, or else of the policy on the server.
 func (f *facts) recipients() recipients {
-	if rule := f.activeRule(); rule != nil {
+	if rule := f.appliedRule(); rule != nil {
 		return recipientsOfRule(rule)
 	}
 	return recipientsOfPolicy(f.policy)
@@ -66,10 +66,10 @@ func (f *facts) recipients() recipients {
 
 // needsUsers reports whether the condition depends on the server's users.
 func (f *facts) needsUsers() bool {
-	if f.isPending() || f.activeRule() == nil && len(f.policy.Levels) == 0 {
+	if f.isPending() || f.appliedRule() == nil && (f.policy == nil || len(f.policy.Levels) == 0) {
 		return false
 	}
-	return notifySettings(f.server) != nil && !f.hasFallback()
+	return !f.hasFallback() && (notifySettings(f.server) != nil || f.appliedRule() == nil)
 }
 
 // hasFallback reports whether the escalation or the server's spec has a topic for pages that reach nobody else.
@@ -81,6 +81,8 @@ func (f *facts) hasFallback() bool {
 // reach returns whom a page for the team can reach.
 func (f *facts) reach() reachability {
 	switch {
+	case notifySettings(f.server) == nil && f.needsUsers() && f.recipients().areGone(f.users):
+		return nobody
 	case notifySettings(f.server) == nil:
 		return unknown
 	case f.hasFallback():
@@ -118,4 +120,9 @@ func notifySettings(server *v1alpha1.TerdutServer) *v1alpha1.ServerNotify {
 func lacksNtfy(server *v1alpha1.TerdutServer) bool {
 	notify := notifySettings(server)
 	return notify != nil && notify.NtfyURL == ""
+}
+
+// areGone reports whether all targets of a policy are users that the server no longer has.
+func (r recipients) areGone(users []terdutapi.User) bool {
+	return !r.hasOnCall && !slices.ContainsFunc(users, func(user terdutapi.User) bool { return slices.Contains(r.userIDs, user.ID) })
 }

@@ -45,7 +45,7 @@ func ReportOutage(ctx context.Context, resolver *access.Resolver, w *status.Writ
 		return false, err
 	}
 	if since.IsZero() {
-		if c := current(team); c != nil && c.Reason == v1alpha1.ReasonServerDown {
+		if c := Current(team); c != nil && c.Reason == v1alpha1.ReasonServerDown {
 			meta.RemoveStatusCondition(&team.Status.Conditions, c.Type)
 		}
 		return false, nil
@@ -88,7 +88,12 @@ func CopyToSource(ctx context.Context, w *status.Writer, source *v1alpha1.Terdut
 	if err := w.Client.Get(ctx, record.TeamOf(source), team); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read TerdutTeam %s: %w", record.TeamOf(source), err)
 	}
-	if c := CannotPage(team); c != nil {
+	rules, err := record.List(ctx, w.Client, &v1alpha1.TerdutEscalationRule{}, record.InTeam(record.TeamOf(source)))
+	if err != nil {
+		return err
+	}
+	// An unknown user is reported even while the previous policy still pages somebody.
+	if c := Current(team); c != nil && (c.Status == metav1.ConditionTrue || findUnknownUser(rules) != nil) {
 		return w.SaveConditions(ctx, *c)
 	}
 	meta.RemoveStatusCondition(&source.Status.Conditions, v1alpha1.ConditionCannotPage)

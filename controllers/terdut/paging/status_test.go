@@ -27,7 +27,7 @@ func TestReportOutage(t *testing.T) {
 		f.Now = f.Now.Add(d)
 		down, err := ReportOutage(t.Context(), f.Resolver, f.Reporter.For(team), team)
 		f.Must(err)
-		return fmt.Sprint(down, " ", ptr.Deref(current(team), metav1.Condition{Reason: "none"}).Reason)
+		return fmt.Sprint(down, " ", ptr.Deref(Current(team), metav1.Condition{Reason: "none"}).Reason)
 	}
 
 	available(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound)
