@@ -1,0 +1,71 @@
+package histories
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// knownFile has the failures that are not mended. Its first paragraph describes the format.
+const knownFile = "testdata/known.txt"
+
+// knownFailure is a shrunk history that still breaks rules.
+type knownFailure struct {
+	reason string
+	// rules are sorted.
+	rules   []string
+	history history
+}
+
+func readKnown(t *testing.T) (all []knownFailure) {
+	t.Helper()
+	for _, text := range readParagraphs(t, knownFile)[1:] {
+		h, err := parse(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		failure := knownFailure{history: h}
+		for line := range strings.SplitSeq(text, "\n") {
+			if rule, found := strings.CutPrefix(line, "# breaks: "); found {
+				failure.rules = append(failure.rules, rule)
+			} else if reason, isComment := strings.CutPrefix(line, "#"); isComment {
+				failure.reason += reason
+			}
+		}
+		if failure.reason == "" || len(failure.rules) == 0 {
+			t.Fatalf("%s: give this history a comment with its reason, and a line \"# breaks: RULE\":\n%s", knownFile, text)
+		}
+		slices.Sort(failure.rules)
+		all = append(all, failure)
+	}
+	return all
+}
+
+// isKnown reports whether a history that breaks a rule shrinks to a known failure. The rule alone would excuse other faults.
+func isKnown(t *testing.T, known []knownFailure, h history, rule string) bool {
+	t.Helper()
+	var candidates []string
+	for _, failure := range known {
+		if slices.Contains(failure.rules, rule) {
+			candidates = append(candidates, failure.history.String())
+		}
+	}
+	return len(candidates) > 0 && slices.Contains(candidates, shrinkFor(t, h, rule).String())
+}
+
+// TestKnownFailures checks that each known failure still breaks its rules, and no others.
+func TestKnownFailures(t *testing.T) {
+	for i, failure := range readKnown(t) {
+		t.Run(fmt.Sprint(i+1), func(t *testing.T) {
+			broken := play(t, failure.history).oracle.broken
+			switch {
+			case len(broken) == 0:
+				t.Errorf("this history passes now: move it from %s to found.txt\n%s", knownFile, failure.history)
+			case !slices.Equal(slices.Sorted(maps.Keys(broken)), failure.rules):
+				t.Errorf("this history breaks %q, and %s names %q\n%s", broken, knownFile, failure.rules, failure.history)
+			}
+		})
+	}
+}
