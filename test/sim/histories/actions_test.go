@@ -42,7 +42,10 @@ var actions = map[string]func(r *run, args []string){
 	"config":    (*run).setConfig,
 	"strip":     (*run).stripAnnotations,
 	"uninstall": (*run).uninstall,
-	"cron":      func(r *run, _ []string) { r.cluster.startCronJobs() },
+	"cron":      func(r *run, _ []string) { r.cluster.startCronJobs(false) },
+	"overrun":   func(r *run, _ []string) { r.cluster.startCronJobs(true) },
+	"manual":    (*run).createManualJob,
+	"console":   (*run).openConsole,
 }
 
 func (r *run) take(s step) {
@@ -177,6 +180,7 @@ func (r *run) rollback(args []string) {
 	app := r.find("Application shop")
 	wanted := field[int64](app, "status", "revision", "wanted")
 	if to := wanted - int64(atoi(args[0])); to > 0 {
+		r.oracle.rollbackFrom = field[string](app, "status", "revision", "id")
 		r.annotate(annotationRollback, fmt.Sprintf("from=%d,id=%s,to=%d", wanted, field[string](app, "status", "revision", "id"), to))
 	}
 }

@@ -122,7 +122,11 @@ type generator struct {
 	has []string
 }
 
+// generate returns the history of a seed. Every fourth is about a switch of databases, which few of the others have.
 func generate(seed uint64) history {
+	if seed%4 == 1 {
+		return generateSwitch(seed)
+	}
 	g := &generator{Rand: rand.New(rand.NewPCG(seed, 0)), images: 1}
 	var h history
 	for g.IntN(3) == 0 {

@@ -51,7 +51,7 @@ func (c *cluster) syncJob(o *unstructured.Unstructured) {
 	case o.GetDeletionTimestamp() != nil:
 		return
 	case !j.ended.IsZero():
-		if c.conditions.Has(jobTTL) && c.elapsed(timeToLive, j.ended) {
+		if (c.conditions.Has(jobTTL) || isConsole(o)) && c.elapsed(timeToLive, j.ended) {
 			c.log("expires: Job %s", o.GetName())
 			must(c.client.Delete(ctx, o.DeepCopy()))
 		}
@@ -83,29 +83,73 @@ func (c *cluster) syncJob(o *unstructured.Unstructured) {
 	c.world.Report(world.IDOf(o), &j.status)
 }
 
-// startCronJobs starts a run of each CronJob that is neither suspended nor running.
-func (c *cluster) startCronJobs() {
+// startCronJobs starts a run of each CronJob that is neither suspended nor running. If the runs of the Application's jobs
+// overrun, they last until their timeout, and the next run is due meanwhile.
+func (c *cluster) startCronJobs(overrun bool) {
 	for _, id := range c.world.IDs("CronJob") {
 		o := c.world.Object(id)
 		if field[bool](o, "spec", "suspend") || len(c.runsOf(o)) > 0 {
 			continue
 		}
-		started := object("batch/v1", "Job", c.id("Job", fmt.Sprint(id.Name, "-", c.world.Revision)))
-		started.SetLabels((&unstructured.Unstructured{Object: field[map[string]any](o, "spec", "jobTemplate")}).GetLabels())
-		started.Object["spec"] = field[any](o, "spec", "jobTemplate", "spec")
-		c.insertFor(o, started)
+		name := c.startRun(o)
+		if overrun && id.Name != "shop.backup" {
+			c.overruns.Insert(name)
+		}
 		c.syncCronJob(o)
 	}
+}
+
+// startRun creates a Job of a CronJob, and returns its name.
+func (c *cluster) startRun(cronJob *unstructured.Unstructured) string {
+	started := jobFrom(cronJob, c.id("Job", fmt.Sprint(cronJob.GetName(), "-", c.world.Revision)))
+	c.insertFor(cronJob, started)
+	return started.GetName()
+}
+
+func jobFrom(cronJob *unstructured.Unstructured, id world.ID) *unstructured.Unstructured {
+	o := object("batch/v1", "Job", id)
+	o.SetLabels((&unstructured.Unstructured{Object: field[map[string]any](cronJob, "spec", "jobTemplate")}).GetLabels())
+	o.Object["spec"] = field[any](cronJob, "spec", "jobTemplate", "spec")
+	return o
+}
+
+// jobRemoved notes that a CronJob may start the run that an overrun has held back.
+func (c *cluster) jobRemoved(o *unstructured.Unstructured) {
+	owner := metav1.GetControllerOf(o)
+	if owner == nil || !c.overruns.Has(o.GetName()) {
+		return
+	}
+	if cronJob := c.find("CronJob " + owner.Name); startsPods(cronJob) {
+		c.missed = append(c.missed, cronJob)
+	}
+}
+
+// startMissedRuns starts those runs. If the CronJob has changed meanwhile, the update of its status fails, and its
+// controller never lists the run.
+func (c *cluster) startMissedRuns() {
+	for _, cronJob := range c.missed {
+		now := c.world.Object(world.IDOf(cronJob))
+		if now == nil {
+			continue
+		}
+		name := c.startRun(cronJob)
+		if now.GetGeneration() != cronJob.GetGeneration() {
+			c.unlisted.Insert(name)
+		}
+	}
+	c.missed = nil
 }
 
 func (c *cluster) syncCronJob(o *unstructured.Unstructured) {
 	c.world.Report(world.IDOf(o), &batchv1.CronJobStatus{Active: c.runsOf(o)})
 }
 
-// runsOf returns the Jobs of a CronJob that have not ended.
+// runsOf returns the Jobs that a CronJob has started and listed, and that have not ended.
 func (c *cluster) runsOf(cronJob *unstructured.Unstructured) (active []corev1.ObjectReference) {
 	for _, id := range c.world.IDs("Job") {
-		if o := c.world.Object(id); metav1.IsControlledBy(o, cronJob) && cmp.Or(c.jobs[o.GetUID()], &job{}).ended.IsZero() {
+		o := c.world.Object(id)
+		isListed := metav1.IsControlledBy(o, cronJob) && !isOfPerson(o) && !c.unlisted.Has(id.Name)
+		if isListed && cmp.Or(c.jobs[o.GetUID()], &job{}).ended.IsZero() {
 			active = append(active, corev1.ObjectReference{Kind: "Job", Namespace: id.Namespace, Name: id.Name, UID: o.GetUID()})
 		}
 	}

@@ -121,17 +121,10 @@ func (o *oracle) checkFewerPods(before, after *unstructured.Unstructured) {
 	}
 }
 
-// changesDatabase reports whether the spec or a rollback moves the workload to or from the managed database, for which
-// all pods stop.
+// changesDatabase reports whether the spec or a rollback moves the workload to another database, for which all pods stop.
 func (o *oracle) changesDatabase() bool {
-	if o.find("Deployment shop") == nil {
-		return false
-	}
-	pod, _ := o.templateOf(o.id("Deployment", "shop"))
-	hasOther := func(spec map[string]any) bool {
-		database, found := spec["database"].(map[string]any)
-		return found && (database["secretRef"] == nil) != names(pod, "Secret shop-db-app")
-	}
+	has := databaseOfProcess(o.find("Deployment shop"))
+	hasOther := func(spec map[string]any) bool { return areTwoDatabases(has, databaseIn(spec)) }
 	return hasOther(o.specs[len(o.specs)-1]) || o.mayRollBack() && slices.ContainsFunc(o.specs, hasOther)
 }
 

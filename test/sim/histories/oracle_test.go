@@ -34,6 +34,8 @@ import (
 //  9. A path that led to a ready pod, and that the spec still routes, leads to one after each write. A removed hostname goes at once.
 //  10. A deletion ends, and leaves exactly what its policy retains.
 //  11. No image, and no smaller number of pods, reaches a process unless the spec, the plan or a command has named it.
+//  12. Only a person moves a service to another database, or starts a stopped process on one that the spec no longer names.
+//  13. The interruption of a switch ends. It does not begin beside a person's pod, which is neither deleted nor awaited.
 type oracle struct {
 	*run
 	// broken has the first violation of each rule.
@@ -54,6 +56,7 @@ type oracle struct {
 	migrations
 	dataRecord
 	filesRecord
+	switches
 }
 
 func newOracle(r *run) *oracle {
@@ -80,6 +83,9 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		if before.GetDeletionTimestamp() == nil {
 			o.checkUnused(before)
 		}
+		if isOfPerson(before) {
+			o.breaks("13 deletes a person's Job", "%s is deleted", before.GetName())
+		}
 		return
 	}
 	switch kind := after.GetKind(); {
@@ -96,6 +102,7 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		o.checkNewClaim()
 	case kind == "Deployment" && after.GetName() != "shop-cache":
 		o.checkFewerPods(before, after)
+		o.checkSwitch(before, after)
 		if !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")) {
 			o.checkImage(before, after)
 			o.checkNewTemplate(after)
@@ -103,6 +110,7 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 			o.checkMorePods(before, after)
 		}
 	case kind == "CronJob":
+		o.checkSwitch(before, after)
 		if !world.Equal(field[any](before, "spec", "jobTemplate"), field[any](after, "spec", "jobTemplate")) {
 			o.checkNewTemplate(after)
 		} else {

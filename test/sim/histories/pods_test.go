@@ -16,6 +16,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
@@ -58,6 +59,10 @@ type cluster struct {
 	podsCreated int
 	deployments map[types.UID]*deployment
 	jobs        map[types.UID]*job
+	// overruns are the runs of CronJobs that outlast their interval, and unlisted those that no status.active has.
+	overruns, unlisted sets.Set[string]
+	// missed has the CronJobs that start a missed run at the next turn, as they were when that became possible.
+	missed []*unstructured.Unstructured
 	// seen has the time at which something was first noticed.
 	seen map[string]time.Time
 	// next is the earliest time that anything waits for, or zero.
@@ -70,6 +75,7 @@ func newCluster(r *run) *cluster {
 	return &cluster{
 		run: r, client: &world.Client{World: r.world, Manager: "kube-controller-manager"}, conditions: sets.New[string](),
 		deployments: map[types.UID]*deployment{}, jobs: map[types.UID]*job{}, seen: map[string]time.Time{},
+		overruns: sets.New[string](), unlisted: sets.New[string](),
 	}
 }
 
@@ -80,6 +86,7 @@ func (c *cluster) work() time.Time {
 		c.world.Step()
 		c.collected = before
 	}
+	c.startMissedRuns()
 	for _, p := range c.pods {
 		c.runPod(p)
 	}
@@ -269,7 +276,8 @@ func (c *cluster) runToEnd(p *pod) {
 	if p.isRestore() {
 		takes = restoreTime
 	}
-	if has(migrationHangs) || !c.elapsed(takes, p.started) {
+	endless := has(migrationHangs) || c.overruns.Has(p.owner.Name) || p.labels[steward.LabelCommand] != ""
+	if endless || !c.elapsed(takes, p.started) {
 		return
 	}
 	p.exit = &corev1.ContainerStateTerminated{Reason: "Completed", StartedAt: metav1.NewTime(p.started), FinishedAt: metav1.Now()}

@@ -129,6 +129,9 @@ func (r *run) changed(before, after *unstructured.Unstructured) {
 	if r.operator.working && !r.deleted {
 		r.oracle.operatorWrote(before, after)
 	}
+	if after == nil && before.GetKind() == "Job" {
+		r.cluster.jobRemoved(before)
+	}
 }
 
 // isWatched reports whether a change of an object, which may be nil, starts a reconcile. Most pods and objects of others do not.
@@ -255,6 +258,7 @@ func (o *operator) work() {
 	default:
 		o.run.oracle.checkHostnames()
 		o.run.oracle.checkCutIsReported()
+		o.run.oracle.checkInterruption()
 		o.failures = 0
 		o.due = earliest(o.due, withoutJitter(result.RequeueAfter))
 	}
