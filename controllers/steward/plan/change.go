@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
@@ -57,6 +58,15 @@ func waitsForMigration(change *preview.Change) bool {
 		return change.Kind == kinds.Cluster.Kind
 	}
 	return change.Touches("spec.jobTemplate", "spec.ports")
+}
+
+// startsLate reports whether a stopped process starts only with the new revision, because its own has the old database.
+func (c comparison) startsLate(ref kinds.Ref, change *preview.Change) bool {
+	after := c.after
+	staysStopped := func(p spec.Process) bool {
+		return p.Ref == ref && cutover.StaysStopped(after.app, after.snap, after.choice, p)
+	}
+	return change.Action == preview.Started && slices.ContainsFunc(after.choice.RunningProcesses(after.app, after.snap), staysStopped)
 }
 
 // withoutRevision leaves out the annotations that name the revision, unless nothing else changes.

@@ -19,6 +19,9 @@ import (
 // ReadEarlier reads the revision that runs while the wanted one is held, and what its pods read.
 func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := Choose(app, snap)
+	if choice.advisesRollback(app, snap) { // the advice depends on the database of that revision
+		return readContent(ctx, reader, app, snap, snap.Revisions.History.LastServed().Number)
+	}
 	number, isHeld := choice.earlierRevision(app, snap)
 	if !isHeld {
 		return nil

@@ -38,8 +38,10 @@ func (choice *Choice) isRequestedRollback(app *v1alpha1.Application) bool {
 // chooseRollback runs the target if it can run. Otherwise the processes stay as they are.
 func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snapshot) {
 	switch {
-	case choice.RollbackTo != choice.Applied.Number:
+	case choice.RollbackTo != choice.Applied.Number && choice.isRequestedRollback(app):
 		choice.Refusal = choice.checkRollback(app, snap)
+	case choice.RollbackTo != choice.Applied.Number:
+		choice.Refusal = cmp.Or(checkSameDatabase(app, snap, choice.RollbackTo), choice.checkRollback(app, snap))
 	case choice.AwaitsMigrationOfNewData(app, snap): // and none runs during a rollback
 		choice.Refusal = lacksData(app, snap, choice.recordOf(app, snap, choice.Applied))
 	}
@@ -69,6 +71,29 @@ func (choice *Choice) appliedID(number int64) string {
 		return choice.Applied.ID
 	}
 	return ""
+}
+
+// checkSameDatabase returns a refusal if a revision has another database than the spec, or "". The Content of the snapshot
+// must be that revision's, or nil.
+func checkSameDatabase(app *v1alpha1.Application, snap *live.Snapshot, number int64) string {
+	content := snap.Revisions.Content
+	if content == nil {
+		return ""
+	}
+	old := spec.RecordedDatabaseSecret(&content.Processes[0])
+	current := spec.WorkloadOf(app).DatabaseSecret()
+	if !spec.IsSwitch(current, old) {
+		return ""
+	}
+	return SwitchRefusal(app, number, old, current)
+}
+
+// SwitchRefusal says why a rollback to another database needs a person to name its revision, and what they can do.
+func SwitchRefusal(app *v1alpha1.Application, targetRevision int64, old, current string) string {
+	return fmt.Sprintf("it has the database of Secret %s, and the service has moved to Secret %s. "+
+		"To stay there, put a working image into the manifest. To go back without the rows written since, "+
+		"put the old database into the manifest, or run kubectl terdut rollback -n %s application/%s --to %d",
+		old, current, app.Namespace, app.Name, targetRevision)
 }
 
 // checkRollback returns why the target of a rollback cannot run, or "".

@@ -79,5 +79,16 @@ func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapsh
 	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {
 		return ""
 	}
+	if choice.advisesRollback(app, snap) {
+		if refusal := checkSameDatabase(app, snap, last); refusal != "" {
+			return fmt.Sprintf(". A rollback to revision %d is refused: %s", last, refusal)
+		}
+	}
 	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, app.Namespace, app.Name)
+}
+
+// advisesRollback reports whether the wanted revision has failed in place of another that has served, and nothing is done about it.
+func (choice *Choice) advisesRollback(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	return choice.Held == nil && choice.Applied == choice.Wanted &&
+		snap.Revisions.History.LastServed().Number != choice.Wanted.Number && choice.HasTimedOut(app, snap, choice.Wanted)
 }

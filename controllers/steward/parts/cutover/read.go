@@ -2,8 +2,14 @@ package cutover
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"time"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -15,42 +21,68 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// pollInterval is short, because pods are not watched and the service is down.
-const pollInterval = 3 * time.Second
+const (
+	// pollInterval is short, because pods are not watched and the service is down.
+	pollInterval = 3 * time.Second
+	// terminationTimeout is how long a deleted pod is awaited after its grace period. On a lost node, it stays for good.
+	terminationTimeout = time.Minute
+	// annotationManual is on a Job that kubectl has created from a CronJob.
+	annotationManual = "cronjob.kubernetes.io/instantiate"
+)
 
 // Facts says how far a cutover is. It is empty at all other times.
 type Facts struct {
+	// move is the cutover that is due, or that a waiting revision will bring. After the cutover, it has only from.
 	move move
 	// unready is the Cluster of the new database while it does not serve. Nothing is stopped until it does.
-	unready string
+	unready *cnpg.Cluster
+	// marked is true if the workload's annotation says that the stop has begun.
+	marked bool
+	// interrupted is true if the stop has begun, or no Deployment runs anyway. The service then waits for nobody's pod.
+	interrupted bool
+
 	// running are the processes with the old database that have not stopped.
 	running []kinds.Ref
-	// pod is a pod with the old database that has not ended, or "".
+	// runs are the unfinished Jobs that CronJobs have started with the old database.
+	runs []*batchv1.Job
+	// pod is a pod with the old database that ends when the processes are stopped, or "".
 	pod string
+	// foreignJobs are the other Jobs that have a pod with the old database, such as consoles.
+	foreignJobs []string
+	// foreignPod is a pod with the old database that belongs to no Job and no process, or "".
+	foreignPod string
 }
 
-// Read fills in the facts. It sends requests only during a cutover.
+// Read fills in the facts. It sends requests only around a cutover.
 func Read(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts,
 ) error {
-	m := pendingMove(app, snap, choice)
-	if m == nil {
+	workload := snap.Workload.Deployment
+	if app.Spec.Workload == nil || workload == nil {
 		return nil
 	}
-	facts.move = *m
-	if err := readTarget(ctx, reader, app, facts); err != nil || facts.unready != "" {
-		return err
+	facts.move = nextMove(app, snap, choice)
+	facts.marked = spec.IsStoppedForSwitch(workload)
+	if facts.move.from == "" && !facts.marked {
+		facts.move.from = workload.Annotations[spec.AnnotationOldDatabase]
 	}
-	facts.running = slices.DeleteFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool {
+	if facts.move.from == "" {
+		return nil
+	}
+	processes := snap.ExistingProcesses(app)
+	facts.interrupted = facts.marked || !slices.ContainsFunc(processes, func(ref kinds.Ref) bool {
+		return ref.Kind == kinds.Deployment && !snap.PodsOf(app, ref).IsScaledToZero()
+	})
+	facts.running = slices.DeleteFunc(processes, func(ref kinds.Ref) bool {
 		return snap.PodsOf(app, ref).HasStopped() || choice.HasRevision(app, snap, ref, choice.Run)
 	})
-	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))
-	for i := range members {
-		if pod := &members[i]; !pods.HasEnded(pod) && databaseOf(app, &pod.Spec) == m.from {
-			facts.pod = pod.Name
-		}
+	if err := readTarget(ctx, reader, app, facts); err != nil {
+		return err
 	}
-	return err
+	if err := readRuns(ctx, reader, app, snap, facts); err != nil {
+		return err
+	}
+	return readPods(ctx, reader, app, snap, facts)
 }
 
 // readTarget notes if the new database is a Cluster that does not serve. Its Secret exists long before a restore has ended.
@@ -63,8 +95,81 @@ func readTarget(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 	if object == nil {
 		return err
 	}
-	if cluster := apply.As[cnpg.Cluster](object); !cnpg.IsComplete(cluster) && !cnpg.AcceptsWrites(cluster) {
-		facts.unready = cluster.Name
+	cluster := apply.As[cnpg.Cluster](object)
+	if live.IsStopped(object) || !cnpg.IsComplete(cluster) && !cnpg.AcceptsWrites(cluster) {
+		facts.unready = cluster
 	}
 	return nil
+}
+
+// readRuns lists the runs of the CronJobs. Their status does not name a run that started as they were being suspended.
+func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	for _, ref := range snap.ExistingProcesses(app) {
+		cronJob := snap.PodsOf(app, ref).CronJob
+		if cronJob == nil {
+			continue
+		}
+		list := &batchv1.JobList{}
+		ofJob := client.MatchingLabels(spec.Selector(spec.ProcessLabel(app, ref.Name)))
+		if err := reader.API.List(ctx, list, client.InNamespace(app.Namespace), ofJob); err != nil {
+			return fmt.Errorf("list the runs of %s: %w", ref, err)
+		}
+		for i := range list.Items {
+			job := &list.Items[i]
+			isScheduled := metav1.IsControlledBy(job, cronJob) && job.Annotations[annotationManual] == ""
+			if isScheduled && !live.JobHasEnded(job) && spec.DatabaseSecretOf(&job.Spec.Template.Spec) == facts.move.from {
+				facts.runs = append(facts.runs, job)
+			}
+		}
+	}
+	return nil
+}
+
+// readPods sorts the pods with the old database into those that the stop ends, and the others.
+func readPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))
+	if err != nil {
+		return err
+	}
+	for i := range members {
+		pod := &members[i]
+		if spec.DatabaseSecretOf(&pod.Spec) != facts.move.from || hasEnded(pod, snap.Now) {
+			continue
+		}
+		switch owner := metav1.GetControllerOf(pod); {
+		case pod.DeletionTimestamp != nil, isOfDeployment(app, snap, pod):
+			facts.pod = pod.Name
+		case owner == nil, owner.Kind != kinds.Job.Kind:
+			facts.foreignPod = pod.Name
+		default:
+			job, getErr := reader.Get(ctx, app, kinds.Job.Named(owner.Name), reader.API)
+			if getErr != nil {
+				return getErr
+			}
+			isRun := slices.ContainsFunc(facts.runs, func(run *batchv1.Job) bool { return run.UID == owner.UID })
+			if isRun || job == nil || job.GetDeletionTimestamp() != nil {
+				facts.pod = pod.Name
+			} else {
+				facts.foreignJobs = append(facts.foreignJobs, owner.Name)
+			}
+		}
+	}
+	slices.Sort(facts.foreignJobs)
+	facts.foreignJobs = slices.Compact(facts.foreignJobs)
+	return nil
+}
+
+// hasEnded reports whether the program of a pod has ended, or should have been killed long ago. An injected container may run on.
+func hasEnded(pod *corev1.Pod, now time.Time) bool {
+	isOverdue := pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > terminationTimeout
+	return pods.HasEnded(pod) || isOverdue || live.ExitBesideSidecar(pod) != nil
+}
+
+// isOfDeployment reports whether a pod belongs to the workload or to a worker.
+func isOfDeployment(app *v1alpha1.Application, snap *live.Snapshot, pod *corev1.Pod) bool {
+	label := pod.Labels[v1alpha1.LabelApplication]
+	return slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool {
+		d := snap.PodsOf(app, ref).Deployment
+		return d != nil && d.Spec.Template.Labels[v1alpha1.LabelApplication] == label
+	})
 }

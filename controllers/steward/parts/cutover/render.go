@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
@@ -19,89 +20,162 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// move names the Secrets of the database that the workload has, and of the database that it gets.
-type move struct{ from, to string }
+// maxNamedJobs is the number of Jobs that a message names.
+const maxNamedJobs = 5
 
-// pendingMove returns the change of database that the chosen revision brings, or nil. Two Secrets of the team's own are no
-// move, because they are usually two versions of the same credentials.
-func pendingMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *move {
-	existing := snap.Workload.Deployment
-	if app.Spec.Workload == nil || existing == nil || choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), choice.Run) {
-		return nil
-	}
-	from := databaseOf(app, &existing.Spec.Template.Spec)
-	if from == "" {
-		return nil
-	}
-	var next *child.PodTemplate
-	switch workload := choice.RunningProcesses(app, snap)[0]; {
-	case workload.Earlier != nil:
-		next = workload.Earlier.Template()
-	case choice.Held != nil:
-		return nil
-	default:
-		next, _ = process.WantedTemplate(app, snap, workload)
-	}
-	to := databaseOf(app, apply.As[corev1.PodSpec](next.Spec))
-	if from == to || to == "" || spec.Provider(from) == "" && spec.Provider(to) == "" {
-		return nil
-	}
-	return &move{from: from, to: to}
+// move is a switch of databases. The zero value is none.
+type move struct {
+	// from and to are the Secrets of the database that the workload has, and of the database that it gets.
+	from, to string
+	// due is true if the chosen revision brings the move, and false if a revision that still waits does.
+	due bool
 }
 
-// databaseOf returns the Secret from which a pod gets the variables of its database, or "".
-func databaseOf(app *v1alpha1.Application, pod *corev1.PodSpec) string {
-	variables := spec.Database(app).Variables
-	for i := range pod.Containers {
-		for _, env := range pod.Containers[i].Env {
-			name := strings.TrimPrefix(env.Name, spec.AliasPrefix)
-			isOfDatabase := slices.ContainsFunc(variables, func(v spec.Variable) bool { return v.Name == name })
-			if isOfDatabase && env.ValueFrom != nil && env.ValueFrom.SecretKeyRef != nil {
-				return env.ValueFrom.SecretKeyRef.Name
-			}
+// nextMove returns the switch that the chosen revision brings, or else the switch that the wanted revision waits with.
+func nextMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) move {
+	existing := snap.Workload.Deployment
+	if app.Spec.Workload == nil || existing == nil {
+		return move{}
+	}
+	from := spec.DatabaseSecretOf(&existing.Spec.Template.Spec)
+	if from == "" {
+		return move{}
+	}
+	if !choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), choice.Run) {
+		if to := chosenDatabase(app, snap, choice); spec.IsSwitch(from, to) {
+			return move{from: from, to: to, due: true}
 		}
 	}
-	return ""
+	if to := spec.WorkloadOf(app).DatabaseSecret(); choice.AwaitsSuccessor() && choice.RollbackTo == 0 && spec.IsSwitch(from, to) {
+		return move{from: from, to: to}
+	}
+	return move{}
 }
 
-// Hold keeps the processes from getting another database until none of their pods has the old database.
+// chosenDatabase returns the Secret of the database that the workload has in the chosen revision, or "".
+func chosenDatabase(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) string {
+	switch workload := choice.RunningProcesses(app, snap)[0]; {
+	case workload.Earlier != nil:
+		return spec.RecordedDatabaseSecret(&workload.Earlier.Process)
+	case choice.Held != nil:
+		return ""
+	default:
+		template, _ := process.WantedTemplate(app, snap, workload)
+		return spec.DatabaseSecretOf(apply.As[corev1.PodSpec](template.Spec))
+	}
+}
+
+// Hold keeps stopped processes from starting on the old database, and all processes from getting the new database until none
+// of their pods has the old one.
 func Hold(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 	facts *Facts, children []child.Child,
 ) {
-	m := pendingMove(app, snap, choice)
-	if m == nil {
-		return
-	}
-	workload := kinds.Deployment.Named(app.Name)
+	m := nextMove(app, snap, choice)
 	for _, p := range running {
 		c := &children[slices.IndexFunc(children, func(c child.Child) bool { return c.Ref == p.Ref })]
-		if !snap.Settled {
-			c.SkipApply = cmp.Or(c.SkipApply, obstacle(m, facts))
+		if StaysStopped(app, snap, choice, p) && !c.Stopped {
+			c.SkipApply = cmp.Or(c.SkipApply, c.NotReady, status.Waiting("", v1alpha1.ReasonProgressing,
+				"%s stays stopped until revision %d can start, because the spec no longer names its database, Secret %s",
+				p.Ref, choice.Wanted.Number, spec.RecordedDatabaseSecret(&p.Earlier.Process)))
 		}
-		if p.IsWorkload() {
-			c.Warnings = append(c.Warnings, fmt.Sprintf("the database changes from Secret %s to Secret %s: "+
-				"all pods stop before the new ones start, and no rows are copied", m.from, m.to))
-		} else {
-			c.After = append(c.After, workload)
+		if m.due && !snap.Settled {
+			c.SkipApply = cmp.Or(c.SkipApply, obstacle(app, m, facts))
+		}
+		switch {
+		case p.IsWorkload():
+			c.Warnings = append(c.Warnings, warnings(app, m, facts)...)
+		case m.due:
+			c.After = append(c.After, kinds.Deployment.Named(app.Name))
 		}
 	}
 }
 
-// obstacle returns what a move waits for, or nil.
-func obstacle(m *move, facts *Facts) (problem *status.Error) {
+// StaysStopped reports whether a process has no pods, and would start them on a database that the spec has left. Only a
+// rollback may do that. A deleted process counts as stopped, because it may have been.
+func StaysStopped(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
+	if p.Earlier == nil || choice.IsRolledBack() {
+		return false
+	}
+	existing := snap.PodsOf(app, p.Ref)
+	isSuspended := existing.CronJob != nil && live.IsStopped(existing.CronJob)
+	if existing.Object() != nil && !existing.IsScaledToZero() && !isSuspended {
+		return false
+	}
+	inSpec := p
+	if p.Workload == nil {
+		inSpec = spec.WorkloadOf(app)
+	}
+	return inSpec.HasLeftDatabase(spec.RecordedDatabaseSecret(&p.Earlier.Process))
+}
+
+// obstacle returns what a move that is due waits for, or nil.
+func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.Error) {
 	switch {
-	case facts.move != *m: // the choice has changed since the facts were read
+	case facts.move != m: // the choice has changed since the facts were read
 		problem = spec.Progressing("the change to the database of Secret %s", m.to)
-	case facts.unready != "":
-		problem = spec.Progressing("Cluster %s to be ready, before the pods move to it", facts.unready)
+	case facts.unready != nil:
+		problem = spec.Progressing("Cluster %s to be ready, before the pods move to it", facts.unready.Name)
+		if provider := spec.Provider(m.to); provider != app.Name && facts.unready.Annotations[cnpg.AnnotationHibernation] == "on" {
+			problem.Message += ". It is hibernated: resume Application " + provider
+		}
+	case facts.isBlocked():
+		problem = spec.Progressing("%s", facts.blocker(app))
+		problem.After = live.PollInterval
+		return problem
 	case len(facts.running) > 0:
 		problem = spec.Progressing("%s to stop, so that no pods write to two databases", facts.running[0])
 	case facts.pod != "":
 		problem = spec.Progressing("pod %s to end, which has the database of Secret %s", facts.pod, m.from)
+	case len(facts.runs) > 0:
+		problem = spec.Progressing("Job %s to be deleted, which has the database of Secret %s", facts.runs[0].Name, m.from)
+	case !facts.marked: // the annotation keeps a pod that stays behind in the status
+		problem = spec.Progressing("the change to the database of Secret %s", m.to)
 	default:
 		return nil
 	}
 	problem.After = pollInterval
 	return problem
+}
+
+// warnings returns what a move does, and names the pods that hold it up or that stay on the old database.
+func warnings(app *v1alpha1.Application, m move, facts *Facts) (all []string) {
+	if m.due {
+		all = append(all, fmt.Sprintf("the database changes from Secret %s to Secret %s: "+
+			"all pods stop before the new ones start, and no rows are copied", m.from, m.to))
+	}
+	switch {
+	case facts.isBlocked():
+		all = append(all, "the switch waits for "+facts.blocker(app))
+	case facts.hasForeignPods():
+		subject, remedy := facts.describeForeignPods(app)
+		all = append(all, fmt.Sprintf("%s still has the database of Secret %s, so the service does not see what it writes. To end it: %s",
+			subject, facts.move.from, remedy))
+	}
+	return all
+}
+
+func (facts *Facts) hasForeignPods() bool {
+	return len(facts.foreignJobs) > 0 || facts.foreignPod != ""
+}
+
+// isBlocked reports whether the stop has to wait for a pod that it would not end.
+func (facts *Facts) isBlocked() bool {
+	return facts.move.to != "" && !facts.interrupted && facts.hasForeignPods()
+}
+
+// blocker completes "waiting for".
+func (facts *Facts) blocker(app *v1alpha1.Application) string {
+	subject, remedy := facts.describeForeignPods(app)
+	return fmt.Sprintf("%s to end, which has the database of Secret %s. Nothing is stopped until then. To switch now: %s",
+		subject, facts.move.from, remedy)
+}
+
+// describeForeignPods names the first Job or pod that we do not end, and says how to end it and its like.
+func (facts *Facts) describeForeignPods(app *v1alpha1.Application) (subject, remedy string) {
+	jobs := facts.foreignJobs[:min(len(facts.foreignJobs), maxNamedJobs)]
+	if len(jobs) == 0 {
+		return "pod " + facts.foreignPod, "delete the pod, and what has created it"
+	}
+	return "Job " + jobs[0], fmt.Sprintf("kubectl -n %s delete job %s", app.Namespace, strings.Join(jobs, " "))
 }

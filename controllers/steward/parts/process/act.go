@@ -94,14 +94,14 @@ func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 func StopRuns(ctx context.Context, w *status.Writer, snap *live.Snapshot, done child.Results) (errs error) {
 	for i := range done {
 		if cronJob, ok := snap.Owned(done[i].Ref).(*batchv1.CronJob); ok && done[i].Stopped {
-			errs = errors.Join(errs, DeleteRuns(ctx, w, cronJob))
+			errs = errors.Join(errs, deleteRuns(ctx, w, cronJob))
 		}
 	}
 	return errs
 }
 
-// DeleteRuns deletes the running Jobs of a CronJob.
-func DeleteRuns(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob) (errs error) {
+// deleteRuns deletes the running Jobs of a CronJob.
+func deleteRuns(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob) (errs error) {
 	for _, run := range cronJob.Status.Active {
 		job := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: cronJob.Namespace, Name: run.Name, UID: run.UID}}
 		errs = errors.Join(errs, child.Delete(ctx, w.Client, job, metav1.DeletePropagationBackground))
