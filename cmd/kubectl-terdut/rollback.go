@@ -40,7 +40,8 @@ func (p *plugin) rollback() *cobra.Command {
 		Short: "Run an earlier revision of an Application, without changing its spec",
 		Long: "Run the processes of an earlier revision until the spec describes another one. " +
 			"No migration runs, and data stays as it is.\n" +
-			"Without --to, it is the revision that served last before the wanted one. See kubectl terdut history.",
+			"Without --to, it is the revision that served last before the wanted one. See kubectl terdut history.\n" +
+			"Only --to returns to a revision with another database.",
 		Example: `  # Return to the revision that served last
   kubectl terdut rollback shop -n payments
 
@@ -54,19 +55,24 @@ func (p *plugin) rollback() *cobra.Command {
 			case err != nil:
 				return err
 			case cancel:
-				return p.cancelRollback(cmd.Context(), c, app)
+				return p.cancelRollback(cmd.Context(), c, app, history)
 			}
-			if !cmd.Flags().Changed("to") {
+			chosen := cmd.Flags().Changed("to")
+			if !chosen {
 				to = defaultTarget(app.Status.Revision, history)
 			}
-			if err = checkRollback(app, history, to, cmd.Flags().Changed("to")); err != nil {
+			if err = checkRollback(app, history, to, chosen); err != nil {
 				return err
 			}
-			if err = requestRollback(cmd.Context(), c, app, to, timeout); err != nil {
+			isSwitch, err := p.checkSwitch(cmd.Context(), c, app, to, chosen)
+			if err != nil {
+				return err
+			}
+			if err = requestRollback(cmd.Context(), c, app, to, isSwitch, timeout); err != nil {
 				return err
 			}
 			result := rollbackResult{Resource: resource.Key("Application", app.Namespace, app.Name), Revision: to}
-			return p.print(result, false, func() { p.describeRollback(app, history, to) })
+			return p.print(result, false, func() { p.describeRollback(app, history, to, isSwitch) })
 		},
 	}
 	cmd.Flags().Int64Var(&to, "to", 0, "number of the revision")
@@ -107,10 +113,24 @@ func checkRollback(app *steward.Application, history revision.History, to int64,
 	return nil
 }
 
+func rollbackRequest(app *steward.Application, to int64) revision.Rollback {
+	return revision.Rollback{From: revision.Key{Number: app.Status.Revision.Wanted, ID: app.Status.Revision.ID}, To: to}
+}
+
+func refusedRollback(to int64, reason string) error {
+	return fmt.Errorf("revision %d cannot run, and nothing was changed: %s", to, reason)
+}
+
 // requestRollback sets the annotation, and waits for the answer. A request that is refused is taken back.
-func requestRollback(ctx context.Context, c client.Client, app *steward.Application, to int64, timeout time.Duration) error {
+func requestRollback(
+	ctx context.Context, c client.Client, app *steward.Application, to int64, isSwitch bool, timeout time.Duration,
+) error {
 	current := app.Status.Revision
-	request := revision.Rollback{From: revision.Key{Number: current.Wanted, ID: current.ID}, To: to}
+	request := rollbackRequest(app, to)
+	var ofPolicy steward.RollbackStatus // the refusal of an automatic rollback across a switch is no answer to this request
+	if isSwitch && current.Rollback != nil && current.Rollback.Refusal != "" && revision.RollbackOf(app) != request {
+		ofPolicy = *current.Rollback
+	}
 	if err := setRollback(ctx, c, app, request.String()); err != nil {
 		return err
 	}
@@ -121,7 +141,8 @@ func requestRollback(ctx context.Context, c client.Client, app *steward.Applicat
 			return false, err
 		}
 		answer = cmp.Or(now.Status.Revision, &steward.RevisionStatus{})
-		return answer.Wanted != current.Wanted || answer.Rollback != nil && answer.Rollback.To == to, nil
+		isAnswered := answer.Rollback != nil && answer.Rollback.To == to && *answer.Rollback != ofPolicy
+		return isAnswered || answer.Wanted != current.Wanted, nil
 	})
 	switch {
 	case wait.Interrupted(err):
@@ -131,7 +152,7 @@ func requestRollback(ctx context.Context, c client.Client, app *steward.Applicat
 	case answer.Wanted != current.Wanted:
 		return errors.New("the spec has changed meanwhile, which ends a rollback: see " + resource.Application.Command("history", app))
 	case answer.Rollback.Refusal != "":
-		refusal := fmt.Errorf("revision %d cannot run, and nothing was changed: %s", to, answer.Rollback.Refusal)
+		refusal := refusedRollback(to, answer.Rollback.Refusal)
 		return errors.Join(refusal, setRollback(ctx, c, app, app.Annotations[steward.AnnotationRollback]))
 	}
 	return nil
@@ -148,7 +169,7 @@ func setRollback(ctx context.Context, c client.Client, app *steward.Application,
 }
 
 // describeRollback says what a rollback does, and what it does not.
-func (p *plugin) describeRollback(app *steward.Application, history revision.History, to int64) {
+func (p *plugin) describeRollback(app *steward.Application, history revision.History, to int64, isSwitch bool) {
 	p.say("%s returns to revision %d, %s", resource.Key("Application", app.Namespace, app.Name), to, history.Find(to).Image)
 	if app.Spec.Suspended {
 		p.say("It is suspended: the pods start when it is resumed.")
@@ -156,7 +177,11 @@ func (p *plugin) describeRollback(app *steward.Application, history revision.His
 	for _, line := range rollbackEffects(app, history, to) {
 		p.say("%s", line)
 	}
-	p.say("Data is not rolled back. No migration starts, and one that runs ends first.")
+	if isSwitch {
+		p.say("The pods move to the database of that revision, and no rows are copied. No migration starts.")
+	} else {
+		p.say("Data is not rolled back. No migration starts, and one that runs ends first.")
+	}
 	for _, record := range history.MigratedSince(to) {
 		outcome := "has succeeded"
 		if record.Migration.Result != revision.Succeeded {
@@ -194,16 +219,27 @@ func rollbackEffects(app *steward.Application, history revision.History, to int6
 	return lines
 }
 
-func (p *plugin) cancelRollback(ctx context.Context, c client.Client, app *steward.Application) error {
+func (p *plugin) cancelRollback(ctx context.Context, c client.Client, app *steward.Application, history revision.History) error {
 	name, current := resource.Key("Application", app.Namespace, app.Name), app.Status.Revision
-	if err := setRollback(ctx, c, app, ""); err != nil {
+	ofPods, err := databaseOfPods(ctx, c, app)
+	if err != nil {
 		return err
 	}
+	if err = setRollback(ctx, c, app, ""); err != nil {
+		return err
+	}
+	isRolledBack := current.Rollback != nil && current.Rollback.Refusal == ""
+	hasPolicy := app.Spec.Rollout != nil && app.Spec.Rollout.OnFailure == steward.FailureRollback
 	message := name + " is not rolled back"
 	switch requested := revision.RollbackOf(app).From.Number == current.Wanted; {
 	case requested:
 		message = fmt.Sprintf("the rollback of %s is cancelled: revision %d is wanted", name, current.Wanted)
-	case current.Rollback != nil:
+		if isRolledBack && hasPolicy && history.Find(current.Wanted).Failed {
+			message += ". It has failed, so spec.rollout.onFailure keeps it out until you run " + resource.Application.Command("reconcile", app)
+		} else if named := spec.WorkloadOf(app).DatabaseSecret(); spec.IsSwitch(ofPods, named) {
+			p.announceSwitch(current.Wanted, ofPods, named)
+		}
+	case isRolledBack:
 		return fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with %s",
 			name, current.Wanted, resource.Application.Command("reconcile", app))
 	}

@@ -29,7 +29,7 @@ workers: [{name: mail, replicas: 5}, {name: clock}]`)
 
 	out := &strings.Builder{}
 	p := &plugin{out: out}
-	p.describeRollback(f.App, history, 2)
+	p.describeRollback(f.App, history, 2, false)
 	p.showHistory(historyRows(f.App, history), f.Snap.Now)
 	f.Expect(out.String()).To(MatchRegexp(`2 +shop:\\u001b\[2J .* never fully`))
 	f.Expect(out.String()).NotTo(ContainSubstring("\x1b"))

@@ -121,6 +121,24 @@ func TestRefusedRollbackIsTakenBack(t *testing.T) {
 	r.Expect(r.app.GetAnnotations()).NotTo(HaveKey(steward.AnnotationRollback))
 }
 
+func TestOnlyAChosenRollbackCrossesASwitch(t *testing.T) {
+	r := newReleases(t, `tier: development, workload: {image: "example.com/shop:1"}, database: {}`)
+	workload := object("apps/v1", "Deployment", r.Tenant, "shop")
+	database := func() string {
+		return get(r.Install, workload, `{..env[?(@.name=="DATABASE_URL")].valueFrom.secretKeyRef.name}`)
+	}
+	r.Create(testenv.NewSecret(r.Tenant, "own", "uri", "postgres://elsewhere"))
+	r.change(`{workload: {image: "example.com/crashes:1"}, database: {secretRef: {name: own}}}`, "CrashLooping")
+	r.change(`{rollout: {timeout: 1s, onFailure: Rollback}}`, "RolloutFailed")
+	r.Eventually(func() string { return get(r.Install, r.app, "{.status.revision.rollback.refusal}") }).Should(HaveSuffix("--to 1"))
+
+	r.Expect(r.run(1, "rollback")).To(ContainSubstring("nothing was changed: it has the database of Secret shop-db-app"))
+	r.Expect(database()).To(Equal("own"))
+
+	r.Expect(r.run(0, "rollback --to 1")).NotTo(ContainSubstring("Data is not rolled back"))
+	r.Eventually(database).Should(Equal("shop-db-app"))
+}
+
 func TestTenRevisionsAreKeptWithTheirFiles(t *testing.T) {
 	r := newReleases(t, `tier: development, workload: {image: "example.com/shop:1", files: {/a: "1"}}`)
 	for number := 2; number <= revision.Limit+1; number++ {

@@ -84,6 +84,9 @@ func (r *Runner) inDatabasePod(
 	if err := checkRunning(r.App); err != nil {
 		return err
 	}
+	if err := r.checkSwitch(ctx, kind); err != nil {
+		return err
+	}
 	app := r.App
 	database := spec.Database(app)
 	if database.Secret == "" {

@@ -28,6 +28,9 @@ func (r *Runner) Run(ctx context.Context, command Command) error {
 	if err := checkRunning(r.App); err != nil {
 		return err
 	}
+	if err := r.checkSwitch(ctx, "run"); err != nil {
+		return err
+	}
 	workload, err := r.runningTemplate(ctx)
 	if err != nil {
 		return err

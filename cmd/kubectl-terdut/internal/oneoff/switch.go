@@ -1,0 +1,40 @@
+package oneoff
+
+import (
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// checkSwitch returns an error for run and psql while the service is stopped for a switch of databases: their pod could stay on
+// the old database. If the pods and the spec have different databases, it says which the command gets.
+func (r *Runner) checkSwitch(ctx context.Context, kind string) error {
+	app := r.App
+	if app.Spec.Workload == nil {
+		return nil
+	}
+	workload := &appsv1.Deployment{}
+	err := r.Client.Get(ctx, client.ObjectKeyFromObject(app), workload)
+	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) { // psql and dump need no right for Deployments
+		return err
+	}
+	ofPods := spec.DatabaseSecretOf(&workload.Spec.Template.Spec)
+	named := spec.WorkloadOf(app).DatabaseSecret()
+	switch {
+	case spec.IsStoppedForSwitch(workload) && kind != "dump":
+		return fmt.Errorf("%s is stopped for a switch of databases: try again when %s shows its new pods",
+			app.Name, resource.Application.Command("status", app))
+	case !spec.IsSwitch(ofPods, named):
+	case kind == "run":
+		r.Status.Say("The command gets the database of Secret %s, as the pods of %s do. The spec names Secret %s.", ofPods, app.Name, named)
+	default:
+		r.Status.Say("This is the database of Secret %s, which the spec names. The pods of %s have Secret %s.", named, app.Name, ofPods)
+	}
+	return nil
+}
