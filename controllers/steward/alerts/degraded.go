@@ -49,15 +49,19 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 	}
 	const streaming = "max(cnpg_pg_replication_streaming_replicas{$instances}" +
 		" and on (pod) cnpg_pg_replication_in_recovery{$instances} == 0)"
+	// The names are looked up for the text alone: as labels, they would restart the alert whenever they change.
+	const missing = `{{ range query ` + "`" + `max by (pod) (label_replace(kube_persistentvolumeclaim_created` + volumes +
+		`, "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{$instances} == 0` +
+		` or cnpg_pg_replication_is_wal_receiver_up{$instances} == 1)` + "`" + ` | sortByLabel "pod" }} ({{ .Labels.pod }}){{ end }}`
 	rules := []rule{{
 		name: "DatabaseDegraded", severity: warning, lasting: degradedAfter, labels: map[string]string{"standbys": "some"},
 		expr:        fmt.Sprintf("0 < %s < %d", streaming, instances-1),
-		summary:     "database $db lacks a standby, and cannot lose another instance",
-		description: describeApplication + " says why.",
+		summary:     "database $db lacks a standby" + missing + ", and cannot lose another instance",
+		description: describeApplication + " says why. If it does not return, rebuild it as docs/operate/availability.md says.",
 	}, {
 		name: "DatabaseDegraded", severity: urgent(app), lasting: "3m", labels: map[string]string{"standbys": "none"},
 		expr:    streaming + " == 0",
-		summary: "database $db has no standby",
+		summary: "database $db has no standby" + missing,
 		description: "Its writes wait for one, or have no copy if it has the settings of an earlier release. " +
 			describeApplication + " says why.",
 	}}

@@ -55,7 +55,7 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 	const (
 		wasScraped = "max(last_over_time(cnpg_collector_up{$instances}[1d]))"
 		growVolume = "PostgreSQL stops when it is full. Raise spec.database.storage of Application $namespace/$app. " +
-			"If the volume fills quickly, look for WAL that is not archived: " + describeCluster + "."
+			"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
 	)
 	return []rule{{
 		name: "DatabaseDown", severity: urgent(app), lasting: "5m",

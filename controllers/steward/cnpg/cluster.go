@@ -7,6 +7,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
+	"k8s.io/utils/ptr"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
@@ -16,6 +17,8 @@ const (
 	LabelCluster = "cnpg.io/cluster"
 	// AnnotationHibernation stops the pods of a Cluster while it is "on".
 	AnnotationHibernation = "cnpg.io/hibernation"
+	// AnnotationFenced lists the instances in which PostgreSQL is kept stopped.
+	AnnotationFenced = "cnpg.io/fencedInstances"
 	// PostgresUser is the user of CloudNativePG's images.
 	PostgresUser = 26
 )
@@ -49,6 +52,7 @@ type ClusterSpec struct {
 			TrackStatements string `json:"pg_stat_statements.track,omitempty"`
 			MaxConnections  string `json:"max_connections,omitempty"`
 			LogLevel        string `json:"log_min_messages,omitempty"`
+			MaxSlotWAL      string `json:"max_slot_wal_keep_size,omitempty"`
 		} `json:"parameters,omitzero"`
 	} `json:"postgresql,omitzero"`
 	EnablePDB           bool   `json:"enablePDB"`
@@ -67,6 +71,16 @@ type ClusterSpec struct {
 	// ServiceAccountName cannot change. Without it, CloudNativePG creates an account with the name of the Cluster.
 	ServiceAccountName     string                  `json:"serviceAccountName,omitempty"`
 	ServiceAccountTemplate *ServiceAccountTemplate `json:"serviceAccountTemplate,omitempty"`
+	ReplicationSlots       struct {
+		HighAvailability struct {
+			// Enabled gives each standby a slot. It defaults to true.
+			Enabled *bool `json:"enabled"`
+		} `json:"highAvailability"`
+	} `json:"replicationSlots,omitzero"`
+	// Inherited is passed on to all that CloudNativePG creates for the Cluster.
+	Inherited struct {
+		Labels map[string]string `json:"labels"`
+	} `json:"inheritedMetadata,omitzero"`
 }
 
 // ServiceAccountTemplate has the metadata of the account that CloudNativePG creates, such as its IAM role.
@@ -121,6 +135,12 @@ func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == Required 
 // WaitsForStandby reports whether a commit is never acknowledged without a standby.
 func (s *ClusterSpec) WaitsForStandby() bool {
 	return s.PostgreSQL.Synchronous.DataDurability == Required
+}
+
+// KeepsAllWAL reports whether nothing limits the WAL that is kept for a missing standby.
+func (s *ClusterSpec) KeepsAllWAL() bool {
+	limit := s.PostgreSQL.Parameters.MaxSlotWAL
+	return ptr.Deref(s.ReplicationSlots.HighAvailability.Enabled, true) && (limit == "" || limit == "-1")
 }
 
 // MaxConnections returns the parameter max_connections, or 0 if it is not set.

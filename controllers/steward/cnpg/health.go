@@ -50,6 +50,8 @@ type ClusterStatus struct {
 	PhaseReason    string             `json:"phaseReason"`
 	// PrimarySince is when the current primary was promoted. A restart does not change it.
 	PrimarySince metav1.Time `json:"currentPrimaryTimestamp"`
+	// InstanceNames has the instances that have a claim, with or without a pod.
+	InstanceNames []string `json:"instanceNames"`
 	// InstancesStatus has the names of the instances that have a pod, by their state.
 	InstancesStatus map[string][]string `json:"instancesStatus"`
 	Topology        struct {
@@ -70,6 +72,13 @@ func (s *ClusterStatus) IsDown() bool {
 // PrimaryIsReady reports whether the current primary is listed as healthy.
 func (s *ClusterStatus) PrimaryIsReady() bool {
 	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
+}
+
+// MissingStandbys returns the names of the instances that are not healthy, except for the primary.
+func (s *ClusterStatus) MissingStandbys() []string {
+	return slices.DeleteFunc(slices.Clone(s.InstanceNames), func(name string) bool {
+		return name == s.CurrentPrimary || slices.Contains(s.InstancesStatus[InstanceHealthy], name)
+	})
 }
 
 // ChangesPrimary reports whether a switchover or a failover is under way.

@@ -55,8 +55,9 @@ var (
 	Cluster = child("postgresql.cnpg.io/v1", "Cluster", Kind{
 		Provider: cloudNativePG, Form: Unstructured, HoldsData: true,
 		RestartsOn: []string{
-			"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins",
-			"spec.postgresql.parameters", "spec.affinity",
+			"spec.imageName", "spec.imageCatalogRef", "spec.resources", "spec.plugins", "spec.affinity",
+			"spec.postgresql.parameters.shared_buffers", "spec.postgresql.parameters.max_connections",
+			"spec.postgresql.parameters.pg_stat_statements",
 		},
 	})
 	ScheduledBackup = child("postgresql.cnpg.io/v1", "ScheduledBackup", Kind{Provider: cloudNativePG})

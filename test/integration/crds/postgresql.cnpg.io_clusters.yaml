@@ -80,6 +80,10 @@ spec:
                         annotations: {type: object, additionalProperties: {type: string}}
                 enableSuperuserAccess: {type: boolean}
                 inheritedMetadata: {type: object, properties: {labels: {type: object, additionalProperties: {type: string}}}}
+                replicationSlots:
+                  type: object
+                  properties:
+                    highAvailability: {type: object, properties: {enabled: {type: boolean}}}
                 enablePDB: {type: boolean}
                 primaryUpdateMethod: {type: string, enum: [switchover, restart]}
                 smartShutdownTimeout: {type: integer}

@@ -8,6 +8,20 @@ tests:
       - {series: 'cnpg_pg_replication_in_recovery{namespace="shop",pod="payments-db-1"}', values: 0x25}
       - {series: 'cnpg_pg_replication_streaming_replicas{namespace="shop",pod="payments-db-2"}', values: 0x25}
       - {series: 'cnpg_pg_replication_in_recovery{namespace="shop",pod="payments-db-2"}', values: 1x25}
+      - {series: 'cnpg_pg_replication_is_wal_receiver_up{namespace="shop",pod="payments-db-2"}', values: 1x25}
+      - {series: 'kube_persistentvolumeclaim_created{namespace="shop",persistentvolumeclaim="payments-db-1"}', values: 0x25}
+      - {series: 'kube_persistentvolumeclaim_created{namespace="shop",persistentvolumeclaim="payments-db-2"}', values: 0x25}
+      - {series: 'kube_persistentvolumeclaim_created{namespace="shop",persistentvolumeclaim="payments-db-3"}', values: 0x25}
+    alert_rule_test:
+      - alertname: DatabaseDegraded
+        eval_time: 21m
+        exp_alerts:
+          - exp_labels: {namespace: shop, application: payments, team: money, severity: warning, standbys: some}
+            exp_annotations:
+              summary: database payments-db lacks a standby (payments-db-3), and cannot lose another instance
+              description: >-
+                kubectl -n shop describe application.platform.steward.sh payments says why.
+                If it does not return, rebuild it as docs/operate/availability.md says.
     promql_expr_test:
       - expr: &firing count by (alertname, severity, node, deployment) (ALERTS{alertstate="firing"})
         eval_time: 15m

@@ -16,20 +16,27 @@ import (
 // annotationAccount holds an [account] as JSON.
 const annotationAccount = v1alpha1.Domain + "/service-account"
 
-// account is the ServiceAccount with which a Cluster reaches its bucket. At most one field is set.
+// account is the identity with which a Cluster reaches its bucket. At most one of Name and Template is set.
 type account struct {
 	Name     string                       `json:"name,omitempty"`
 	Template *cnpg.ServiceAccountTemplate `json:"template,omitempty"`
+	// Labels are those of the pods. Some clouds give an identity only to pods with a label.
+	Labels map[string]string `json:"labels,omitempty"`
 }
+
+func (a account) hasServiceAccount() bool { return a.Name != "" || a.Template != nil }
 
 // setServiceAccount gives a new Cluster the account of its failed predecessor, or else the site's account. An existing
 // Cluster keeps its account.
 func setServiceAccount(app *v1alpha1.Application, snap *live.Snapshot, desired, previous *cnpg.ClusterSpec) {
-	switch patched := patchedAccount(app, snap); {
+	patched := patchedAccount(app, snap)
+	desired.Inherited.Labels = patched.Labels
+	switch {
 	case snap.Database != nil:
+		desired.Inherited = previous.Inherited
 		desired.ServiceAccountName = previous.ServiceAccountName
 		desired.ServiceAccountTemplate = previous.ServiceAccountTemplate
-	case patched != account{}:
+	case patched.hasServiceAccount():
 		desired.ServiceAccountName = patched.Name
 		desired.ServiceAccountTemplate = patched.Template
 	case !snap.Network.Sandbox || snap.BackupStoreExists: // nobody has prepared a sandbox without a store
@@ -40,7 +47,7 @@ func setServiceAccount(app *v1alpha1.Application, snap *live.Snapshot, desired, 
 // renderAccountRecord returns a ConfigMap that keeps a patched account while the Cluster is replaced for another attempt.
 func renderAccountRecord(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	patched := patchedAccount(app, snap)
-	if patched == (account{}) {
+	if !patched.hasServiceAccount() && len(patched.Labels) == 0 {
 		return nil
 	}
 	content, _ := json.Marshal(patched) // it has only strings
@@ -58,14 +65,16 @@ func patchedAccount(app *v1alpha1.Application, snap *live.Snapshot) (patched acc
 	if !spec.Database(app).Managed || cnpg.HasStarted(cluster) {
 		return account{}
 	}
-	if cluster != nil {
-		current := account{Name: cluster.Spec.ServiceAccountName, Template: cluster.Spec.ServiceAccountTemplate}
-		if current.Name == "" || current.Name != cluster.Previous().ServiceAccountName {
-			return current
-		}
-	}
 	if record := snap.Children[accountRecordRef(app)]; record != nil {
 		_ = json.Unmarshal([]byte(record.GetAnnotations()[annotationAccount]), &patched) // an unreadable record is pruned
+	}
+	if cluster == nil {
+		return patched
+	}
+	patched.Labels = cluster.Spec.Inherited.Labels
+	if name := cluster.Spec.ServiceAccountName; name == "" || name != cluster.Previous().ServiceAccountName {
+		patched.Name = name
+		patched.Template = cluster.Spec.ServiceAccountTemplate
 	}
 	return patched
 }

@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
-const accountPath = "{.spec.serviceAccountName}{.spec.serviceAccountTemplate.metadata.annotations.role}"
+const accountPath = "{.spec.serviceAccountName}{.spec.serviceAccountTemplate.metadata.annotations.role}" +
+	"{.spec.inheritedMetadata.labels.identity}"
 
 func TestOnlyNewClustersGetTheAccountOfTheSite(t *testing.T) {
 	for _, first := range []string{"", "backups"} {
@@ -30,7 +31,11 @@ func TestOnlyNewClustersGetTheAccountOfTheSite(t *testing.T) {
 }
 
 func TestRepeatedRestoreKeepsAPatchedAccount(t *testing.T) {
-	for _, patch := range []string{"serviceAccountName: own", "serviceAccountTemplate: {metadata: {annotations: {role: own}}}"} {
+	for _, patch := range []string{
+		"serviceAccountName: own",
+		"serviceAccountTemplate: {metadata: {annotations: {role: own}}}",
+		"inheritedMetadata: {labels: {identity: own}}",
+	} {
 		f := stewardtest.New(t, "database: {restore: {archive: a}}")
 		f.Applied()
 		f.Given("database: {spec: {" + patch + "}}")

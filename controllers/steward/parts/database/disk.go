@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -72,8 +73,20 @@ func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, 
 		store, _ := cnpg.Archive(cluster)
 		problem.Message += fmt.Sprintf(". WAL piles up until it can be archived to ObjectStore %s: %s", store, status.Shorten(failure))
 	}
+	if missing := standbysWithRoom(cluster, members); len(missing) > 0 && cluster.Spec.KeepsAllWAL() {
+		problem.Message += fmt.Sprintf(". WAL also piles up for a standby that is not ready: %s", rebuildAdvice(missing))
+	}
 	problem.After = live.PollInterval // claims and pods are not watched
 	return problem
+}
+
+// standbysWithRoom returns the standbys that are missing for another cause than a full disk.
+func standbysWithRoom(cluster *cnpg.Cluster, members []corev1.Pod) []string {
+	return slices.DeleteFunc(cluster.Status.MissingStandbys(), func(name string) bool {
+		return slices.ContainsFunc(members, func(pod corev1.Pod) bool {
+			return pod.Name == name && (lacksSpace(&pod) || pods.IsReady(&pod))
+		})
+	})
 }
 
 // growthProblem returns how far a disk has grown to a size, or nil if it has had that size for a while.

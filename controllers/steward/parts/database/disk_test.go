@@ -59,3 +59,17 @@ func TestFullDiskBlamesNoInstanceThatIsStarting(t *testing.T) {
 	problem := fullDiskProblem(cluster, disks, nil, time.Now())
 	NewWithT(t).Expect(problem.Message).To(HavePrefix("the disk of shop-db is full"))
 }
+
+func TestFullDiskNamesTheStandbyThatKeepsWAL(t *testing.T) {
+	cluster := &cnpg.Cluster{}
+	cluster.Status.CurrentPrimary = "shop-db-1"
+	cluster.Status.InstanceNames = []string{"shop-db-1", "shop-db-2", "shop-db-3"}
+	full := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "shop-db-2"}}
+	full.Status.ContainerStatuses = []corev1.ContainerStatus{
+		{State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: exitDiskFull}}},
+	}
+	g := NewWithT(t)
+	g.Expect(fullDiskProblem(cluster, nil, []corev1.Pod{full}, time.Now()).Message).To(ContainSubstring("if shop-db-3 does not return"))
+	cluster.Spec.PostgreSQL.Parameters.MaxSlotWAL = "1GB"
+	g.Expect(fullDiskProblem(cluster, nil, []corev1.Pod{full}, time.Now()).Message).NotTo(ContainSubstring("standby"))
+}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
@@ -55,13 +56,13 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 	cluster.Lifecycle = child.Retained
 	cluster.Stopped = snap.StopsData(app)
 	cluster.Warnings = slices.Concat(
+		restoreWarnings(app, snap),
 		standbyWarnings(app, snap, facts, desired, d),
 		storageWarnings(app, desired),
 		changeWarnings(app, snap, &previous, desired),
 		localeWarnings(app, snap, desired),
 		connectionWarnings(app, desired),
 		upgradeWarnings(app, snap, facts),
-		restoreWarnings(app, snap),
 		foreignArchiveWarnings(app, snap),
 		guard.RestoredKeyWarnings(app, snap, service),
 		defaults.Warnings(app),
@@ -86,6 +87,9 @@ func previousSpec(snap *live.Snapshot) cnpg.ClusterSpec {
 	if !defaults.Of(cluster.Annotations).SetsAffinityAndLocale() {
 		previous.Affinity = cnpg.Affinity{}
 		previous.Bootstrap.InitDB = cnpg.InitDB{}
+	}
+	if cluster.Annotations[apply.RenderedAnnotation] == "" { // they are an administrator's
+		previous.Inherited.Labels = nil
 	}
 	return previous
 }
@@ -126,6 +130,7 @@ func desiredSpec(
 	}
 
 	setStandbys(app, snap, facts, desired, previous, d)
+	limitSlots(app, snap, desired, previous)
 	if d.HasShortShutdown() {
 		desired.SmartShutdownTimeout = smartShutdownSeconds
 	}

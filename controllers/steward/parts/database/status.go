@@ -101,7 +101,16 @@ func instancesStatus(
 		shortage.Cause.Message = "each needs a node of its own: uncordon or add one, " +
 			"or set spec.database.antiAffinity to Preferred; " + cause.Message
 	}
-	return rep.ClassifyShortage(app, shortage)
+	message, err := rep.ClassifyShortage(app, shortage)
+	missing := cluster.Status.MissingStandbys()
+	if err != nil || len(missing) == 0 {
+		return message, err
+	}
+	message += "; " + rebuildAdvice(missing)
+	if cluster.Spec.KeepsAllWAL() {
+		message += status.WarningSeparator + unlimitedWALWarning(cluster, missing)
+	}
+	return message, nil
 }
 
 // lacksNode reports whether the scheduler finds no node for a pod, and does not merely wait for its claim. cause may be nil.
@@ -145,13 +154,17 @@ func withoutUnready(cluster *cnpg.Cluster, members []corev1.Pod) *cnpg.Cluster {
 func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCause bool) string {
 	ready := cluster.Status.ReadyInstances
 	wanted := int(cluster.Spec.Instances)
+	missing := ""
+	if names := cluster.Status.MissingStandbys(); len(names) > 0 {
+		missing = " (not ready: " + strings.Join(names, ", ") + ")"
+	}
 	switch {
 	case cnpg.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
 		return report.ServesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
 	case cnpg.AcceptsWrites(cluster):
-		return report.ServesWith(ref, ready, wanted)
+		return report.ServesWith(ref, ready, wanted) + missing
 	case cnpg.LacksStandby(cluster):
-		return fmt.Sprintf("writes to %s wait until a standby is ready", ref)
+		return fmt.Sprintf("writes to %s wait until a standby is ready", ref) + missing
 	case cnpg.LacksQuorum(cluster) && ready > 0:
 		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits",
 			ref, ready, wanted)

@@ -2,6 +2,7 @@ package database_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -82,5 +83,32 @@ func TestInstances(t *testing.T) {
 			got = "degraded: " + message
 		}
 		NewWithT(t).Expect(got).To(HavePrefix(c.want), name)
+	}
+}
+
+func TestMissingStandbyIsNamed(t *testing.T) {
+	const (
+		archive = "plugins: [{name: " + cnpg.BackupPlugin + "}]"
+		named   = "Cluster shop-db serves with 2 of 3 instances (not ready: c); if c does not return, rebuild it"
+	)
+	for settings, wayOut := range map[string]string{
+		archive + ", postgresql: {parameters: {max_slot_wal_keep_size: 1GB}}":  "",
+		archive + ", replicationSlots: {highAvailability: {enabled: false}}":   "",
+		archive + ", postgresql: {parameters: {max_slot_wal_keep_size: '-1'}}": "any change of spec.database",
+		archive:       "any change of spec.database",
+		"plugins: []": "spec.database.backup.enabled",
+	} {
+		f := stewardtest.New(t, "database: {}")
+		f.App.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionTrue}}
+		cluster := stewardtest.Parse[cnpg.Cluster](t, "{spec: {instances: 3, "+settings+"}, status: {conditions: [{type: Ready}], "+
+			"instances: 3, readyInstances: 2, currentPrimary: a, instanceNames: [a, b, c], instancesStatus: {healthy: [a, b]}}}")
+		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
+		rep := &report.Report{}
+		message, err := database.InstancesStatus(t.Context(), reader, f.App, f.Snap, rep, cluster, "")
+		f.Expect(message, err).To(HavePrefix(named))
+		f.Expect(rep.Degraded.Message).To(HaveSuffix("(not ready: c)"))
+		_, warning, _ := strings.Cut(message, "; warning: ")
+		f.Expect(warning).To(ContainSubstring(wayOut), settings)
+		f.Expect(warning == "").To(Equal(wayOut == ""), settings)
 	}
 }

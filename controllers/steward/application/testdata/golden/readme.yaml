@@ -41,6 +41,7 @@ spec:
       serverName: prod.shop-db-20261203t091200
   postgresql:
     parameters:
+      max_slot_wal_keep_size: 2560MB
       shared_buffers: 128MB
     synchronous:
       dataDurability: required
@@ -553,8 +554,9 @@ spec:
     - alert: DatabaseVolumeFull
       annotations:
         description: 'PostgreSQL stops when it is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for WAL that
-          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+          of Application prod/shop. If the volume fills quickly, look for a missing
+          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.'
         summary: less than 5 % of a volume of database shop-db is free
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -568,8 +570,9 @@ spec:
     - alert: DatabaseVolumeNearlyFull
       annotations:
         description: 'PostgreSQL stops when it is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for WAL that
-          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+          of Application prod/shop. If the volume fills quickly, look for a missing
+          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.'
         summary: less than 15 % of a volume of database shop-db is free
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -598,8 +601,13 @@ spec:
     - alert: DatabaseDegraded
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
-          says why.
-        summary: database shop-db lacks a standby, and cannot lose another instance
+          says why. If it does not return, rebuild it as docs/operate/availability.md
+          says.
+        summary: database shop-db lacks a standby{{ range query `max by (pod) (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
+          "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
+          == 0 or cnpg_pg_replication_is_wal_receiver_up{namespace="prod",pod=~"shop-db-[0-9]+"}
+          == 1)` | sortByLabel "pod" }} ({{ .Labels.pod }}){{ end }}, and cannot lose
+          another instance
       expr: 0 < max(cnpg_pg_replication_streaming_replicas{namespace="prod",pod=~"shop-db-[0-9]+"}
         and on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
         == 0) < 2
@@ -615,7 +623,10 @@ spec:
         description: Its writes wait for one, or have no copy if it has the settings
           of an earlier release. kubectl -n prod describe application.platform.steward.sh
           shop says why.
-        summary: database shop-db has no standby
+        summary: database shop-db has no standby{{ range query `max by (pod) (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
+          "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
+          == 0 or cnpg_pg_replication_is_wal_receiver_up{namespace="prod",pod=~"shop-db-[0-9]+"}
+          == 1)` | sortByLabel "pod" }} ({{ .Labels.pod }}){{ end }}
       expr: max(cnpg_pg_replication_streaming_replicas{namespace="prod",pod=~"shop-db-[0-9]+"}
         and on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
         == 0) == 0

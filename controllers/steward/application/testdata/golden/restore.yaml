@@ -130,8 +130,9 @@ spec:
     - alert: DatabaseVolumeFull
       annotations:
         description: 'PostgreSQL stops when it is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for WAL that
-          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+          of Application prod/shop. If the volume fills quickly, look for a missing
+          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.'
         summary: less than 5 % of a volume of database shop-db is free
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
@@ -145,8 +146,9 @@ spec:
     - alert: DatabaseVolumeNearlyFull
       annotations:
         description: 'PostgreSQL stops when it is full. Raise spec.database.storage
-          of Application prod/shop. If the volume fills quickly, look for WAL that
-          is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.'
+          of Application prod/shop. If the volume fills quickly, look for a missing
+          standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
+          shop-db.'
         summary: less than 15 % of a volume of database shop-db is free
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
