@@ -48,11 +48,6 @@ func isForCurrentPrimary(snap *live.Snapshot, backup *cnpg.Backup) bool {
 	return backup != nil && backup.Annotations[spec.AnnotationMadeFor] == promotionTime(snap)
 }
 
-func failoverBackupHasCompleted(snap *live.Snapshot, facts *Facts) bool {
-	backup := facts.FailoverBackup
-	return isForCurrentPrimary(snap, backup) && backup.Status.Phase == "completed" && backup.Status.StoppedAt != nil
-}
-
 // renderFailoverBackup returns a Backup until the current primary has been backed up. CloudNativePG runs one at a time.
 func renderFailoverBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	if !primaryIsNewerThanBackup(snap) || !canBackUpDatabase(app, snap) || isThrottled(app, snap, facts) {

@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
@@ -19,13 +22,16 @@ type Facts struct {
 	FirstBackup *cnpg.Backup
 	// FailoverBackup is read only while the last backup is older than the primary.
 	FailoverBackup *cnpg.Backup
-	// RequestedBackup is read only while a requested backup of the database has no result.
+	// RequestedBackup is read only while a requested backup of the database has no result, or the store lacks it.
 	RequestedBackup *cnpg.Backup
 }
 
-// Read fills in the facts, and adds the pods of the volume's backups to the snapshot. Between two backups it sends no
-// request.
+// Read fills in the facts, and adds the recovery window and the pods of the volume's backups to the snapshot. Between two
+// backups it sends no request.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	if err := readWindow(ctx, reader, app, snap); err != nil {
+		return err
+	}
 	if err := readDatabaseBackups(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
@@ -35,26 +41,39 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return volume.ReadPods(ctx, reader, app, snap)
 }
 
-// readDatabaseBackups reads the Backups whose result is awaited. Backups are not cached.
+// readWindow reads what the store says about the archive of the database.
+func readWindow(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if !hasArchive(app, snap) {
+		return nil
+	}
+	storeName, folder := cnpg.Archive(snap.Database) // a repair may have chosen another store than the site's
+	store, err := reader.ObjectStore(ctx, app, storeName)
+	if err != nil {
+		return err
+	}
+	window, _, _ := unstructured.NestedMap(store, "status", "serverRecoveryWindow", folder)
+	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
+}
+
+// readDatabaseBackups reads the Backups whose result is awaited, and adds those that have completed to the window.
+// Backups are not cached.
 func readDatabaseBackups(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) (errs error) {
-	read := func(ref kinds.Ref, into **cnpg.Backup) {
-		errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), into))
+	read := func(ref kinds.Ref, subject string) (backup *cnpg.Backup) {
+		errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), &backup))
+		snap.Window = windowWith(snap, backup, subject)
+		return backup
 	}
-	_, folder := cnpg.Archive(snap.Database)
-	archives := spec.Database(app).Managed && snap.Site.BackupStore != "" && folder != "" && !app.Spec.Suspended
+	archives := hasArchive(app, snap) && !app.Spec.Suspended
+	if backsUpDatabase(app) || archives && windowLacksRequest(app, snap) {
+		facts.RequestedBackup = read(requestedBackupRef(app), databaseSubject(snap, app.Status.Backup))
+	}
 	if archives && snap.Window.LastBackup == nil {
-		read(firstBackupRef(app), &facts.FirstBackup)
+		facts.FirstBackup = read(firstBackupRef(app), archivePath(snap))
 	}
 	if archives && primaryIsNewerThanBackup(snap) {
-		read(failoverBackupRef(app), &facts.FailoverBackup)
-	}
-	if backsUpDatabase(app) {
-		read(requestedBackupRef(app), &facts.RequestedBackup)
-	}
-	if failoverBackupHasCompleted(snap, facts) { // the plugin skips its update of the window after a conflict
-		snap.Window.LastBackup = facts.FailoverBackup.Status.StoppedAt
+		facts.FailoverBackup = read(failoverBackupRef(app), promotionTime(snap))
 	}
 	return errs
 }

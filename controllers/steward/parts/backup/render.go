@@ -61,6 +61,7 @@ func renderSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Chil
 	desired.Suspend = app.Spec.Suspended
 	metadata := metav1.ObjectMeta{
 		Labels:          child.Labels(app),
+		Annotations:     database.ScheduleAnnotations(app, snap),
 		OwnerReferences: []metav1.OwnerReference{child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)},
 	}
 	schedule := child.Custom(app, kinds.ScheduledBackup.Named(cluster.Name), metadata, desired, cluster)
@@ -87,15 +88,13 @@ func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Fa
 	if snap.Window.LastBackup != nil || !canBackUpDatabase(app, snap) {
 		return nil
 	}
-	store, folder := cnpg.Archive(snap.Database)
-	return []child.Child{oneShotBackup(app, snap, firstBackupRef(app), store+"/"+folder, facts.FirstBackup)}
+	return []child.Child{oneShotBackup(app, snap, firstBackupRef(app), archivePath(snap), facts.FirstBackup)}
 }
 
 // canBackUpDatabase reports whether the database serves, and has an archive of its own in a store that exists.
 func canBackUpDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	_, folder := cnpg.Archive(snap.Database)
-	hasArchive := folder != "" && database.HasArchive(app, snap) && snap.BackupStoreExists
-	return hasArchive && !app.Spec.Suspended && snap.ClusterServes() && !database.WritesToOriginal(app, snap)
+	archives := hasArchive(app, snap) && database.HasArchive(app, snap) && snap.BackupStoreExists
+	return archives && !app.Spec.Suspended && snap.ClusterServes() && !database.WritesToOriginal(app, snap)
 }
 
 // oneShotBackup returns a Backup for a subject. The existing Backup is replaced if it was made for another subject. If it

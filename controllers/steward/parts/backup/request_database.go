@@ -36,8 +36,7 @@ func backsUpDatabase(app *v1alpha1.Application) bool {
 
 // databaseSubject returns what the Backup of a request is made for. Another archive needs another Backup.
 func databaseSubject(snap *live.Snapshot, request *v1alpha1.BackupStatus) string {
-	store, folder := cnpg.Archive(snap.Database)
-	return subjectOf(request) + " " + store + "/" + folder
+	return subjectOf(request) + " " + archivePath(snap)
 }
 
 // backupOfRequest returns the existing Backup if it was made for a request, or nil.
@@ -53,6 +52,7 @@ func backupOfRequest(snap *live.Snapshot, facts *Facts, request *v1alpha1.Backup
 func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts) *v1alpha1.BackupPart {
 	cluster := snap.Database
 	_, folder := cnpg.Archive(cluster)
+	stopped := database.WhyStopped(app, snap)
 	switch noStore := lacksDatabaseStore(snap); {
 	case spec.Effective(app).BackupSchedule == "":
 		return failedPart(snap, "its backups were turned off")
@@ -65,9 +65,11 @@ func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *d
 			app.Namespace, app.Name)
 	case cnpg.IsUpgrading(cluster), database.StopsForUpgrade(app, snap, dbFacts):
 		return runningPart("waiting for the major upgrade to end")
+	case stopped != "":
+		return failedPart(snap, "it is stopped (%s): "+seeStatus, stopped, app.Namespace, app.Name)
 	case folder == "", database.WritesToOriginal(app, snap),
 		!snap.ClusterServes(), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
-		return runningPart("waiting until %s is ready", spec.Database(app).Ref)
+		return runningPart("waiting until %s is ready; if that lasts, "+seeStatus, spec.Database(app).Ref, app.Namespace, app.Name)
 	}
 	return nil
 }

@@ -112,6 +112,40 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 	}
 }
 
+func TestRequestOnAStoppedDatabase(t *testing.T) {
+	const down = "{instances: 1, currentPrimary: shop-db-1"
+	for name, c := range map[string]struct {
+		status, annotation string
+		downFor            time.Duration
+		isResumed          bool
+		want               string
+	}{
+		"a full disk": {status: down + ", phase: Not enough disk space}", want: "Failed: it is stopped (its disk is full)"},
+		"given up":    {status: down + ", phase: Invalid cluster definition}", want: "Failed: it is stopped (Invalid cluster"},
+		"fenced":      {status: down + "}", annotation: cnpg.AnnotationFenced, want: "Failed: it is stopped (somebody has fenced it)"},
+		"hibernated": {
+			status: down + ", conditions: [{type: cnpg.io/hibernation, status: 'True'}]}", annotation: cnpg.AnnotationHibernation,
+			want: "Failed: it is stopped (somebody has hibernated it)",
+		},
+		"down for long": {status: down + "}", downFor: time.Hour, want: "Failed: it is stopped (no node takes a pod)"},
+		"restarting":    {status: down + "}", downFor: time.Minute, want: "Running: waiting until"},
+		"resumed":       {status: down + "}", downFor: time.Hour, isResumed: true, want: "Running: waiting until"},
+	} {
+		f := stewardtest.WithBackupRequest(t)
+		f.ClusterReports(c.status)
+		f.Snap.Database.Annotations[c.annotation] = "on"
+		f.App.Status.Conditions = []metav1.Condition{{
+			Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Message: "no node takes a pod",
+			LastTransitionTime: metav1.NewTime(f.Snap.Now.Add(-c.downFor)),
+		}}
+		if !c.isResumed {
+			f.App.Status.ObservedGeneration = f.App.Generation
+		}
+		got := f.AnswerBackupRequest().Database
+		f.Expect(got.Phase+": "+got.Message).To(HavePrefix(c.want), name)
+	}
+}
+
 func TestRequestWithoutBackups(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Tier = v1alpha1.TierDevelopment

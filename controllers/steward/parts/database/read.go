@@ -11,7 +11,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -54,7 +53,7 @@ type catalogSpec struct {
 	} `json:"images"`
 }
 
-// Read fills in the facts, and adds the state of the archive to the snapshot.
+// Read fills in the facts, and notes in the snapshot whether the backup store exists.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if err := readLogicalDatabases(ctx, reader, app, snap, facts); err != nil {
 		return err
@@ -65,7 +64,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	if err := readUpgrade(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
-	if err := readArchive(ctx, reader, app, snap); err != nil {
+	if err := readBackupStore(ctx, reader, app, snap); err != nil {
 		return err
 	}
 	if err := readDisks(ctx, reader, app, snap, facts); err != nil {
@@ -185,23 +184,14 @@ func readCatalog(ctx context.Context, reader *live.Reader, upgrade *Upgrade, fac
 	return nil
 }
 
-// readArchive reads whether the site has a store, and what can be restored from the archive.
-func readArchive(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+// readBackupStore reads whether the site has a store.
+func readBackupStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
 		return nil
 	}
-	storeName, archive := cnpg.Archive(snap.Database)
-	siteStore, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
-	snap.BackupStoreExists = siteStore != nil
-	if err != nil || archive == "" {
-		return err
-	}
-	store, err := reader.ObjectStore(ctx, app, storeName) // a repair may have chosen another
-	if err != nil {
-		return err
-	}
-	window, _, _ := unstructured.NestedMap(store, "status", "serverRecoveryWindow", archive)
-	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
+	store, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
+	snap.BackupStoreExists = store != nil
+	return err
 }
 
 // readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is

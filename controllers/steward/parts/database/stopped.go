@@ -1,0 +1,40 @@
+package database
+
+import (
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// restartTime is how long a database may lack ready instances and still count as restarting.
+const restartTime = 5 * time.Minute
+
+// WhyStopped returns why a database that should run does not, or "" if it serves or may be starting.
+func WhyStopped(app *v1alpha1.Application, snap *live.Snapshot) string {
+	cluster := snap.ClusterOrEmpty()
+	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
+	isChanging := app.Status.ObservedGeneration != app.Generation // it may be on its way back from a suspension
+	switch {
+	case snap.ClusterServes(), cnpg.AcceptsWrites(cluster) && !cluster.Status.IsDown():
+		return ""
+	case hasFullDisk(app, snap):
+		return "its disk is full"
+	case cnpg.StalledPhases.Has(cluster.Status.Phase):
+		return status.Shorten(cluster.Status.Phase)
+	case !cluster.Status.IsDown(), isChanging:
+		return ""
+	case cnpg.Hibernates(cluster):
+		return "somebody has hibernated it"
+	case cluster.Annotations[cnpg.AnnotationFenced] != "":
+		return "somebody has fenced it"
+	case ready != nil && ready.Status == metav1.ConditionFalse && snap.Now.Sub(ready.LastTransitionTime.Time) >= restartTime:
+		return status.Shorten(ready.Message)
+	}
+	return ""
+}
