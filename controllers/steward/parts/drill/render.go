@@ -2,9 +2,9 @@ package drill
 
 import (
 	"cmp"
-	"maps"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -25,9 +25,6 @@ type copySpec struct {
 	cnpg.ClusterSpec `json:",inline"`
 	// Superuser can read where the recovery has ended.
 	Superuser bool `json:"enableSuperuserAccess"`
-	Inherited struct {
-		Labels map[string]string `json:"labels"`
-	} `json:"inheritedMetadata"`
 }
 
 // render returns the copy or a Job of a drill. The [Source] must have no obstacle.
@@ -52,7 +49,8 @@ func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 		ServiceAccountName:   copyAccount(snap),
 		SmartShutdownTimeout: 1,
 	}}
-	desired.Inherited.Labels = markerLabels(app)
+	// The identity with which a pod reads the bucket may depend on a label.
+	desired.Inherited.Labels = labels.Merge(original.Inherited.Labels, markerLabels(app))
 	desired.PostgreSQL.Parameters = original.PostgreSQL.Parameters
 	desired.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
 	desired.SetMaxConnections(max(original.MaxConnections(), database.ArchivedMaxConnections(app, archive)))
@@ -104,7 +102,5 @@ func markerLabels(app *v1alpha1.Application) map[string]string {
 
 // objectLabels returns the labels of the copy and the Jobs.
 func objectLabels(app *v1alpha1.Application) map[string]string {
-	labels := child.LabelsOf(app, Label(app))
-	maps.Copy(labels, markerLabels(app))
-	return labels
+	return labels.Merge(child.LabelsOf(app, Label(app)), markerLabels(app))
 }

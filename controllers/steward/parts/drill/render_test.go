@@ -53,6 +53,14 @@ func TestDrillGolden(t *testing.T) {
 	golden.Compare(t, filepath.Join("testdata", "objects.yaml"), got)
 }
 
+func TestCopyKeepsInheritedLabels(t *testing.T) {
+	f := newDrillFixture(t)
+	f.Given("database: {spec: {inheritedMetadata: {labels: {azure.workload.identity/use: 'true', velero.io/exclude-from-backup: 'false'}}}}")
+	f.Expect(apply.As[cnpg.Cluster](drill.Render(f.App, f.Snap, drill.CopyRef(f.App), "run")).Spec.Inherited.Labels).To(Equal(
+		map[string]string{"azure.workload.identity/use": "true", "velero.io/exclude-from-backup": "true", v1alpha1.LabelDrillOf: "shop"}))
+	f.Expect(f.Field(stewardtest.Cluster, "{.spec.inheritedMetadata}")).To(BeEmpty(), "they stay the administrator's")
+}
+
 // CloudNativePG refuses more than 50 characters, and Kubernetes a Job with more than 63.
 func TestDrillNameFits(t *testing.T) {
 	for length := 1; length <= 40; length++ {

@@ -163,6 +163,7 @@ spec:
     parameters:
       log_min_messages: log
       max_connections: "300"
+      max_slot_wal_keep_size: 2560MB
       shared_buffers: 128MB
   resources:
     limits:
