@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/backup"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
@@ -35,11 +36,15 @@ func (p *plugin) backup() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			usage, err := database.Read(cmd.Context(), live.client, live.app)
+			if err != nil {
+				return err
+			}
 			if lists {
-				catalog := backup.List(live.app)
+				catalog := backup.List(live.app, usage)
 				return p.print(catalog, false, func() { p.write(catalog.Text()) })
 			}
-			return p.takeBackup(cmd.Context(), live, timeout)
+			return p.takeBackup(cmd.Context(), live, usage, timeout)
 		},
 	}
 	cmd.Flags().BoolVar(&lists, "list", false, "take no backup, and print what can be restored")
@@ -47,9 +52,9 @@ func (p *plugin) backup() *cobra.Command {
 	return cmd
 }
 
-func (p *plugin) takeBackup(ctx context.Context, live *liveApplication, timeout time.Duration) error {
+func (p *plugin) takeBackup(ctx context.Context, live *liveApplication, usage database.Usage, timeout time.Duration) error {
 	request := backup.Request{
-		Client: live.client, App: client.ObjectKeyFromObject(live.app), Status: terminal.New(p.errOut),
+		Client: live.client, App: client.ObjectKeyFromObject(live.app), Database: usage, Status: terminal.New(p.errOut),
 		Interval: time.Second, Patience: time.Minute, Timeout: timeout,
 	}
 	ctx, stop := untilSignal(ctx)

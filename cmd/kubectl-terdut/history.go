@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
@@ -15,10 +16,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // revisionRow is a line of the command history.
@@ -33,6 +36,8 @@ type revisionRow struct {
 	Failed    bool   `json:"failed"`
 	Wanted    bool   `json:"wanted"`
 	Running   bool   `json:"running"`
+	// Database is set only if a revision has another database than the Application's own.
+	Database string `json:"database,omitempty"`
 
 	// rolledOut is true if the workload has had the revision.
 	rolledOut bool
@@ -45,11 +50,16 @@ func (p *plugin) history() *cobra.Command {
 		Example: `  # Which versions ran, and how their migrations ended
   kubectl terdut history shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			_, app, history, err := p.readRevisions(cmd.Context(), args)
+			c, app, history, err := p.readRevisions(cmd.Context(), args)
+			if err != nil {
+				return err
+			}
+			secrets, err := readDatabaseSecrets(cmd.Context(), c, app)
 			if err != nil {
 				return err
 			}
 			rows := historyRows(app, history)
+			nameDatabases(app, rows, secrets)
 			return p.print(rows, false, func() { p.showHistory(rows, time.Now()) })
 		},
 	}
@@ -92,6 +102,43 @@ func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Clien
 	return c, app, revision.NewHistory(records), nil
 }
 
+// readDatabaseSecrets returns the Secret of the database of each recorded revision, by its number.
+func readDatabaseSecrets(ctx context.Context, c client.Reader, app *steward.Application) (map[int64]string, error) {
+	list := &appsv1.ControllerRevisionList{}
+	if err := c.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels{steward.LabelApplication: app.Name}); err != nil {
+		return nil, err
+	}
+	secrets := map[int64]string{}
+	for i := range list.Items {
+		record := &list.Items[i]
+		content, err := revision.Decode(app.Name, record.Data.Raw)
+		if err == nil && metav1.IsControlledBy(record, app) { // an unreadable record has a row all the same
+			secrets[revision.RecordOf(record).Number] = spec.RecordedDatabaseSecret(&content.Processes[0])
+		}
+	}
+	return secrets, nil
+}
+
+// nameDatabases sets the database of each row, unless all that have one have the Application's own.
+func nameDatabases(app *steward.Application, rows []revisionRow, secrets map[int64]string) {
+	wanted := spec.Database(app)
+	secretOf := func(row revisionRow) string {
+		if row.Created == nil {
+			return wanted.Secret
+		}
+		return secrets[row.Number]
+	}
+	isOther := func(row revisionRow) bool { return secretOf(row) != "" && secretOf(row) != wanted.ManagedSecret }
+	if !slices.ContainsFunc(rows, isOther) {
+		return
+	}
+	for i := range rows {
+		if secret := secretOf(rows[i]); secret != "" {
+			rows[i].Database = database.Name(secret)
+		}
+	}
+}
+
 func getApplication(ctx context.Context, c client.Reader, name client.ObjectKey) (*steward.Application, error) {
 	o := resource.Application.Object(name.Namespace, name.Name)
 	if err := c.Get(ctx, name, o); err != nil {
@@ -132,14 +179,21 @@ func (p *plugin) showHistory(rows []revisionRow, now time.Time) {
 		return duration.HumanDuration(now.Sub(*t)) + " ago"
 	}
 	w := tabwriter.NewWriter(p.out, 0, 0, 3, ' ', 0)
-	_, _ = fmt.Fprintln(w, "REVISION\tIMAGE\tCREATED\tMIGRATION\tFIRST SERVED\tSTATE")
+	hasDatabases := slices.ContainsFunc(rows, func(row revisionRow) bool { return row.Database != "" })
+	databaseCell := func(text string) string {
+		if !hasDatabases {
+			return ""
+		}
+		return "\t" + terminal.New(w).Printable(cmp.Or(text, "-"))
+	}
+	_, _ = fmt.Fprintf(w, "REVISION\tIMAGE%s\tCREATED\tMIGRATION\tFIRST SERVED\tSTATE\n", databaseCell("DATABASE"))
 	for _, row := range rows {
 		never := "never"
 		if row.rolledOut || row.Running {
 			never = "never fully"
 		}
-		_, _ = fmt.Fprintf(w, "%d\t%s\t%s\t%s\t%s\t%s\n",
-			row.Number, terminal.New(w).Printable(row.Image), ago(row.Created, "not recorded"),
+		_, _ = fmt.Fprintf(w, "%d\t%s%s\t%s\t%s\t%s\t%s\n",
+			row.Number, terminal.New(w).Printable(row.Image), databaseCell(row.Database), ago(row.Created, "not recorded"),
 			cmp.Or(row.Migration, "-"), ago(row.Served, never), row.state())
 	}
 	_ = w.Flush() // as say

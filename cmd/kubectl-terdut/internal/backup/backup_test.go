@@ -14,6 +14,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
@@ -138,7 +139,7 @@ func TestRequest(t *testing.T) {
 func TestBlocksFitIntoASpec(t *testing.T) {
 	g := NewWithT(t)
 	pasted := &steward.Application{}
-	g.Expect(yaml.UnmarshalStrict([]byte("spec:\n  team: shop\n"+List(newShop(t)).Requested.Text()), pasted)).To(Succeed())
+	g.Expect(yaml.UnmarshalStrict([]byte("spec:\n  team: shop\n"+List(newShop(t), database.Usage{}).Requested.Text()), pasted)).To(Succeed())
 	g.Expect(pasted.Spec.Database).To(Equal(&steward.Database{
 		Version: "17", Storage: "20Gi", MaxConnections: 300,
 		Restore: &steward.Restore{Archive: "prod-shop-db-20261203t091200", Backup: "20261220T100000"},
@@ -148,14 +149,39 @@ func TestBlocksFitIntoASpec(t *testing.T) {
 
 func TestList(t *testing.T) {
 	app := newShop(t)
-	golden.Compare(t, "testdata/list.txt", List(app).Text())
+	golden.Compare(t, "testdata/list.txt", List(app, database.Usage{}).Text())
 
 	app.Spec.Volume = nil
 	app.Status.Retained = []string{"PersistentVolumeClaim shop-data"}
 	app.Status.Conditions[0].Reason = steward.ReasonDataLost
 	app.Status.Backup.Database = &steward.BackupPart{Phase: steward.BackupFailed, Message: "it has no data"}
-	golden.Compare(t, "testdata/list-lost.txt", List(app).Text())
+	golden.Compare(t, "testdata/list-lost.txt", List(app, database.Usage{}).Text())
 
 	app.Status = steward.ApplicationStatus{}
-	NewWithT(t).Expect(List(app).Text()).To(HavePrefix("The status of shop has no backup"))
+	NewWithT(t).Expect(List(app, database.Usage{}).Text()).To(HavePrefix("The status of shop has no backup"))
+}
+
+func TestAfterASwitch(t *testing.T) {
+	g := NewWithT(t)
+	app := newShop(t)
+	app.Spec.Database = &steward.Database{SecretRef: &steward.SecretRef{Name: "copy-db-app"}}
+	app.Status.Retained = []string{"Cluster shop-db"}
+	usage := database.Usage{Wanted: "copy-db-app", Owner: &steward.Application{}}
+	usage.Owner.Name = "copy"
+	const note = "the database of shop is Cluster copy-db of Application copy: run kubectl terdut backup -n prod copy"
+
+	catalog := List(app, usage)
+	g.Expect(catalog.Text()).To(And(HavePrefix(note+" --list\n"), ContainSubstring("repository:"), Not(ContainSubstring("archive:"))))
+	g.Expect(catalog.Folders[0].State).To(Equal("retained"))
+
+	var said strings.Builder
+	request := Request{Database: usage, Status: terminal.New(&said)}
+	app.Status.Backup.Database = nil
+	g.Expect(request.report(app)).To(Succeed())
+	g.Expect(said.String()).To(HavePrefix("warning: " + note))
+	app.Status.Backup.Volume = nil
+	g.Expect(request.report(app)).To(MatchError("nothing was backed up, because " + note))
+
+	app.Status.Volume = nil
+	g.Expect(List(app, database.Usage{Wanted: "hosted"})).To(And(HaveField("Latest", BeNil()), HaveField("Database", "Secret hosted")))
 }

@@ -10,6 +10,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -20,20 +21,30 @@ type Blocks struct {
 	Volume   *steward.Volume   `json:"volume,omitempty"`
 }
 
-// requestedBlocks returns the blocks for the last requested backup, or nil unless that has succeeded.
+// requestedBlocks returns the blocks for the last requested backup, or nil unless that has succeeded. They leave out a
+// database that the Application has left since.
 func requestedBlocks(app *steward.Application) *Blocks {
 	taken := app.Status.Backup
-	if taken == nil || taken.CompletionTime == nil || failures(taken) != "" || taken.Database == nil && taken.Volume == nil {
+	if taken == nil || taken.CompletionTime == nil || failures(taken) != "" {
 		return nil
 	}
 	blocks := &Blocks{}
-	if part := taken.Database; part != nil { // PostgreSQL would refuse a time until a later transaction is archived
+	if part := taken.Database; part != nil && !database.IsReferenced(app) {
+		// PostgreSQL would refuse a time until a later transaction is archived.
 		blocks.Database = databaseBlock(app, steward.Restore{Archive: part.Folder, Backup: part.ID}, part.Version)
 	}
 	if part := taken.Volume; part != nil {
 		blocks.Volume = volumeBlock(app, steward.VolumeRestore{Repository: part.Folder, Time: timeText(part.CompletionTime)})
 	}
-	return blocks
+	return blocks.orNil()
+}
+
+// orNil returns nil for blocks that restore nothing.
+func (b *Blocks) orNil() *Blocks {
+	if *b == (Blocks{}) {
+		return nil
+	}
+	return b
 }
 
 // databaseBlock returns the block of the spec with a restore, and with what that needs. version is 0 if it is not known.

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -19,12 +20,15 @@ import (
 // Catalog is what the status of an Application knows of its backups. The bucket may have older folders.
 type Catalog struct {
 	Folders []Folder `json:"folders"`
-	// Latest restores all that was saved. It is nil without folders.
+	// Database names the database in use, unless that is the Application's own.
+	Database string `json:"database,omitempty"`
+	// Latest restores all that was saved, except for a database that a secretRef has replaced. It is nil if that is nothing.
 	Latest *Blocks `json:"latest,omitempty"`
 	// Requested is the last backup that was asked for, or nil.
 	Requested *Result `json:"requested,omitempty"`
 
-	app *steward.Application
+	app   *steward.Application
+	usage database.Usage
 }
 
 // Folder is an archive or a repository that has a backup.
@@ -42,17 +46,18 @@ type Folder struct {
 const earlier = "earlier"
 
 // List returns what can be restored.
-func List(app *steward.Application) *Catalog {
-	c := &Catalog{Folders: []Folder{}, Latest: &Blocks{}, app: app}
+func List(app *steward.Application, usage database.Usage) *Catalog {
+	c := &Catalog{Folders: []Folder{}, Database: usage.String(), Latest: &Blocks{}, app: app, usage: usage}
 	if last := app.Status.Database; last != nil {
 		c.addArchives(last)
 	}
 	if last := app.Status.Volume; last != nil {
 		c.addRepositories(last)
 	}
-	if len(c.Folders) == 0 {
-		c.Latest = nil
+	if database.IsReferenced(app) {
+		c.Latest.Database = nil
 	}
+	c.Latest = c.Latest.orNil()
 	if taken := app.Status.Backup; taken != nil {
 		c.Requested = &Result{BackupStatus: taken, Restore: requestedBlocks(app)}
 	}
@@ -101,9 +106,21 @@ func (c *Catalog) state(data spec.DataService) string {
 
 // Text returns the catalog for people.
 func (c *Catalog) Text() string {
-	sections := []string{fmt.Sprintf("The status of %s has no backup: see %s\n", c.app.Name, resource.Application.Command("status", c.app))}
-	if c.Latest != nil {
-		sections = []string{c.table(), c.Latest.text("all that was saved")}
+	var sections []string
+	if note := otherDatabase(c.app, c.usage, " --list"); note != "" {
+		sections = append(sections, note+"\n")
+	}
+	if len(c.Folders) > 0 {
+		sections = append(sections, c.table())
+	}
+	switch {
+	case c.Latest != nil && database.IsReferenced(c.app):
+		sections = append(sections, c.Latest.text("the files that were saved"))
+	case c.Latest != nil:
+		sections = append(sections, c.Latest.text("all that was saved"))
+	case len(sections) == 0:
+		see := resource.Application.Command("status", c.app)
+		sections = append(sections, fmt.Sprintf("The status of %s has no backup: see %s\n", c.app.Name, see))
 	}
 	switch requested := c.Requested; {
 	case requested == nil:
@@ -117,6 +134,22 @@ func (c *Catalog) Text() string {
 			timeText(&requested.StartTime), failures(requested.BackupStatus)))
 	}
 	return strings.Join(sections, "\n")
+}
+
+// otherDatabase says which database an Application uses in place of its own, and where its backups are. It returns "" if
+// the Application uses its own. flags end the command that it names.
+func otherDatabase(app *steward.Application, usage database.Usage, flags string) string {
+	if usage.Wanted == "" {
+		return ""
+	}
+	note := fmt.Sprintf("the database of %s is %s", app.Name, usage)
+	switch {
+	case usage.Owner != nil:
+		return fmt.Sprintf("%s: run kubectl terdut backup -n %s %s%s", note, app.Namespace, usage.Owner.Name, flags)
+	case database.IsReferenced(app):
+		return note + ". No Application manages it, so this command does not cover it"
+	}
+	return note + ". This command covers only the wanted one"
 }
 
 func (c *Catalog) table() string {

@@ -17,6 +17,7 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
@@ -28,9 +29,10 @@ var ErrInterrupted = errors.New("interrupted")
 
 // Request asks for one backup. All fields are required.
 type Request struct {
-	Client client.Client
-	App    client.ObjectKey
-	Status *terminal.Output
+	Client   client.Client
+	App      client.ObjectKey
+	Database database.Usage
+	Status   *terminal.Output
 	// Interval is the time between two reads, Patience the longest time in which an idle operator does not take the request,
 	// and Timeout the limit of all.
 	Interval, Patience, Timeout time.Duration
@@ -158,9 +160,15 @@ func progress(taken *steward.BackupStatus) string {
 // report says what was backed up and what has no backups. It returns an error with each failure.
 func (r Request) report(app *steward.Application) error {
 	taken := app.Status.Backup
-	if taken.Database == nil && taken.Volume == nil {
+	isEmpty := taken.Database == nil && taken.Volume == nil
+	switch note := otherDatabase(app, r.Database, ""); {
+	case isEmpty && database.IsReferenced(app):
+		return fmt.Errorf("nothing was backed up, because %s", note)
+	case isEmpty:
 		return fmt.Errorf("%s has no database or volume with backups: set spec.database.backup.enabled or spec.volume.backup.enabled",
 			app.Name)
+	case note != "":
+		r.Status.Say("warning: %s", note)
 	}
 	tell := func(name string, part *steward.BackupPart, exists bool) {
 		switch {

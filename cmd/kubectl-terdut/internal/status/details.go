@@ -17,21 +17,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// facts are the lines between the heading of a resource and its parts. One without a value is left out.
-var facts = []struct {
+// labeledFact is a line between the heading of a resource and its parts. One without a value is left out.
+type labeledFact struct {
 	label string
 	value fact
-}{
-	{"State", field("state")},
-	{"Revision", revision},
-	{"Rollback refused", field("revision", "rollback", "refusal")},
-	{"Image", field("image")},
-	{"Address", field("url")},
-	{"Last backup", last(steward.ConditionBackupReady, "database", "lastSuccessfulBackup")},
-	{"Last volume backup", last(steward.ConditionVolumeBackupReady, "volume", "lastSuccessfulBackup")},
-	{"Last drill", last(steward.ConditionRestoreVerified, "drill", "last", "startTime")},
-	{"Degraded", message(v1alpha1.ConditionDegraded)},
-	{"Cannot page", message(v1alpha1.ConditionCannotPage)},
+}
+
+func (r *Report) facts() []labeledFact {
+	return []labeledFact{
+		{"State", field("state")},
+		{"Revision", revision},
+		{"Rollback refused", field("revision", "rollback", "refusal")},
+		{"Image", field("image")},
+		{"Address", field("url")},
+		{"Database", func(*resource.Resource, Style) string { return r.database.String() }},
+		{"Last backup", r.lastDatabaseBackup},
+		{"Last volume backup", last(steward.ConditionVolumeBackupReady, "volume", "lastSuccessfulBackup")},
+		{"Last drill", last(steward.ConditionRestoreVerified, "drill", "last", "startTime")},
+		{"Degraded", message(v1alpha1.ConditionDegraded)},
+		{"Cannot page", message(v1alpha1.ConditionCannotPage)},
+	}
 }
 
 // advisory are the conditions, and the reasons of others, that do not count for Ready.
@@ -52,7 +57,7 @@ var summaries = []string{
 func (r *Report) details(style Style) []string {
 	o := r.Roots[0]
 	var rows [][]string
-	for _, f := range facts {
+	for _, f := range r.facts() {
 		if value := f.value(o, style); value != "" {
 			rows = append(rows, []string{f.label + ":", oneLine(value)})
 		}
@@ -129,6 +134,20 @@ func last(condition string, path ...string) fact {
 		}
 		return ""
 	}
+}
+
+// lastDatabaseBackup is the last backup of the database in the spec. With a secretRef, only its owner knows that.
+func (r *Report) lastDatabaseBackup(app *resource.Resource, style Style) string {
+	owner := r.database.Owner
+	switch {
+	case resource.At(app.Object, "spec", "database", "secretRef") == nil:
+		return last(steward.ConditionBackupReady, "database", "lastSuccessfulBackup")(app, style)
+	case owner == nil:
+		return ""
+	case owner.Status.Database == nil, owner.Status.Database.LastSuccessfulBackup == nil:
+		return "never, by Application " + owner.Name
+	}
+	return style.age(owner.Status.Database.LastSuccessfulBackup.Time, " ago") + ", by Application " + owner.Name
 }
 
 // message is that of a condition, while it is True.

@@ -16,7 +16,9 @@ import (
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
 // Selection says which resources to show. The zero value is all of the cluster.
@@ -99,6 +101,8 @@ type Report struct {
 	detailed bool
 	// pods are those of that resource, if it is an Application.
 	pods []corev1.Pod
+	// database is the database that it uses.
+	database database.Usage
 }
 
 // IsReady reports whether all resources are ready.
@@ -120,7 +124,7 @@ func Load(ctx context.Context, c client.Client, s Selection) (*Report, error) {
 	report := &Report{Roots: all, detailed: true}
 	switch one := all[0]; {
 	case one.Is(resource.Application):
-		err = report.readPods(ctx, c, one)
+		err = errors.Join(report.readPods(ctx, c, one), report.readDatabase(ctx, c, one))
 	case one.Is(resource.Server), one.Is(resource.Team):
 		err = report.readChildren(ctx, c, one)
 	}
@@ -212,5 +216,14 @@ func (r *Report) readPods(ctx context.Context, c client.Reader, app *resource.Re
 	}
 	// A TerdutServer may have the same name.
 	r.pods = slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool { return pod.Labels[steward.LabelApplication] == "" })
+	return err
+}
+
+// readDatabase adds the database that an Application uses. One that cannot be decoded says so in its status.
+func (r *Report) readDatabase(ctx context.Context, c client.Reader, found *resource.Resource) (err error) {
+	app := &steward.Application{}
+	if decode.Into(found.Object, app) == nil {
+		r.database, err = database.Read(ctx, c, app)
+	}
 	return err
 }

@@ -74,6 +74,43 @@ migration   1      Completed          0          shop:2
 `))
 }
 
+func TestDatabaseAfterASwitch(t *testing.T) {
+	const (
+		shop = `{kind: Application, metadata: {namespace: payments, name: shop, uid: a},
+  spec: {workload: {}, database: {secretRef: {name: copy-db-app}}},
+  status: {database: {lastSuccessfulBackup: "2027-01-01T02:00:00Z"}}}`
+		owner = `{kind: Application, metadata: {namespace: payments, name: copy}, spec: {database: {%s}},
+  status: {database: {lastSuccessfulBackup: "2027-01-01T11:00:00Z"}}}`
+		workload = `{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: payments, name: shop,
+  ownerReferences: [{uid: a, controller: true}]},
+  spec: {template: {spec: {containers: [{env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: uri}}}]}]}}}}`
+	)
+	g := NewWithT(t)
+	c := clustertest.New(t).WithDefinitions().Put(shop, fmt.Sprintf(owner, ""))
+	g.Expect(load(t, c, "shop").Text(style)).To(HaveSuffix(`
+Database:      Cluster copy-db of Application copy
+Last backup:   60m ago, by Application copy
+`))
+	c.Put(workload, fmt.Sprintf(owner, "secretRef: {name: hosted}"))
+	g.Expect(load(t, c, "shop").Text(style)).To(HaveSuffix("\nDatabase:   Cluster shop-db; Cluster copy-db is wanted\n"))
+}
+
+func TestIgnoredRestoreComesFirst(t *testing.T) {
+	const shop = `{kind: Application, metadata: {namespace: payments, name: shop}, spec: {%[1]s: {restore: {time: a}}},
+  status: {%[1]s: {%[2]s}, conditions: [{type: %[3]s, status: %[4]q}]}}`
+	for manifest, want := range map[string]string{
+		fmt.Sprintf(shop, "database", "", "DatabaseReady", "True"):                    "has not restored its database>",
+		fmt.Sprintf(shop, "volume", "", "VolumeReady", "True"):                        "has not restored its volume>",
+		fmt.Sprintf(shop, "database", "restored: {time: a}", "DatabaseReady", "True"): "is not ready",
+		fmt.Sprintf(shop, "database", "", "DatabaseReady", "False"):                   "is not ready",
+	} {
+		c := clustertest.New(t).WithDefinitions().Put(manifest)
+		g := NewWithT(t)
+		g.Expect(load(t, c, "shop").Text(style)).To(HavePrefix("<Application payments/shop " + want))
+		g.Expect(strings.HasPrefix(load(t, c).Text(style), "RESOURCE")).To(Equal(want == "is not ready"))
+	}
+}
+
 func TestWide(t *testing.T) {
 	g := NewWithT(t)
 	c := duringRollout(t)

@@ -44,10 +44,10 @@ func (s Style) age(t time.Time, suffix string) string {
 // Text returns the report for people: sections with an empty line between them. What is wrong with a tree comes last,
 // where a terminal shows it.
 func (r *Report) Text(style Style) string {
-	var sections []string
+	sections := ignoredRestores(resource.Flatten(r.Roots), style)
 	listed := r.Roots
 	if r.detailed {
-		sections = r.details(style)
+		sections = append(sections, r.details(style)...)
 		listed = r.Roots[0].Children
 	}
 	sections = append(sections, tree(listed, style))

@@ -1,0 +1,27 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+func TestHistoryNamesDatabasesAfterASwitch(t *testing.T) {
+	f := stewardtest.New(t, "{workload: {image: 'shop:1'}, database: {}}")
+	f.App.Status.Revision = &steward.RevisionStatus{Wanted: 2}
+	show := func() string {
+		rows := historyRows(f.App, revision.History{{Key: revision.Key{Number: 1}, Facts: revision.Facts{Image: "shop:1"}}})
+		nameDatabases(f.App, rows, map[int64]string{1: "shop-db-app"})
+		out := &strings.Builder{}
+		(&plugin{out: out}).showHistory(rows, f.Snap.Now)
+		return out.String()
+	}
+	f.Expect(show()).NotTo(ContainSubstring("DATABASE"))
+	f.Edit("database: {secretRef: {name: copy-db-app}}")
+	f.Expect(show()).To(MatchRegexp(`IMAGE +DATABASE .*\n1 +shop:1 +Cluster shop-db .*\n2 +shop:1 +Cluster copy-db .* wanted\n`))
+}
