@@ -115,7 +115,10 @@ for group; do
 		;;
 	registry) download actionlint actionlint=1.7.12 ;;
 	nodes) ;; # further nodes run the programs of the group node
-	recovery) ./install.sh backups ;;
+	recovery)
+		download postgresql-18 postgresql=18.6 pgvector=0.8.1
+		./install.sh backups
+		;;
 	velero)
 		directory=velero build_static velero ". tool" -tags=disable_grpc_modules
 		./install.sh backups

@@ -3,12 +3,14 @@ package cluster
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 
 	"github.com/onsi/ginkgo/v2"
+	"github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
@@ -96,4 +98,45 @@ func PostgresImage(ctx context.Context) node.Image {
 		Env:      []string{"PATH=/bin:" + bin},
 		User:     "26:26",
 	}
+}
+
+// CondaPostgresImage returns an image with PostgreSQL and pgvector from conda-forge, under the name that the operator renders.
+func CondaPostgresImage(major int) node.Image {
+	ginkgo.GinkgoHelper()
+	prefix := PostgresPrefix(major)
+	paths := []string{
+		prefix + "/share",
+		"/bin/sh",                // for initdb and pg_upgrade
+		"/bin/cp",                // for the Job of an upgrade
+		"/usr/lib/locale/C.utf8", // the locale of new databases
+	}
+	for _, pattern := range []string{"bin/postgres", "bin/initdb", "bin/psql", "bin/vacuumdb", "bin/pg_*", "lib/*.so"} {
+		matches, err := filepath.Glob(filepath.Join(prefix, pattern))
+		gomega.Expect(matches, err).NotTo(gomega.BeEmpty(), "%s has no %s", prefix, pattern)
+		for _, path := range matches {
+			// The modules of the server are files. The links lead to libraries, of which the image gets those that it needs.
+			if info, statErr := os.Lstat(path); statErr == nil && info.Mode().IsRegular() {
+				paths = append(paths, path)
+			}
+		}
+	}
+	return node.Image{
+		Name:     PostgresImageName(major),
+		Paths:    paths,
+		Exclude:  []string{"/share/doc/", "/share/man/", "/share/terminfo/"},
+		Contents: map[string]string{"/etc/passwd": "postgres:x:26:26::/:/bin/sh\n"},
+		Env:      []string{"PATH=/bin:" + prefix + "/bin"},
+		User:     "26:26",
+	}
+}
+
+// PostgresImageName returns the image that the operator renders for a major version.
+func PostgresImageName(major int) string {
+	return fmt.Sprintf("ghcr.io/cloudnative-pg/postgresql:%d-standard-trixie", major)
+}
+
+// PostgresPrefix returns the directory that a major version is installed in.
+func PostgresPrefix(major int) string {
+	ginkgo.GinkgoHelper()
+	return filepath.Dir(filepath.Dir(must(programs.Postgres(major))))
 }

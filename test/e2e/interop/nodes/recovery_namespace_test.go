@@ -28,7 +28,7 @@ func applyGitFirst(ctx context.Context, t *team) {
 	key, err := t.app.secretKey(ctx)
 	Expect(key, err).NotTo(BeEmpty())
 	written := t.writes()
-	printed := t.backUp(ctx)
+	printed := t.backUp(ctx, t.app)
 	archive := printed.Restore.Archive
 	Expect(t.readBucket(ctx, archive+"/base/"+printed.Restore.Backup+"/backup.info")).To(
 		And(ContainSubstring("\nstatus=DONE"), ContainSubstring("\nend_time=2"), MatchRegexp(`\nversion=%s\d{4}\n`, printed.Version)),

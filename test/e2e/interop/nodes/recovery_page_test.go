@@ -3,6 +3,7 @@
 package nodes
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -18,15 +19,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
-// section is a heading of a page in docs/services.
+// section is a heading of a page in docs.
 type section struct{ page, heading string }
 
 var (
-	restoreACopy  = section{"restore.md", "Restore a copy"}
-	restoreATable = section{"restore.md", "Restore a table"}
-	goBackInTime  = section{"restore.md", "Take the whole database back in time"}
-	startedEmpty  = section{"disaster-recovery.md", "If the service has already started empty"}
+	restoreACopy   = section{"services/restore.md", "Restore a copy"}
+	restoreATable  = section{"services/restore.md", "Restore a table"}
+	restoreRows    = section{"services/restore.md", "Restore deleted rows"}
+	goBackInTime   = section{"services/restore.md", "Take the whole database back in time"}
+	startedEmpty   = section{"services/disaster-recovery.md", "If the service has already started empty"}
+	rebuildStandby = section{"operate/availability.md", "Rebuild a standby"}
 )
+
+// copyOnPage is the name of the copy on the restore page.
+const copyOnPage = "shop-dec20-1401"
 
 // codeBlock finds the indentation and the content of a code block.
 var codeBlock = regexp.MustCompile("(?s)( *)```\\w+(\n.*?)```")
@@ -34,7 +40,7 @@ var codeBlock = regexp.MustCompile("(?s)( *)```\\w+(\n.*?)```")
 // block returns the first code block of the section that has a text, with pairs of old and new strings replaced.
 func (s section) block(text string, replacements ...string) string {
 	GinkgoHelper()
-	_, body, _ := strings.Cut(cluster.Read("docs/services/"+s.page), "# "+s.heading+"\n")
+	_, body, _ := strings.Cut(cluster.Read("docs/"+s.page), "# "+s.heading+"\n")
 	body, _, _ = strings.Cut(body, "\n##")
 	blocks := codeBlock.FindAllStringSubmatch(body, -1)
 	index := slices.IndexFunc(blocks, func(match []string) bool { return strings.Contains(match[2], text) })
@@ -46,11 +52,12 @@ func (s section) block(text string, replacements ...string) string {
 	return strings.NewReplacer(replacements...).Replace(content)
 }
 
-// backUp takes a backup as the page says, and returns the block that the command prints.
-func (t *team) backUp(ctx context.Context) *steward.Database {
+// backUp takes a backup of an Application as the page says, and returns the block that the command prints.
+func (t *team) backUp(ctx context.Context, app application) *steward.Database {
 	GinkgoHelper()
 	var printed steward.ApplicationSpec
-	Expect(yaml.Unmarshal([]byte(t.run(ctx, restoreACopy.block("terdut backup"))), &printed)).To(Succeed())
+	output := t.run(ctx, restoreACopy.block("terdut backup", "shop", app.name()))
+	Expect(yaml.Unmarshal([]byte(output), &printed)).To(Succeed())
 	return printed.Database
 }
 
@@ -61,8 +68,9 @@ func (t *team) restoreCopy(ctx context.Context, archive, version string, moment 
 	if !moment.IsZero() {
 		until = fmt.Sprintf(", time: %q", moment.UTC().Format(time.RFC3339))
 	}
-	t.writeFile("copy.yaml", restoreACopy.block("kind: Application", "version: 17", "version: "+version,
+	name := "shop-" + strings.ToLower(cmp.Or(moment, time.Now()).UTC().Format("Jan02-1504"))
+	t.writeFile(name+".yaml", restoreACopy.block("kind: Application", copyOnPage, name, "version: 17", "version: "+version,
 		"payments.shop-db-20261203t091200-17", archive, `, time: "2026-12-20T14:01:00Z"`, until))
-	t.run(ctx, restoreACopy.block("kubectl apply"))
-	return t.app + "-copy"
+	t.run(ctx, restoreACopy.block("kubectl apply", copyOnPage, name))
+	return application(t.app.namespace() + "/" + name)
 }

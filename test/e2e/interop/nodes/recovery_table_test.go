@@ -11,22 +11,25 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 )
 
-// dropTable takes both ways of the restore page from one copy: the table, and then the whole database.
+// orders is the number of rows in the table of that name.
+const orders = 1000
+
+// dropTable takes the ways of the restore page in turn: a table, the whole database, and then rows from a second copy.
 func dropTable(ctx context.Context, t *team) {
-	const orders = 1000
 	t.apply(ctx, t.manifest()+"  network: {}\n")
 	Expect(t.app.sql(ctx, fmt.Sprintf("INSERT INTO orders SELECT generate_series(1, %d)", orders))).To(BeEmpty())
-	moment := time.Now().Truncate(time.Second).Add(time.Second)
-	Eventually(ctx, time.Now).Should(BeTemporally(">", moment))
+	moment := awaitNextSecond(ctx)
 	Expect(t.app.sql(ctx, "DROP TABLE orders")).To(BeEmpty())
 
-	printed := t.backUp(ctx)
+	printed := t.backUp(ctx, t.app)
 	duplicate := t.restoreCopy(ctx, printed.Restore.Archive, printed.Version, moment)
-	t.run(ctx, restoreATable.block("terdut dump"))
+	t.run(ctx, restoreATable.block("terdut dump", copyOnPage, duplicate.name()))
 	publish("recovery-table-back-seconds", seconds(time.Since(moment)), "s")
 	t.publishOutage("dropped-table", moment)
 	rows, err := t.app.sql(ctx, "SET ROLE app; SELECT id FROM orders")
@@ -34,19 +37,40 @@ func dropTable(ctx context.Context, t *team) {
 	t.expectNoLoss(orders - len(rows) + len(t.writes().missingIn(ctx, t.app)))
 
 	t.switchToCopy(ctx, duplicate, printed.Version, moment)
+	t.expectToStayOn(ctx, duplicate)
+	t.deleteRows(ctx, duplicate)
 }
 
-// switchToCopy moves the pods to a copy as of a moment, and expects that later rows stay in the old database.
+// awaitNextSecond returns a time that a restore can name, once that has passed.
+func awaitNextSecond(ctx context.Context) time.Time {
+	moment := time.Now().Truncate(time.Second).Add(time.Second)
+	Eventually(ctx, time.Now).Should(BeTemporally(">", moment))
+	return moment
+}
+
+// switchToCopy moves the pods to a copy as of a moment, while a console is open. It expects that later rows stay in the old
+// database. The pods must serve until the console ends, which is checked after the figures.
 func (t *team) switchToCopy(ctx context.Context, duplicate application, version string, moment time.Time) {
 	t.hasCounted = false
+	name := duplicate.name()
+	t.run(ctx, "kubectl terdut psql shop -- -c 'SELECT pg_sleep(3600)' </dev/null >console.log 2>&1 &")
 	// This cluster has no on-call server.
-	t.writeFile("copy.yaml", goBackInTime.block("tier: critical", "version: 17", "version: "+version, "onCall:", "# onCall:"))
-	t.run(ctx, goBackInTime.block("kubectl apply"))
+	t.writeFile(name+".yaml",
+		goBackInTime.block("tier: critical", copyOnPage, name, "version: 17", "version: "+version, "onCall:", "# onCall:"))
+	t.run(ctx, goBackInTime.block("kubectl apply", copyOnPage, name))
 	Eventually(ctx, func(g Gomega) { duplicate.expectHealthy(ctx, g) }).Should(Succeed())
+	console := t.awaitConsole(ctx)
 
 	switched := time.Now()
 	withoutDatabase, _, _ := strings.Cut(t.manifest(), "  database:\n")
-	t.apply(ctx, withoutDatabase+"  network: {}"+goBackInTime.block("shop-copy-db-app", "spec:\n", ""))
+	t.apply(ctx, withoutDatabase+"  network: {}"+goBackInTime.block("secretRef", copyOnPage, name, "spec:\n", ""))
+	interrupted := InterceptGomegaFailure(func() {
+		// Three pods that are stopped cannot write this much before they end.
+		Eventually(ctx, func() int { return len(t.logs.attempts(t.app, switched).acknowledged()) }).WithTimeout(time.Minute).
+			Should(BeNumerically(">=", 60), "the pods have stopped for a console")
+		Expect(t.app.conditions(ctx)).To(haveCondition(steward.ConditionReady, metav1.ConditionFalse, "delete job "+console))
+	})
+	t.run(ctx, "kubectl delete job "+console)
 	t.run(ctx, "kubectl terdut status shop --wait")
 	t.awaitWrites(ctx)
 	t.publishOutage("switch", switched)
@@ -56,6 +80,7 @@ func (t *team) switchToCopy(ctx context.Context, duplicate application, version 
 	onlyInCopy := all.missingIn(ctx, t.app)
 	lost := onlyInOld.without(func(a attempt) bool { return a.Ended.After(moment) && !slices.Contains(onlyInCopy, a) })
 	t.expectNoLoss(len(lost))
+	Expect(interrupted).NotTo(HaveOccurred())
 	Expect(onlyInCopy).To(HaveEach(HaveField("Began", BeTemporally(">", onlyInOld[len(onlyInOld)-1].Ended))),
 		"pods have written to both databases at once")
 	duplicate.awaitClient(ctx, "shop")
@@ -64,6 +89,50 @@ func (t *team) switchToCopy(ctx context.Context, duplicate application, version 
 	t.app.awaitClient(ctx, "shop-old")
 	later := onlyInOld[0].Row
 	Expect(t.run(ctx, `kubectl terdut psql shop-old -- -c "SELECT id FROM writes WHERE id = '`+later+`'"`)).To(ContainSubstring(later))
+}
+
+// awaitConsole waits until the console is connected, and returns the name of its Job.
+func (t *team) awaitConsole(ctx context.Context) string {
+	GinkgoHelper()
+	Eventually(ctx, t.app.sql).WithArguments("SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'").Should(HaveLen(1))
+	selector := steward.LabelProcessOf + "=shop," + steward.LabelCommand + "=psql"
+	names := strings.Fields(cluster.Kubectl(ctx, "get jobs -o jsonpath={.items[*].metadata.name} -l", selector, "-n", t.app.namespace()))
+	Expect(names).To(HaveLen(1))
+	return names[0]
+}
+
+// expectToStayOn expects that the plugin names the copy after the switch, and does not lead back to the old database.
+func (t *team) expectToStayOn(ctx context.Context, duplicate application) {
+	since := time.Now()
+	Expect(t.refused(ctx, "kubectl terdut rollback shop")).To(ContainSubstring("nothing was changed"))
+	Expect(t.run(ctx, "kubectl terdut status shop")).To(MatchRegexp(`Database: +Cluster %s `, duplicate.databaseName()))
+	Expect(t.run(ctx, "kubectl terdut history shop")).To(MatchRegexp(`Cluster %s .* running`, duplicate.databaseName()))
+	Expect(t.run(ctx, "kubectl terdut backup shop --list")).To(And(ContainSubstring(duplicate.name()), Not(ContainSubstring("restore:"))))
+	Expect(t.refused(ctx, "kubectl terdut backup shop")).To(ContainSubstring("backup -n %s %s", t.app.namespace(), duplicate.name()))
+	t.awaitWrites(ctx)
+	t.expectNoLoss(len(t.logs.attempts(t.app, since).missingIn(ctx, duplicate)))
+}
+
+// deleteRows is the second incident: rows of the first copy, which is in production, come back from a second copy.
+func (t *team) deleteRows(ctx context.Context, production application) {
+	const added = 50
+	t.hasCounted = false
+	moment := awaitNextSecond(ctx)
+	accident := fmt.Sprintf("DELETE FROM orders WHERE id <= 300; INSERT INTO orders SELECT %d + generate_series(1, %d)", orders, added)
+	Expect(production.sql(ctx, accident)).To(BeEmpty())
+	instances := production.instanceUIDs(ctx)
+
+	printed := t.backUp(ctx, production)
+	second := t.restoreCopy(ctx, printed.Restore.Archive, printed.Version, moment)
+	t.run(ctx, restoreRows.block("terdut dump", copyOnPage, second.name()))
+	t.publishOutage("deleted-rows", moment)
+	rows, err := production.sql(ctx, "SELECT id FROM orders")
+	Expect(err).NotTo(HaveOccurred())
+	t.expectNoLoss(orders + added - len(rows) + len(t.logs.attempts(t.app, moment).missingIn(ctx, production)))
+	Expect(production.instanceUIDs(ctx)).To(Equal(instances))
+
+	t.run(ctx, "kubectl patch sapp "+second.name()+` --type=merge -p '{"spec": {"database": {"restore": {"time": null}}}}'`)
+	Expect(t.run(ctx, "kubectl terdut status --wait "+second.name())).To(HavePrefix("Application %s has not restored", second))
 }
 
 // awaitClient waits until the NetworkPolicy of the database admits another Application. Nothing enforces it here.

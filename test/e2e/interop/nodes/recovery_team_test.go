@@ -67,7 +67,8 @@ func (t *team) startWriting(ctx context.Context) {
 	Eventually(ctx, func(g Gomega) { t.app.expectReady(ctx, g) }).WithTimeout(2 * timeout).Should(Succeed())
 	t.app.awaitBackup(ctx)
 	t.since = time.Now()
-	Expect(t.app.sql(ctx, "SET ROLE app; CREATE TABLE writes (id text PRIMARY KEY); CREATE TABLE orders (id int)")).To(BeEmpty())
+	const tables = "CREATE TABLE writes (id text PRIMARY KEY); CREATE TABLE orders (id int PRIMARY KEY)"
+	Expect(t.app.sql(ctx, "SET ROLE app; "+tables)).To(BeEmpty())
 	t.awaitWrites(ctx)
 }
 
@@ -86,6 +87,12 @@ func (t *team) run(ctx context.Context, script string) string {
 	fmt.Print(string(output))
 	Expect(err).NotTo(HaveOccurred(), script)
 	return string(output)
+}
+
+// refused runs a script that must fail, and returns all its output. As in a terminal, an error does not end the script.
+func (t *team) refused(ctx context.Context, script string) string {
+	GinkgoHelper()
+	return t.run(ctx, "! {\n"+script+"\n} 2>&1")
 }
 
 func (t *team) writeFile(name, content string) {

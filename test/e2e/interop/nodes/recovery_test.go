@@ -33,6 +33,8 @@ var recoveryCases = []recoveryCase{
 	{"removed/shop", "recovery", func() string { return smallManifest("{deletionPolicy: Delete}") }, removeDatabase},
 	{"git-first/shop", "recovery", func() string { return smallManifest("{}") }, applyGitFirst},
 	{"saved/shop", "velero", func() string { return smallManifest("{}") }, restoreWithVelero},
+	{"broken-standby/shop", "recovery", standbyManifest, breakStandby},
+	{withoutSlots, "recovery", func() string { return standbyManifest() + "    version: 18\n" }, breakStandby},
 	{"dropped-table/shop", "recovery", readmeManifest, dropTable},
 	{losesNode, "recovery", readmeManifest, loseNode},
 }
@@ -48,6 +50,9 @@ var _ = Describe("Recovery", Ordered, ContinueOnFailure, func() {
 		DeferCleanup(repeat(time.Second, logs.open))
 		DeferCleanup(repeat(2*time.Second, narrator{}.tell))
 		DeferCleanup(publishRowsLost, teams)
+		if slices.ContainsFunc(teams, func(t *team) bool { return t.app == withoutSlots }) {
+			cluster.Load(ctx, cluster.CondaPostgresImage(18))
+		}
 		// All databases start at once, to save time.
 		for _, t := range slices.Backward(teams) {
 			t.createNamespace(ctx)
