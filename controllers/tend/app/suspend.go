@@ -106,8 +106,8 @@ func (r *Reconciler) suspend(ctx context.Context, w *status.Writer, box sandbox.
 	return r.stopAll(ctx, box, r.Status.Now().Sub(s.Since.Time))
 }
 
-// stopAll stops all workloads, and deletes the pods that remain after the grace period: those of other
-// operators, and of owners who found a way around. One that cannot be stopped protects no other.
+// stopAll stops all workloads, and deletes the pods that remain after the grace period: those of other operators, of
+// StatefulSets that would lose claims, and of owners who found a way around. One that cannot be stopped protects no other.
 func (r *Reconciler) stopAll(ctx context.Context, box sandbox.Sandbox, age time.Duration) (overdue []string, err error) {
 	pods, inSandbox := &corev1.PodList{}, client.InNamespace(box.Name())
 	jobs, err := list(ctx, r.Live, sandbox.JobKind, inSandbox)
@@ -122,7 +122,8 @@ func (r *Reconciler) stopAll(ctx context.Context, box sandbox.Sandbox, age time.
 		return sandbox.HasLongGrace(pod) && (age >= sandbox.PodGrace || !sandbox.IsDatabase(pod))
 	})
 	err = errors.Join(err, r.patchWorkloads(ctx, box, func(w *sandbox.Workload, o *unstructured.Unstructured) {
-		if !exempt.Has(o.GetUID()) {
+		sandbox.RescueClaims(o)
+		if !exempt.Has(o.GetUID()) && !sandbox.WouldLoseClaims(o, age) {
 			w.Stop(o)
 		}
 	}))
@@ -164,7 +165,7 @@ func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.S
 }
 
 // patchWorkloads changes the workloads of the sandbox, and writes those that are different then. It keeps no
-// ownership of the field that stops them.
+// ownership of the fields of their specs.
 func (r *Reconciler) patchWorkloads(ctx context.Context, box sandbox.Sandbox, change func(*sandbox.Workload, *unstructured.Unstructured)) (errs error) {
 	for _, w := range sandbox.Workloads {
 		objects, err := list(ctx, r.Live, w.Kind, client.InNamespace(box.Name()))
@@ -189,5 +190,8 @@ func (r *Reconciler) patchWorkload(ctx context.Context, w *sandbox.Workload, bef
 	if !w.CanStop(after) { // module steward patches its children under the same field manager
 		return nil
 	}
-	return apply.ReleaseField(ctx, r.Client, after, "spec", w.Field)
+	if err := apply.ReleaseField(ctx, r.Client, after, "spec", w.Field); err != nil {
+		return err
+	}
+	return apply.ReleaseField(ctx, r.Client, after, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
 }

@@ -38,7 +38,7 @@ var Workloads = []Workload{
 	// The first one stops all of its parts.
 	{ApplicationKind, "suspended", true},
 	{schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "Deployment"}, "replicas", int64(0)},
-	{schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "StatefulSet"}, "replicas", int64(0)},
+	{StatefulSetKind, "replicas", int64(0)},
 	{schema.GroupVersionKind{Group: "batch", Version: "v1", Kind: "CronJob"}, "suspend", true},
 	{JobKind, "suspend", true}, // deleting its pods would count as a failure
 }

@@ -1,7 +1,7 @@
 //go:build integration
 
-// Package tend_test tests Apps on a real API server, with the real controllers of namespaces, quotas and Deployments, and
-// the custom resource definitions of Argo CD, Cilium and Tekton.
+// Package tend_test tests Apps on a real API server, with the real controllers of namespaces, quotas, Deployments and
+// StatefulSets, and the custom resource definitions of Argo CD, Cilium and Tekton.
 package tend_test
 
 import (
@@ -40,7 +40,7 @@ func TestMain(m *testing.M) {
 		}
 		_, err := e.StartOperator(controllers.Options{Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport}, api.wrap)
 		return errors.Join(err, e.InstallCRDs("tekton.dev_*")) // see TestTektonInstalledLater
-	}, append(controlplane.WorkloadControllers(), "resourcequota-controller")...)
+	}, append(controlplane.WorkloadControllers(), "resourcequota-controller", "statefulset-controller")...)
 }
 
 // clock is that of the operator. It starts at noon, so that no test crosses midnight.

@@ -1,0 +1,146 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
+)
+
+// TestSuspensionKeepsClaims suspends a StatefulSet with whenScaled: Delete, which its owner deploys again at each stage.
+func TestSuspensionKeepsClaims(t *testing.T) {
+	for name, c := range map[string]struct {
+		deploy   func(w *world, values string)
+		values   string
+		replicas int32
+	}{
+		"Helm":                                {(*world).upgradeLogs, "replicas=2", 2},
+		"Helm, without replicas":              {(*world).upgradeLogs, "replicas=null", 1},
+		"server-side apply":                   {(*world).applyLogs, "replicas=2", 2},
+		"server-side apply, without replicas": {(*world).applyLogs, "replicas=null", 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, alice).start()
+			c.deploy(w, c.values)
+			w.Eventually(w.pods).Should(HaveLen(int(c.replicas)))
+			before := w.claims()
+			w.Expect(before).To(HaveLen(int(c.replicas)))
+
+			w.Change(w.app, func() { w.app.Spec.Suspended = true })
+			w.Is(w.app, "Ready", "True Suspended")
+			now.advance(time.Minute)
+			w.Eventually(w.pods).Should(HaveEach(HaveField("DeletionTimestamp", Not(BeNil()))))
+			c.deploy(w, c.values)
+			w.awaitLogs(c.replicas, "Delete")
+			w.endPods()
+			w.awaitLogs(0, "Delete")
+			w.Expect(w.claims()).To(Equal(before))
+
+			c.deploy(w, c.values)
+			w.awaitLogs(0, "Delete")
+			w.Change(w.app, func() { w.app.Spec.Suspended = false })
+			w.Eventually(w.pods).Should(HaveLen(int(c.replicas)))
+			c.deploy(w, c.values)
+			w.Expect(w.claims()).To(Equal(before))
+		})
+	}
+}
+
+// TestClaimsOfAStoppedStatefulSet begins with a StatefulSet that release 0.5 has scaled down, and whose pods still shut down.
+func TestClaimsOfAStoppedStatefulSet(t *testing.T) {
+	for name, deploy := range map[string]func(*world, string){"Helm": (*world).upgradeLogs, "server-side apply": (*world).applyLogs} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, alice).start()
+			deploy(w, "replicas=2")
+			w.Eventually(w.pods).Should(HaveLen(2))
+			before := w.claims()
+			w.Expect(before).To(HaveLen(2))
+			stop := `{"metadata":{"annotations":{"` + v1alpha1.AnnotationStopped + `":"2"}},"spec":{"replicas":0}}`
+			set := object("apps/v1", "StatefulSet", w.box, "logs")
+			w.Expect(env.Admin.Patch(t.Context(), set, client.RawPatch(types.MergePatchType, []byte(stop)),
+				client.FieldOwner("terdut-operator"))).To(Succeed())
+			w.Eventually(w.claims).Should(BeEmpty(), "Kubernetes marks them for deletion")
+
+			w.Change(w.app, func() { w.app.Spec.Suspended = true })
+			w.Eventually(w.claims).Should(Equal(before))
+			w.endPods()
+			w.awaitLogs(0, "Retain")
+
+			w.Change(w.app, func() { w.app.Spec.Suspended = false })
+			w.Is(w.app, "Ready", "True Ready")
+			deploy(w, "replicas=2")
+			w.awaitLogs(2, "Delete")
+			w.Expect(w.claims()).To(Equal(before))
+		})
+	}
+}
+
+func (w *world) helm(args ...string) string {
+	w.t.Helper()
+	h := helm.Helm{Kubeconfig: env.Plane.AdminKubeconfig(), Home: w.t.TempDir()}
+	output, err := h.Run(w.t.Context(), append(args, "logs", "testdata/logs", "--namespace", w.box)...)
+	w.Expect(err).NotTo(HaveOccurred())
+	return output
+}
+
+func (w *world) upgradeLogs(values string) { w.helm("upgrade", "--install", "--set", values) }
+
+func (w *world) applyLogs(values string) {
+	apply := env.Plane.Kubectl(w.t.Context(), "apply", "--server-side", "--namespace", w.box, "-f", "-")
+	apply.Stdin = strings.NewReader(w.helm("template", "--set", values))
+	output, err := apply.CombinedOutput()
+	w.Expect(err).NotTo(HaveOccurred(), "%s", output)
+}
+
+// awaitLogs waits until the StatefulSet has these replicas and this policy, and its controller has seen them.
+func (w *world) awaitLogs(replicas int32, whenScaled string) {
+	w.t.Helper()
+	w.Eventually(func(g Gomega) {
+		set := &appsv1.StatefulSet{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "logs"}}
+		g.Expect(w.Read(set)).To(Succeed())
+		g.Expect(*set.Spec.Replicas).To(Equal(replicas))
+		g.Expect(set.Spec.PersistentVolumeClaimRetentionPolicy.WhenScaled).To(BeEquivalentTo(whenScaled))
+		g.Expect(set.Status.ObservedGeneration).To(Equal(set.Generation))
+	}).Should(Succeed())
+}
+
+func (w *world) pods() []corev1.Pod {
+	list := &corev1.PodList{}
+	w.Expect(env.Admin.List(w.t.Context(), list, client.InNamespace(w.box))).To(Succeed())
+	return list.Items
+}
+
+// endPods ends the shutdown of all pods.
+func (w *world) endPods() {
+	release := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))
+	w.Eventually(func() []corev1.Pod {
+		pods := w.pods()
+		for i := range pods {
+			w.Expect(client.IgnoreNotFound(env.Admin.Patch(w.t.Context(), &pods[i], release))).To(Succeed())
+		}
+		return pods
+	}).Should(BeEmpty())
+}
+
+// claims returns the claims that stay: they are not being deleted, and no pod takes them along.
+func (w *world) claims() (uids []types.UID) {
+	list := &corev1.PersistentVolumeClaimList{}
+	w.Expect(env.Admin.List(w.t.Context(), list, client.InNamespace(w.box))).To(Succeed())
+	for _, claim := range list.Items {
+		if claim.DeletionTimestamp == nil && len(claim.OwnerReferences) == 0 {
+			uids = append(uids, claim.UID)
+		}
+	}
+	return uids
+}
