@@ -44,9 +44,18 @@ var operations = map[string]func(*call) (any, error){
 	"RenameIntegration":   with(renameIntegration),
 	"DeleteIntegration":   deleteIntegration,
 
-	"ReceiveAlertmanager": with(receiveAlertmanager),
-	"ListIncidents":       listIncidents,
-	"GetIncidentTimeline": getIncidentTimeline,
+	"ReceiveAlertmanager":   with(receiveAlertmanager),
+	"ListIncidents":         listIncidents,
+	"GetIncident":           getIncident,
+	"GetIncidentTimeline":   getIncidentTimeline,
+	"AcknowledgeIncident":   onOpenIncident(acknowledge),
+	"UnacknowledgeIncident": onOpenIncident(unacknowledge),
+	"ResolveIncident":       onOpenIncident(resolveByHand),
+
+	"GetSchedule":      getSchedule,
+	"GetCurrentOnCall": getCurrentOnCall,
+	"AssignSchedule":   with(assignSchedule),
+	"DeleteSchedule":   deleteSchedule,
 }
 
 // with returns an operation that reads the body of its request.

@@ -8,8 +8,10 @@ import (
 	"fmt"
 	"io"
 	"log"
+	"maps"
 	"net/http"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -40,7 +42,8 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request, route *routers.Ro
 	s.mu.Lock()
 	offered := s.capabilities
 	s.mu.Unlock()
-	if strings.HasPrefix(route.Path, "/api/service-accounts") && !offered.ServiceAccounts || route.Path == "/api/me" && !offered.Me {
+	isOff := strings.HasPrefix(route.Path, "/api/service-accounts") && !offered.ServiceAccounts || route.Path == "/api/me" && !offered.Me
+	if isOff || operations[route.Operation.OperationID] == nil {
 		http.NotFound(w, r) // as a server without this route
 		return
 	}
@@ -78,6 +81,9 @@ func (s *Server) checked(r *http.Request, route *routers.Route) (status int, bod
 	if s.options.SkipValidation {
 		return s.answer(r, route)
 	}
+	if r.Header.Get("Content-Type") == "" { // kubectl create --raw sends none
+		r.Header.Set("Content-Type", "application/json")
+	}
 	options := &openapi3filter.Options{AuthenticationFunc: openapi3filter.NoopAuthenticationFunc}
 	options.WithCustomSchemaErrorFunc(func(e *openapi3.SchemaError) string { // without the value, which may be a key
 		return "/" + strings.Join(e.JSONPointer(), "/") + ": " + e.Reason
@@ -105,14 +111,8 @@ func (s *Server) checked(r *http.Request, route *routers.Route) (status int, bod
 // answer runs the operation of a request, and returns its answer.
 func (s *Server) answer(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
 	run := operations[route.Operation.OperationID]
-	if run == nil {
-		return 0, nil, refuse(http.StatusNotImplemented, "the reference server does not implement %s", route.Operation.OperationID)
-	}
-	for code := range route.Operation.Responses.Map() { // one success, and "default"
-		if code != "default" {
-			status, _ = strconv.Atoi(code)
-		}
-	}
+	success := slices.Min(slices.Collect(maps.Keys(route.Operation.Responses.Map()))) // digits come before "default"
+	status, _ = strconv.Atoi(success)
 	err = s.transaction(r.Context(), func(d *state) (failure error) {
 		c := &call{state: d, server: s, request: r}
 		c.sweep()
@@ -191,6 +191,8 @@ func (c *call) exists(variable string) bool {
 		return c.Integrations.Rows[id] != nil && c.Integrations.Rows[id].TeamID == c.id("teamID")
 	case "incidentID":
 		return c.Incidents.Rows[id] != nil
+	case "entryID":
+		return c.Schedule.Rows[id] != nil
 	}
 	return true
 }

@@ -1,6 +1,6 @@
 // Package refserver is a reference server in place of terdut-server, whose source is not available. It implements the
-// operations of openapi/terdut.yaml that the operator and its tests call, and answers 501 to the others. All traffic is
-// checked against that document.
+// operations of openapi/terdut.yaml that the operator calls, the schedule, and acknowledging and resolving. It answers
+// the others as a server without their route. All traffic is checked against that document.
 //
 // It answers like a Go server with PostgreSQL: created_at has nanoseconds in the answer to a create call and is rounded to
 // microseconds afterwards, no id is used twice, lists are newest first, and durations are written as Go prints them.
@@ -26,6 +26,8 @@ type Options struct {
 	Database string
 	// NtfyURL is the server for pages.
 	NtfyURL string
+	// FallbackTopic is paged in place of a person without a topic, unless the team's policy has its own.
+	FallbackTopic string
 	// StaleAfter is the time after which an alert that was not repeated expires; 0 is six hours.
 	StaleAfter time.Duration
 	// FoldNames trims the names of teams, switches and integrations and makes them lower case.

@@ -26,8 +26,10 @@ type state struct {
 	Integrations table[terdutapi.CreatedIntegration]
 	Incidents    table[terdutapi.Incident]
 	Events       table[terdutapi.TimelineEvent]
-	Expiries     table[time.Time] `json:",omitzero"` // by open incident
-	Deadlines    table[time.Time] `json:",omitzero"` // by switch, from its first heartbeat on
+	Expiries     table[time.Time]               `json:",omitzero"` // by incident whose alerts fire
+	Firing       table[[]string]                `json:",omitzero"` // by incident: the labels and the start of each alert that fires
+	Schedule     table[terdutapi.ScheduleEntry] `json:",omitzero"`
+	Deadlines    table[time.Time]               `json:",omitzero"` // by switch, from its first heartbeat on
 }
 
 // table is a table with its sequence.

@@ -15,7 +15,7 @@ const defaultStaleAfter = 6 * time.Hour
 func (c *call) sweep() {
 	for id, expiry := range c.Expiries.Rows {
 		if now().After(*expiry) {
-			c.resolve(c.Incidents.Rows[id])
+			c.endAlerts(c.Incidents.Rows[id])
 		}
 	}
 	for id, deadline := range c.Deadlines.Rows {
@@ -38,7 +38,7 @@ func (d *state) heartbeat(team int64, alert *terdutapi.AlertmanagerAlert) bool {
 			timeout, _ := time.ParseDuration(s.Timeout) // checked when the switch was created
 			d.Deadlines.put(s.ID, now().Add(timeout))
 			if open := d.openIncident(team, switchGroup(s.ID)); open != nil {
-				d.resolve(open)
+				d.endAlerts(open)
 			}
 		}
 	}

@@ -59,11 +59,12 @@ func (d *state) people() []terdutapi.User {
 	return d.Users.list(func(u *terdutapi.User) bool { return d.Accounts.Rows[u.ID] == nil })
 }
 
-// remove deletes a user or a service account with its keys.
+// remove deletes a user or a service account with its keys and its dates on call.
 func (d *state) remove(id int64) {
 	delete(d.Users.Rows, id)
 	delete(d.Accounts.Rows, id)
 	d.Keys.drop(func(k *terdutapi.CreatedAPIKey) bool { return k.UserID == id })
+	d.Schedule.drop(func(e *terdutapi.ScheduleEntry) bool { return e.UserID == id })
 }
 
 func deleteUser(c *call) (any, error) {

@@ -1,6 +1,6 @@
 // Command refserver runs the reference server with some of the environment variables that the operator sets for terdut-server:
-// TERDUT_LISTEN_ADDR, TERDUT_DATABASE_URL with PGPASSWORD, TERDUT_NTFY_URL and TERDUT_STALE_AFTER. REFSERVER_IGNORE_DATABASE
-// keeps the state in memory.
+// TERDUT_LISTEN_ADDR, TERDUT_DATABASE_URL with PGPASSWORD, TERDUT_NTFY_URL, TERDUT_NTFY_FALLBACK_TOPIC and TERDUT_STALE_AFTER.
+// REFSERVER_IGNORE_DATABASE keeps the state in memory. make trial-image packs it.
 package main
 
 import (
@@ -18,7 +18,12 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	options := refserver.Options{Database: os.Getenv("TERDUT_DATABASE_URL"), NtfyURL: os.Getenv("TERDUT_NTFY_URL"), StaleAfter: staleAfter}
+	options := refserver.Options{
+		Database:      os.Getenv("TERDUT_DATABASE_URL"),
+		NtfyURL:       os.Getenv("TERDUT_NTFY_URL"),
+		FallbackTopic: os.Getenv("TERDUT_NTFY_FALLBACK_TOPIC"),
+		StaleAfter:    staleAfter,
+	}
 	if os.Getenv("REFSERVER_IGNORE_DATABASE") != "" {
 		options.Database = ""
 	}
@@ -26,6 +31,6 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	log.Print("this is the reference server, not terdut-server")
+	log.Print("this is the reference server, a stand-in for trials and tests: it is not terdut-server, so do not rely on it for pages")
 	log.Fatal(http.ListenAndServe(cmp.Or(os.Getenv("TERDUT_LISTEN_ADDR"), ":8080"), server))
 }
