@@ -181,10 +181,10 @@ e2e: ## Play the whole life of an installation on a real node. docs/development/
 	@$(MAKE) --no-print-directory test-image
 	E2E=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes recovery velero registry local platform
+PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes recovery velero registry local pager platform
 # The parts isolation, nodes, registry and those of the guides each need a cluster of their own, and recovery has one with velero.
 # The others share one.
-GUIDE_PARTS = $(filter local platform,$(PARTS))
+GUIDE_PARTS = $(filter local pager platform,$(PARTS))
 RECOVERY_PARTS = $(filter recovery velero,$(PARTS))
 SHARED_PARTS = $(filter-out isolation nodes registry $(GUIDE_PARTS) $(RECOVERY_PARTS),$(PARTS))
 
@@ -195,6 +195,7 @@ interop: ## Run Applications with real neighbours and services on a node. PARTS 
 	$(if $(filter gitops,$(PARTS)),INTEROP=1 $(GO_TEST) -tags=e2e -count=1 ./test/e2e/interop/pruning -v)
 	$(if $(filter monitoring,$(PARTS)),INTEROP=1 $(GO_TEST) -count=1 ./controllers/steward/alerts && INTEROP=1 $(GO_TEST) -tags=integration -count=1 ./test/integration/chart -run Alerts)
 	@$(MAKE) --no-print-directory test-image
+	$(if $(filter pager,$(PARTS)),go -C hack/release run . -trial -version $(VERSION) -out $(CURDIR)/bin -for-tests)
 ifneq ($(SHARED_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
 	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
@@ -254,6 +255,11 @@ figures: ## Print the figures of the last run of each suite.
 images: ## Make the operator's image for amd64 and arm64, in bin/release. PUSH=registry/path pushes it.
 	@mkdir -p bin/release
 	go -C hack/release run . -version $(VERSION) -out $(CURDIR)/bin/release $(if $(PUSH),-push $(PUSH)) $(if $(IMAGE_ARCH),-arch $(IMAGE_ARCH))
+
+.PHONY: trial-image
+trial-image: ## Make the image of the reference server, a stand-in for terdut-server in trials, in bin. No release has it.
+	@mkdir -p bin
+	go -C hack/release run . -trial -version $(VERSION) -out $(CURDIR)/bin $(if $(IMAGE_ARCH),-arch $(IMAGE_ARCH))
 
 .PHONY: release
 release: export GOGC = 400

@@ -1,6 +1,8 @@
 package docs_test
 
 import (
+	"io/fs"
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -42,11 +44,42 @@ func TestLocalClusterTakesNineCommands(t *testing.T) {
 	g.Expect(commandsOf(t, read(t, "docs/start/production.md"), 0)).To(ContainElement(installsCloudNativePG), "the tested version")
 }
 
+func TestLocalOnCallTakesTenCommands(t *testing.T) {
+	g := NewWithT(t)
+	text := read(t, "docs/start/local-on-call.md")
+	g.Expect(commandsOf(t, text, 0)).To(HaveLen(10))
+	g.Expect(text).To(ContainSubstring("takes ten commands"))
+
+	ntfy := regexp.MustCompile(`\S+/ntfy:v\S+`).FindString(read(t, "config/samples/platform/oncall.yaml"))
+	g.Expect(read(t, "config/samples/local/on-call.yaml")).To(ContainSubstring("image: "+ntfy+"\n"), "the tested version")
+}
+
+// TestExamplesPageAPerson wants a user in the first level of each rule, because a schedule may be empty.
+func TestExamplesPageAPerson(t *testing.T) {
+	texts := pages(t)
+	for _, pattern := range []string{"config/samples/*/*.yaml", "config/samples/*/*/*.yaml"} {
+		names, err := fs.Glob(os.DirFS(".."), pattern)
+		NewWithT(t).Expect(names, err).NotTo(BeEmpty())
+		for _, name := range names {
+			texts[name] = read(t, name)
+		}
+	}
+	for name, text := range texts {
+		for _, levels := range strings.Split(text, "\n  levels:\n")[1:] {
+			if first := strings.Split(levels, "timeout:")[1]; !strings.Contains(first, "kind: user") {
+				t.Errorf("%s has a rule without a user in its first level", name)
+			}
+		}
+	}
+}
+
 // TestWhatTheNodeSuitesRead checks the passages that test/e2e takes from the pages, so that an edit fails here first.
 func TestWhatTheNodeSuitesRead(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(read(t, "docs/sandboxes/classes.md")).To(MatchRegexp("```yaml\nmodules:\n  tend:[^`]+10.0.0.1/32"))
 	g.Expect(read(t, "docs/operate/monitoring.md")).To(MatchRegexp("(?s)## The prober.+```yaml\nmodules:\n  steward:\n    prober: http"))
+	g.Expect(read(t, "docs/on-call/alert-sources.md")).
+		To(MatchRegexp("(?s)kind: TerdutAlertSource.+kind: AlertmanagerConfig.+timeout: 15m.+```yaml\nroute:\n.+\nreceivers:\n"))
 
 	commands := strings.Join(commandsOf(t, read(t, "docs/start/production.md"), 0), "\n")
 	g.Expect(commands).To(MatchRegexp(`(?s)feeds --wait.+test-alert.+terdut-first-user.+feeds --wait.+doctor.+test-alert[^\n]+$`))

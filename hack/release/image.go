@@ -52,22 +52,22 @@ func likeTests(program, _, binary string) *exec.Cmd {
 }
 
 // build returns an image of a program below root, for each architecture, and its SBOM.
-func build(with compiler, root, program, version string, architectures ...string) (v1.ImageIndex, []byte, error) {
+func build(with compiler, root string, p program, version string, architectures ...string) (v1.ImageIndex, []byte, error) {
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	var builds []*debug.BuildInfo
 	for _, architecture := range architectures {
-		fmt.Fprintf(os.Stderr, "release: building %s for linux/%s; the first time takes minutes\n", program, architecture)
-		binary, err := compile(with, root, program, architecture)
+		fmt.Fprintf(os.Stderr, "release: building %s for linux/%s; the first time takes minutes\n", p.dir, architecture)
+		binary, err := compile(with, root, p.dir, architecture)
 		if err != nil {
 			return nil, nil, err
 		}
 		info, err := buildinfo.Read(bytes.NewReader(binary))
 		if err != nil {
-			return nil, nil, fmt.Errorf("read the modules of %s: %w", program, err)
+			return nil, nil, fmt.Errorf("read the modules of %s: %w", p.dir, err)
 		}
-		image, err := newImage("/"+path.Base(program), binary, version, architecture)
+		image, err := newImage(p, binary, version, architecture)
 		if err != nil {
-			return nil, nil, fmt.Errorf("make an image of %s: %w", program, err)
+			return nil, nil, fmt.Errorf("make an image of %s: %w", p.dir, err)
 		}
 		platform := v1.Descriptor{Platform: &v1.Platform{OS: "linux", Architecture: architecture}}
 		index = mutate.AppendManifests(index, mutate.IndexAddendum{Add: image, Descriptor: platform})
@@ -77,12 +77,13 @@ func build(with compiler, root, program, version string, architectures ...string
 	return index, sbom, err
 }
 
-func newImage(entrypoint string, program []byte, version, architecture string) (v1.Image, error) {
+func newImage(p program, binary []byte, version, architecture string) (v1.Image, error) {
+	entrypoint := "/" + path.Base(p.dir)
 	base, err := newLayer(system()...)
 	if err != nil {
 		return nil, err
 	}
-	top, err := newLayer(file{entrypoint, 0o755, program})
+	top, err := newLayer(file{entrypoint, 0o755, binary})
 	if err != nil {
 		return nil, err
 	}
@@ -98,8 +99,8 @@ func newImage(entrypoint string, program []byte, version, architecture string) (
 	config.Created = v1.Time{Time: epoch}
 	config.OS, config.Architecture = "linux", architecture
 	config.Config = v1.Config{User: "65532:65532", Entrypoint: []string{entrypoint}, WorkingDir: "/", Labels: map[string]string{
-		"org.opencontainers.image.title":       path.Base(repository),
-		"org.opencontainers.image.description": "Kubernetes operator for terdut-server",
+		"org.opencontainers.image.title":       p.title,
+		"org.opencontainers.image.description": p.description,
 		"org.opencontainers.image.version":     version,
 		"org.opencontainers.image.source":      "https://" + repository,
 		"org.opencontainers.image.licenses":    "Apache-2.0",

@@ -4,10 +4,13 @@
 //
 //	go -C hack/release run . -version v1.2.3 -out DIRECTORY [-push registry.example.com/team]
 //
+// With -trial, it builds the image of the reference server instead, which is no part of a release.
+//
 // release.sh makes the other files of a release.
 package main
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -19,26 +22,46 @@ import (
 
 const repository = "git.ryuvia.com/niklas/terdut-operator"
 
+// trialImage is the image of the reference server. No registry has its name, and config/samples/local/on-call.yaml runs it.
+const trialImage = "localhost/terdut-server-stand-in:for-trials"
+
+// program is what an image runs.
+type program struct {
+	// dir is its main package, below the root of the source tree.
+	dir                string
+	title, description string
+}
+
+var (
+	operator = program{"cmd/terdut-operator", "terdut-operator", "Kubernetes operator for terdut-server"}
+	standIn  = program{"test/fake/refserver/cmd/refserver", "terdut-server-stand-in", "A stand-in for trials; not terdut-server"}
+)
+
 func main() {
 	version := flag.String("version", "", "version of the operator, which the image is tagged with")
 	out := flag.String("out", "", "directory for the image and the SBOM")
 	registry := flag.String("push", "", "registry and path to push to, with the credentials of docker login or podman login")
 	architectures := flag.String("arch", "amd64,arm64", "architectures of the image, separated by commas")
 	forTests := flag.Bool("for-tests", false, "link an image for this machine from the packages that go test has compiled; not reproducible")
+	trial := flag.Bool("trial", false, "build the stand-in for terdut-server instead of the operator")
 	flag.Parse()
 	with := reproducible
 	if *forTests {
 		with = likeTests
 		*architectures = runtime.GOARCH
 	}
-	if err := run(with, *version, *out, *registry, strings.Split(*architectures, ",")); err != nil {
+	write := run
+	if *trial {
+		write = runTrial
+	}
+	if err := write(with, *version, *out, *registry, strings.Split(*architectures, ",")); err != nil {
 		fmt.Fprintln(os.Stderr, "release:", err)
 		os.Exit(1)
 	}
 }
 
 func run(with compiler, version, out, registry string, architectures []string) error {
-	index, sbom, err := build(with, "../..", "cmd/terdut-operator", version, architectures...)
+	index, sbom, err := build(with, "../..", operator, version, architectures...)
 	if err != nil {
 		return err
 	}
@@ -58,4 +81,20 @@ func run(with compiler, version, out, registry string, architectures []string) e
 	digest, err := index.Digest()
 	fmt.Printf("%s@%s\n", image, digest)
 	return err
+}
+
+// runTrial writes the image of the reference server.
+func runTrial(with compiler, version, out, registry string, architectures []string) error {
+	if registry != "" {
+		return errors.New("the stand-in for trials is never pushed: leave out -push, and load its archive into the cluster")
+	}
+	index, _, err := build(with, "../..", standIn, version, architectures...)
+	if err != nil {
+		return err
+	}
+	if err = writeArchive(filepath.Join(out, standIn.title+"-image.tar"), trialImage, index); err != nil {
+		return fmt.Errorf("write the image: %w", err)
+	}
+	fmt.Println(trialImage)
+	return nil
 }

@@ -146,10 +146,14 @@ for group; do
 		build_static kube-router .
 		./install.sh backups routing valkey
 		;;
+	ntfy) download ntfy ntfy=2.21.0 ;;
 	platform)
-		download ntfy ntfy=2.21.0
 		build_static miniflux tool
-		./install.sh backups monitoring
+		./install.sh ntfy backups monitoring
+		;;
+	pager)
+		build_static prometheus-operator tool
+		./install.sh ntfy
 		;;
 	local) build_static miniflux tool ;;
 	scaling) build_static metrics-server tool ;;

@@ -67,7 +67,7 @@ var locations = map[string]struct{ group, directory string }{
 	"promtool":                   {"monitoring", "prometheus-3"},
 	"kube-router":                {"isolation", "node"},
 	"metrics-server":             {"scaling", "node"},
-	"ntfy":                       {"platform", "ntfy"},
+	"ntfy":                       {"ntfy", "ntfy"},
 	"traefik":                    {"routing", "traefik"},
 	"miniflux.app":               {"services", "node"},
 	"valkey-server":              {"valkey", "valkey"},

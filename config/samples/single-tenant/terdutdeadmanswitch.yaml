@@ -1,5 +1,5 @@
 # Pages the team when no alert with these labels has arrived for 15 minutes.
-# Alertmanager must repeat that alert more often: docs/on-call/alert-sources.md has the route.
+# Alertmanager must repeat that alert more often: docs/on-call/alert-sources.md has the route, and the namespace to use.
 apiVersion: terdut.ryuvia.com/v1alpha1
 kind: TerdutDeadmanSwitch
 metadata:

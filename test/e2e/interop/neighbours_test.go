@@ -14,13 +14,17 @@ import (
 
 const testdata = "test/e2e/interop/testdata/"
 
-// installPrometheusOperator installs kube-state-metrics and the Prometheus operator from their own manifests.
-func installPrometheusOperator(ctx context.Context) {
+// installKubeStateMetrics installs kube-state-metrics from its own manifests.
+func installKubeStateMetrics(ctx context.Context) {
 	cluster.InstallOnce("kube-state-metrics", func() {
 		source, version := cluster.Source(ctx, "kube-state-metrics", "k8s.io/kube-state-metrics/v2")
 		cluster.Load(ctx, cluster.ProgramImage("registry.k8s.io/kube-state-metrics/kube-state-metrics:"+version, cluster.Program("kube-state-metrics")))
 		cluster.Kubectl(ctx, "apply --server-side -k", source+"/examples/standard")
 	})
+}
+
+// installPrometheusOperator installs the Prometheus operator from its own manifests.
+func installPrometheusOperator(ctx context.Context) {
 	cluster.InstallOnce("the Prometheus operator", func() {
 		const registry = "quay.io/prometheus-operator/"
 		source, version := cluster.Source(ctx, "prometheus-operator", "github.com/prometheus-operator/prometheus-operator")
@@ -43,6 +47,7 @@ func monitoringVersions(ctx context.Context) (alertmanager, prometheus string) {
 
 // installMonitoring installs the Prometheus operator, and has it start Prometheus and Alertmanager.
 func installMonitoring(ctx context.Context) {
+	installKubeStateMetrics(ctx)
 	installPrometheusOperator(ctx)
 	cluster.InstallOnce("Prometheus and Alertmanager", func() {
 		cluster.LoadMonitoring(ctx, cluster.Program("prometheus"))

@@ -109,12 +109,13 @@ func installPlatformNeighbours(ctx context.Context) {
 	cluster.InstallBackups(ctx)
 	installGateway(ctx)
 	cluster.Kubectl(ctx, "delete gateway public -n infra") // the page has its own
+	installKubeStateMetrics(ctx)
 	installPrometheusOperator(ctx)
 	alertmanager, prometheus := monitoringVersions(ctx)
 	cluster.Load(ctx, minifluxImage("2.3.5"),
 		cluster.ProgramImage("quay.io/prometheus/prometheus:"+prometheus, cluster.Program("prometheus")),
 		cluster.ProgramImage("quay.io/prometheus/alertmanager:"+alertmanager, cluster.Program("alertmanager")),
-		cluster.ProgramImage("docker.io/binwiederhier/ntfy:v2.21.0", cluster.Program("ntfy")))
+		ntfyImage())
 	cluster.LoadServer(ctx)
 	Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
 }

@@ -30,7 +30,7 @@ func TestInterop(t *testing.T) {
 
 var _ = BeforeSuite(func(ctx SpecContext) {
 	cluster.Start(ctx, "interop")
-	if part := GinkgoLabelFilter(); part == platform || part == local { // their pages install the operator
+	if part := GinkgoLabelFilter(); part == platform || part == local || part == pager { // their pages install the operator
 		return
 	}
 	cluster.InstallOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })

@@ -20,6 +20,9 @@ import (
 // OperatorArchive is the image of the operator that make test-image or make images writes.
 var OperatorArchive = filepath.Join(Root, "bin", "release", "terdut-operator-image.tar")
 
+// TrialArchive is the image of the reference server that make trial-image writes.
+var TrialArchive = filepath.Join(Root, "bin", "terdut-server-stand-in-image.tar")
+
 // Load gives images to the node.
 func Load(ctx context.Context, images ...node.Image) {
 	ginkgo.GinkgoHelper()

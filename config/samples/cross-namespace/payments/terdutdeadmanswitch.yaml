@@ -1,5 +1,6 @@
 # Pages the team when no alert with these labels has arrived for 15 minutes.
-# Alertmanager must repeat that alert more often: docs/on-call/alert-sources.md has the route.
+# The team's AlertmanagerConfig must repeat that alert more often, and gets it only with the label namespace=payments.
+# See docs/on-call/alert-sources.md.
 apiVersion: terdut.ryuvia.com/v1alpha1
 kind: TerdutDeadmanSwitch
 metadata:

@@ -1,0 +1,115 @@
+//go:build e2e
+
+package interop
+
+import (
+	"context"
+	"os/exec"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+)
+
+// pager is the label of the part that follows the on-call guides, from an empty cluster.
+const pager = "pager"
+
+// pageTimeout is how long an alert may take to become a page, with a reload of Alertmanager.
+const pageTimeout = 3 * time.Minute
+
+var _ = Describe("The on-call guides", Label(pager), Ordered, func() {
+	It("lead from an empty cluster to a notification in ntfy", func(ctx SpecContext) {
+		// These stand in for the first block of the page, and for the registry of ntfy.
+		Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
+		Expect(node.LoadArchive(ctx, cluster.TrialArchive)).To(Succeed())
+		cluster.Load(ctx, ntfyImage())
+
+		reader := newPageReader(ctx, "docs/start/local-on-call.md", "default")
+		reader.followUntil(ctx, "poll=1")
+		Expect(reader.steps).To(BeEmpty(), "the page has further commands")
+		Expect(cluster.Kubectl(ctx, "logs deployment/terdut -n oncall")).To(ContainSubstring("a stand-in for trials"))
+	})
+
+	It("connect an Alertmanager of another namespace to a person", func(ctx SpecContext) {
+		server := serverClient(ctx, "oncall")
+		users, err := server.ListUsers(ctx)
+		Expect(users, err).To(ContainElement(HaveField("Username", "alice"), &users))
+		Expect(server.SetUserNotify(ctx, users[0].ID, "alice")).To(Succeed())
+		connectAlertmanager(ctx)
+
+		fire(ctx, "OtherTeam", "namespace=checkout", "severity=critical")
+		fire(ctx, "NotUrgent", "namespace=payments", "severity=warning")
+		fire(ctx, "QueueFull", "namespace=payments", "severity=critical")
+		Eventually(ctx, pagesOfAlice).WithTimeout(pageTimeout).Should(ContainElement("[critical] QueueFull"))
+	})
+
+	It("keep that connection when the key is rotated", func(ctx SpecContext) {
+		cluster.Kubectl(ctx, `patch terdutalertsource prod-alertmanager -n payments --type=merge -p {"spec":{"rotationGrace":"0s"}}`)
+		cluster.Kubectl(ctx, "create rolebinding alice --clusterrole=edit --user=alice -n payments")
+		member := newLaptop(ctx, "payments")
+		Expect(member.fail(ctx, 1, "kubectl auth can-i create alertmanagerconfigs")).To(ContainSubstring("no"))
+		member.succeed(ctx, "kubectl terdut rotate -n payments terdutalertsource/prod-alertmanager --wait")
+		fire(ctx, "AfterRotation", "namespace=payments", "severity=critical")
+		fire(ctx, "Watchdog", "severity=none") // for the next spec
+		Eventually(ctx, pagesOfAlice).WithTimeout(pageTimeout).Should(ContainElement("[critical] AfterRotation"))
+	})
+
+	// Only a heartbeat starts the timer of the switch, and the next one is due long after its shortened timeout.
+	It("page for a switch whose heartbeat stops, and for no other alert", func(ctx SpecContext) {
+		Eventually(ctx, pagesOfAlice).WithTimeout(pageTimeout).
+			Should(ConsistOf("[critical] QueueFull", "[critical] AfterRotation", "[critical] watchdog"))
+	})
+})
+
+func ntfyImage() node.Image {
+	return cluster.ProgramImage("docker.io/binwiederhier/ntfy:v2.21.0", cluster.Program("ntfy"))
+}
+
+// connectAlertmanager applies the examples of the page on alert sources, with shorter times, and waits for Alertmanager.
+func connectAlertmanager(ctx context.Context) {
+	text := cluster.Read("docs/on-call/alert-sources.md", "timeout: 15m", "timeout: 10s",
+		"```yaml\nroute:\n", "```yaml\nroute:\n  receiver: nobody\n  group_wait: 1s\n  group_interval: 5s\n",
+		"\nreceivers:\n", "\nreceivers:\n  - name: nobody\n")
+	installPrometheusOperator(ctx)
+	cluster.Kubectl(ctx, "create namespace monitoring")
+	var configuration string
+	for _, block := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(text, -1) {
+		switch example := block[1]; {
+		case strings.HasPrefix(example, "apiVersion:"):
+			cluster.Apply(ctx, "", example)
+		case strings.HasPrefix(example, "route:"):
+			configuration = example
+		}
+	}
+	_, version := cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
+	cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/alertmanager:1", cluster.Program("alertmanager")))
+	cluster.Apply(ctx, "monitoring", cluster.Read(testdata+"pager.yaml",
+		"CONFIGURATION", strconv.Quote(configuration), "ALERTMANAGER_VERSION", version))
+	cluster.Kubectl(ctx, "wait terdut --all -A --for=condition=Ready --timeout=2m")
+	cluster.Kubectl(ctx, "wait alertmanager/main --for=condition=Available --timeout=3m -n monitoring")
+}
+
+// fire gives Alertmanager an alert, as Prometheus would.
+func fire(ctx context.Context, name string, labels ...string) {
+	GinkgoHelper()
+	args := []string{
+		"--alertmanager.url=http://alertmanager-operated.monitoring.svc:9093", "alert", "add",
+		"--end=" + time.Now().Add(time.Hour).Format(time.RFC3339), "alertname=" + name,
+	}
+	Eventually(ctx, func() error {
+		_, err := cluster.Run(exec.CommandContext(ctx, cluster.Program("amtool"), append(args, labels...)...))
+		return err
+	}).WithTimeout(time.Minute).Should(Succeed())
+}
+
+// pagesOfAlice returns the messages in her topic.
+func pagesOfAlice(ctx context.Context) ([]string, error) {
+	text, err := cluster.TryKubectl(ctx, "get --raw /api/v1/namespaces/oncall/services/ntfy:8080/proxy/alice/raw?poll=1")
+	return strings.Split(strings.TrimSpace(text), "\n"), err
+}
