@@ -145,7 +145,8 @@ func TestWhoIsPaged(t *testing.T) {
 			if c.isNamed {
 				targets = append(targets, terdutapi.EscalationTarget{Kind: terdutapi.TargetUser, UserID: &p.alice})
 			}
-			policy := terdutapi.EscalationPolicy{FallbackTopic: c.teamFallback, Levels: []terdutapi.EscalationLevel{{Timeout: "5m", Targets: targets}}}
+			levels := []terdutapi.EscalationLevel{{Timeout: "5m", Targets: targets}}
+			policy := terdutapi.EscalationPolicy{FallbackTopic: c.teamFallback, Levels: levels}
 			p.Expect(p.api.PutEscalation(ctx, p.team, policy)).Error().NotTo(HaveOccurred())
 
 			p.send(terdutapi.AlertFiring, 1)
