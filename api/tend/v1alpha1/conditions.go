@@ -86,7 +86,6 @@ const (
 	EventSuspended          = "Suspended"
 	EventResumed            = "Resumed"
 	EventBuildReported      = "BuildReported"
-	EventScopesConverted    = "ScopesConverted"
 	EventRetained           = "Retained"
 	EventNamespaceGone      = "NamespaceDeleted"
 	EventReviewNotRequested = "ReviewNotRequested"

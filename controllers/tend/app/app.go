@@ -73,9 +73,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, r.finalize(ctx, w, app))
 	case w.PauseRequested(): // a value that cannot be read must not block a suspension
 		return w.Pause(ctx)
+	case app.Spec.ClassRef.Name == "" && decode.Check(app) == nil: // the API server refuses a finalizer for such an App
+		return w.Finish(ctx, status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonClassNotFound,
+			"the App was stored by Tend, and has no class: set spec.classRef, and in the same update write each of spec.dataScopes "+
+				"as {name: ...}, as docs/start/differences.md#tend shows"))
 	}
 	// Continue on error: oversized annotations must not block a suspension.
-	patched, patchErr := r.patchApp(ctx, w, app)
+	patched, patchErr := r.annotate(ctx, app)
 	if patched {
 		return ctrl.Result{}, nil // the patch triggers the next reconcile
 	}
@@ -133,14 +137,4 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandb
 	}
 	box.Class = class
 	return box, nil
-}
-
-// patchApp updates the spec and the annotations of the App itself, and reports whether it has changed.
-func (r *Reconciler) patchApp(ctx context.Context, w *status.Writer, app *v1alpha1.App) (bool, error) {
-	converted, convertErr := r.convertScopes(ctx, w, app)
-	if converted {
-		return true, nil
-	}
-	annotated, err := r.annotate(ctx, app)
-	return annotated, errors.Join(convertErr, err)
 }

@@ -3,16 +3,21 @@
 package tend_test
 
 import (
+	"os"
+	"regexp"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
 // Without the operator, nothing is left that nobody can delete.
@@ -57,24 +62,48 @@ func TestResumeAfterScalingDown(t *testing.T) {
 	}).Should(Succeed())
 }
 
-// An App that was stored with a list of names is converted. This test changes the definition, so it is not parallel.
+// An App that Tend stored has no class, and scopes that are names. It says so, and the patch of the manual migrates it. This test
+// changes the definition, so it is not parallel.
 func TestScopesAsNames(t *testing.T) {
 	g, ctx := NewWithT(t), t.Context()
-	definition, app := object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io"), object("tendtech.io/v1alpha1", "App", "", "names")
+	definition := object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io")
+	app := object("tendtech.io/v1alpha1", "App", "", "invoice-bot")
 	g.Expect(env.Admin.Get(ctx, client.ObjectKeyFromObject(definition), definition)).To(Succeed())
 	current := definition.DeepCopy()
-	g.Expect(env.Admin.Patch(ctx, definition, client.RawPatch(types.JSONPatchType, []byte(`[{"op": "replace",
-"path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/dataScopes", "value": {"type": "array", "items": {"type": "string"}}}]`)))).To(Succeed())
-	app.Object["spec"] = map[string]any{"classRef": map[string]any{"name": "none"}, "dataScopes": []any{"invoices", "customers", "invoices"}}
+	g.Expect(env.Admin.Patch(ctx, definition, client.RawPatch(types.JSONPatchType, []byte(`[
+{"op": "remove", "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/required"},
+{"op": "replace", "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/dataScopes",
+ "value": {"type": "array", "items": {"type": "string"}}}]`)))).To(Succeed())
+	app.Object["spec"] = map[string]any{"owner": map[string]any{"user": "alice"}, "dataScopes": []any{"invoices", "customers"}}
 	g.Eventually(func() error { return env.Admin.Create(ctx, app) }).Should(Succeed())
 	current.SetResourceVersion(definition.GetResourceVersion())
 	g.Expect(env.Admin.Patch(ctx, current, client.MergeFrom(definition))).To(Succeed())
+	g.Eventually(func() error {
+		return env.Admin.Patch(ctx, app, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspended":true}}`)), client.DryRunAll)
+	}).Should(MatchError(ContainSubstring("spec.classRef: Required")), "today's definition is in effect")
 
-	converted := &v1alpha1.App{}
-	g.Eventually(func() ([]v1alpha1.DataScope, error) {
-		err := env.Admin.Get(ctx, client.ObjectKeyFromObject(app), converted)
-		return converted.Spec.DataScopes, err
-	}).Should(Equal([]v1alpha1.DataScope{{Name: "invoices", Access: "ReadOnly"}, {Name: "customers", Access: "ReadOnly"}}))
+	// The operator may have written a status under the old definition.
+	g.Expect(env.Admin.Status().Patch(ctx, app, client.RawPatch(types.MergePatchType, []byte(`{"status":{"conditions":null}}`)))).To(Succeed())
+
+	stored := &v1alpha1.App{}
+	readyCondition := func() (*metav1.Condition, error) {
+		err := env.Admin.Get(ctx, client.ObjectKeyFromObject(app), stored)
+		return meta.FindStatusCondition(stored.Status.Conditions, v1alpha1.ConditionReady), err
+	}
+	g.Eventually(readyCondition).Should(HaveField("Message", ContainSubstring("stored by Tend")))
+
+	class := &v1alpha1.AppClass{ObjectMeta: metav1.ObjectMeta{Name: "sandbox"}}
+	g.Expect(yaml.UnmarshalStrict([]byte(rules), &class.Spec)).To(Succeed())
+	g.Expect(env.Admin.Create(ctx, class)).To(Succeed())
+	manual, err := os.ReadFile(testenv.Path("docs", "start", "differences.md"))
+	g.Expect(err).NotTo(HaveOccurred())
+	patch := regexp.MustCompile(`kubectl patch tapp invoice-bot --type=merge \\\n +-p '(.+)'`).FindSubmatch(manual)
+	g.Expect(patch).NotTo(BeNil(), "the manual has no patch")
+	g.Expect(env.Admin.Patch(ctx, app, client.RawPatch(types.MergePatchType, patch[1]))).To(Succeed())
+	g.Eventually(readyCondition).Should(HaveField("Reason", "Ready"))
+	g.Expect(stored.Spec.DataScopes).To(Equal([]v1alpha1.DataScope{
+		{Name: "invoices", Access: "ReadOnly"}, {Name: "customers", Access: "ReadOnly"},
+	}))
 	g.Expect(env.Admin.Delete(ctx, app)).To(Succeed())
 }
 
