@@ -68,7 +68,8 @@ func cutovers() []scenario {
 	const (
 		theCopy = "Cluster platform/copy-db"
 		oldPod  = "{apiVersion: v1, kind: Pod, metadata: {name: old, namespace: platform, " +
-			"labels: {app.kubernetes.io/instance: shop, app.kubernetes.io/managed-by: terdut-operator}}, spec: {containers: " +
+			"labels: {app.kubernetes.io/instance: shop, app.kubernetes.io/managed-by: terdut-operator, " +
+			"platform.steward.sh/application: shop}}, spec: {containers: " +
 			"[{name: shop, env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: uri}}}]}]}}"
 	)
 	shopWith := func(database string) step {
