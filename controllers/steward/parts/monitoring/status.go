@@ -56,8 +56,12 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	if cannotPage != nil && cannotPage.Status == metav1.ConditionTrue {
 		return "", status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
 	}
-	return fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
-		app.Spec.OnCall.TeamRef.Name, app.Name), nil
+	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
+		app.Spec.OnCall.TeamRef.Name, app.Name)
+	if cannotPage != nil { // the team's rule names an unknown user, and the previous policy still pages
+		message += status.WarningSeparator + cannotPage.Message
+	}
+	return message, nil
 }
 
 // CannotPage reports whether a problem lies with the team's pager. The Application serves all the same, and an outage
