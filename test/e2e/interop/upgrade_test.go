@@ -78,7 +78,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 		expectUntouched := func() {
 			GinkgoHelper()
 			Expect(cluster.Kubectl(ctx, "get clusters.postgresql.cnpg.io shop-db -o jsonpath={.spec.imageName} -n", namespace)).
-				To(Equal(postgresImageName(17)))
+				To(Equal(cluster.PostgresImageName(17)))
 			Expect(databasePod(ctx, shop)).To(Equal(pod))
 			Expect(readItems(ctx, shop)).To(Equal(itemsBefore))
 			Expect(history.all()).To(HaveEach(And(HaveField("Version", int32(17)), HaveField("Archive", first.Archive))))

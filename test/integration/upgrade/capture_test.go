@@ -101,14 +101,9 @@ func (w *world) play(ctx context.Context, name, operator string) error {
 
 var nanoseconds = regexp.MustCompile(`[-\d]{10}T[:\d]{8}\.\d{9}Z`)
 
-// adaptTo01 changes an answer to what 0.1 needs: a route that is not implemented is missing, and times have microseconds,
-// as in lists.
+// adaptTo01 changes an answer to what 0.1 needs: times have microseconds, as in lists.
 func adaptTo01(resp *http.Response) error {
 	body, err := io.ReadAll(resp.Body)
-	if resp.StatusCode == http.StatusNotImplemented {
-		resp.StatusCode, body = http.StatusNotFound, []byte("404 page not found")
-		resp.Header.Set("Content-Type", "text/plain")
-	}
 	resp.Body = io.NopCloser(bytes.NewReader(nanoseconds.ReplaceAllFunc(body, func(text []byte) []byte {
 		at, parseErr := time.Parse(time.RFC3339Nano, string(text))
 		err = errors.Join(err, parseErr)
