@@ -125,7 +125,8 @@ func removeFinalizer(ctx context.Context, c client.Client, obj *metav1.PartialOb
 			return err
 		}
 		if isServer { // its finalizer would have deleted the children: leave that to the garbage collector
-			if err := (&apply.Applier{Client: c, Live: c}).Unpin(ctx, obj, server.ChildKinds...); err != nil && !apierrors.IsForbidden(err) {
+			applier := &apply.Applier{Client: c, Live: c}
+			if err := applier.For(obj).Unpin(ctx, server.ChildKinds...); err != nil && !apierrors.IsForbidden(err) {
 				return err
 			}
 		}
