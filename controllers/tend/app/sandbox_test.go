@@ -95,15 +95,19 @@ func TestQuotaBeforeAccess(t *testing.T) {
 
 func TestPlainErrorReplacesReady(t *testing.T) {
 	g, app := NewWithT(t), &v1alpha1.App{ObjectMeta: metav1.ObjectMeta{Name: "idea"}}
+	app.Spec.ClassRef.Name = "sandbox"
 	app.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionReady, v1alpha1.ReasonOwnerUnknown, "solved long ago")}
 	g.Expect(v1alpha1.AddToScheme(clientgoscheme.Scheme)).To(Succeed())
 	live := fake.NewClientBuilder().WithObjects(app).WithStatusSubresource(app).Build()
 	broken := interceptor.NewClient(live, interceptor.Funcs{Get: func(context.Context, client.WithWatch, client.ObjectKey, client.Object, ...client.GetOption) error {
 		return errors.New("etcd is full")
 	}})
-	r := &Reconciler{Client: broken, Live: live, Status: &status.Reporter{Client: live, Recorder: &events.FakeRecorder{}, Now: time.Now}}
-	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(app)})
-	g.Expect(err).To(HaveOccurred())
+	r := &Reconciler{Client: broken, Live: live, Status: &status.Reporter{Client: live, Recorder: &events.FakeRecorder{}}}
+	for _, at := range []time.Time{time.Now(), time.Now().Add(time.Minute)} { // a single failure is not reported
+		r.Status.Now = func() time.Time { return at }
+		_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(app)})
+		g.Expect(err).To(HaveOccurred())
+	}
 	g.Expect(live.Get(t.Context(), client.ObjectKeyFromObject(app), app)).To(Succeed())
 	g.Expect(app.Status.Conditions[0].Message).To(HaveSuffix("etcd is full"))
 }
