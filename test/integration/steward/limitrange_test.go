@@ -29,7 +29,9 @@ func TestBackupsUnderLimitRanges(t *testing.T) {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "backup"}, Spec: template.Spec}
 		return env.Admin.Create(t.Context(), pod, client.DryRunAll)
 	}
-	requests := func() string { return w.get("batch/v1", "CronJob", cronJob.Name, "{..requests.cpu} {..requests.memory}") }
+	requests := func() string {
+		return w.get("batch/v1", "CronJob", cronJob.Name, "{..requests.cpu} {..requests.memory}")
+	}
 
 	limits := &corev1.LimitRange{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "limits"}}
 	w.Create(limits)
