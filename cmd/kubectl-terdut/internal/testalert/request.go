@@ -54,7 +54,7 @@ func CheckPath(ctx context.Context, c client.Client, app *steward.Application) e
 		resource.Key("PrometheusRule", app.Namespace, app.Name), resource.Key("AlertmanagerConfig", app.Namespace, app.Name),
 	}
 	var lines []string
-	for _, f := range report.Findings {
+	for _, f := range slices.Concat(report.Findings, report.Advice) {
 		if slices.Contains(path, f.Resource) {
 			lines = append(lines, fmt.Sprintf("  %s: %s\n    %s", f.Resource, f.Problem, f.Command))
 		}
