@@ -73,6 +73,11 @@ func (w *world) run(want bool) {
 }
 
 func TestSuspendedByHand(t *testing.T) {
+	// As a subtest, it runs beside no other test that moves the clock.
+	t.Run("alone", suspendedByHand)
+}
+
+func suspendedByHand(t *testing.T) {
 	w := newWorld(t, alice).start().busy()
 	project := object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box)
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
@@ -83,6 +88,8 @@ func TestSuspendedByHand(t *testing.T) {
 	late := manifest(w, w.box, strings.Replace(workloads[0].manifest, "name: web", "name: late", 1))
 	w.Create(late)
 	w.Eventually(func() string { return w.get(late, "{.spec.replicas}") }).Should(Equal("0"), "what begins later is stopped, too")
+	now.advance(time.Minute)
+	w.Eventually(w.pods).Should(BeEmpty(), "the remaining pods are deleted after the grace period")
 	w.Expect(w.writes()).To(BeEmpty())
 
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
@@ -148,6 +155,11 @@ func TestNoWayAroundASuspension(t *testing.T) {
 }
 
 func TestOverBudget(t *testing.T) {
+	// As a subtest, it moves the clock under no other test.
+	t.Run("alone", overBudget)
+}
+
+func overBudget(t *testing.T) {
 	w := newWorld(t, alice+"\nresourceCaps: {monthlyCost: '100'}")
 	var costs atomic.Value
 	costs.Store(w.box)
