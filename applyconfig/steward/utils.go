@@ -88,6 +88,8 @@ func ForKind(kind schema.GroupVersionKind) interface{} {
 		return &stewardv1alpha1.RolloutApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Route"):
 		return &stewardv1alpha1.RouteApplyConfiguration{}
+	case v1alpha1.SchemeGroupVersion.WithKind("RouteFilter"):
+		return &stewardv1alpha1.RouteFilterApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("RunningDrill"):
 		return &stewardv1alpha1.RunningDrillApplyConfiguration{}
 	case v1alpha1.SchemeGroupVersion.WithKind("Scaling"):

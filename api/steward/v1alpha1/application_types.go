@@ -16,11 +16,11 @@ import (
 // +kubebuilder:printcolumn:name="Tier",type=string,JSONPath=`.spec.tier`
 // +kubebuilder:printcolumn:name="Image",type=string,JSONPath=`.spec.workload.image`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
-// +kubebuilder:printcolumn:name="Wanted",type=integer,JSONPath=`.status.revision.wanted`
-// +kubebuilder:printcolumn:name="Running",type=integer,JSONPath=`.status.revision.running`
+// +kubebuilder:printcolumn:name="Wanted-Revision",type=integer,JSONPath=`.status.revision.wanted`
+// +kubebuilder:printcolumn:name="Running-Revision",type=integer,JSONPath=`.status.revision.running`
 // +kubebuilder:printcolumn:name="Running-Image",type=string,JSONPath=`.status.revision.image`
-// +kubebuilder:printcolumn:name="New",type=integer,JSONPath=`.status.revision.newPods`
-// +kubebuilder:printcolumn:name="Old",type=integer,JSONPath=`.status.revision.oldPods`
+// +kubebuilder:printcolumn:name="New-Pods",type=integer,JSONPath=`.status.revision.newPods`
+// +kubebuilder:printcolumn:name="Old-Pods",type=integer,JSONPath=`.status.revision.oldPods`
 // +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.status.url`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of Services: use at most 40 lower case letters, digits and '-', beginning with a letter"
 // +kubebuilder:validation:XValidation:rule="!has(self.spec.jobs) || self.spec.jobs.all(j, size(self.metadata.name) + size(j.name) < 52)",message="a CronJob is named <application>-<job>, with at most 52 characters: shorten the name of the job"
@@ -202,6 +202,23 @@ type Route struct {
 	// +kubebuilder:validation:items:Pattern=`^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	// +listType=atomic
 	Hostnames []string `json:"hostnames"`
+	// path is the prefix of the requests that go to the workload, such as /api. It is not stripped. Applications with
+	// different paths can share a hostname. Default /.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	// +kubebuilder:validation:Pattern=`^(/|(/[-A-Za-z0-9._~]+)+/?)$`
+	Path string `json:"path,omitempty"`
+	// filters of the Gateway's proxy that every request passes in this order, such as a login or a list of addresses.
+	// They need an HTTPRoute.
+	// +optional
+	// +kubebuilder:validation:MaxItems=8
+	// +listType=atomic
+	Filters []RouteFilter `json:"filters,omitempty"`
+	// annotations of the Ingress, such as for a login or a list of addresses. The operator's configuration says which
+	// keys are permitted.
+	// +optional
+	// +kubebuilder:validation:MaxProperties=32
+	Annotations map[string]string `json:"annotations,omitempty"`
 	// gateway that routes them. Default: the one that the operator is configured with.
 	// +optional
 	Gateway *GatewayRef `json:"gateway,omitempty"`
@@ -233,6 +250,22 @@ type Route struct {
 
 // NoCertificateIssuer is the certificateIssuer of a route that asks for no certificate.
 const NoCertificateIssuer = "none"
+
+// RouteFilter names an object of the Gateway's proxy, in the namespace of the Application.
+type RouteFilter struct {
+	// group of the object, such as traefik.io.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	Group string `json:"group"`
+	// kind of the object, such as Middleware.
+	// +kubebuilder:validation:MaxLength=63
+	// +kubebuilder:validation:Pattern=`^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$`
+	Kind string `json:"kind"`
+	// name of the object, such as office-only.
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
+	Name string `json:"name"`
+}
 
 // GatewayRef names a Gateway.
 type GatewayRef struct {

@@ -115,7 +115,7 @@ type LogicalDatabaseName string
 
 // Extension is an extension of PostgreSQL. The list is fixed, because a superuser installs them.
 //
-// +kubebuilder:validation:Enum=btree_gin;btree_gist;citext;cube;earthdistance;fuzzystrmatch;hstore;intarray;ltree;pg_stat_statements;pg_trgm;pgcrypto;tablefunc;unaccent;uuid-ossp;vector
+// +kubebuilder:validation:Enum=btree_gin;btree_gist;citext;cube;earthdistance;fuzzystrmatch;hstore;intarray;ltree;pg_stat_statements;pg_trgm;pgcrypto;postgis;tablefunc;unaccent;uuid-ossp;vector
 type Extension string
 
 // Restore names a state of a database in the backup store.

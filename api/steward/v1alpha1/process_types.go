@@ -155,4 +155,7 @@ type Job struct {
 	// timeout after which a run is stopped and has failed. Default 1h.
 	// +optional
 	Timeout Timeout `json:"timeout,omitempty"`
+	// suspend starts no further runs, and lets a run that has begun finish. It applies at once to the revision that runs.
+	// +optional
+	Suspend bool `json:"suspend,omitempty"`
 }

@@ -155,7 +155,18 @@ type GeneratedKey struct {
 	// +kubebuilder:validation:Minimum=16
 	// +kubebuilder:validation:Maximum=1024
 	Length int32 `json:"length,omitempty"`
+	// format of a new value: hex uses only 0-9 and a-f, and length counts these characters. Default: letters and digits.
+	// +optional
+	Format KeyFormat `json:"format,omitempty"`
 }
+
+// KeyFormat is the alphabet of a generated key.
+//
+// +kubebuilder:validation:Enum=hex
+type KeyFormat string
+
+// KeyFormatHex is lower case hexadecimal digits.
+const KeyFormatHex KeyFormat = "hex"
 
 // Port is a port of the container and of the Service.
 type Port struct {

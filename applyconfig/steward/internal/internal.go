@@ -431,6 +431,9 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GeneratedKey
   map:
     fields:
+    - name: format
+      type:
+        namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.KeyFormat
     - name: length
       type:
         scalar: numeric
@@ -537,6 +540,9 @@ var schemaYAML = typed.YAMLObject(`types:
           elementRelationship: associative
           keys:
           - name
+    - name: suspend
+      type:
+        scalar: boolean
     - name: timeZone
       type:
         scalar: string
@@ -549,6 +555,8 @@ var schemaYAML = typed.YAMLObject(`types:
           elementType:
             namedType: io.k8s.api.core.v1.Toleration
           elementRelationship: atomic
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.KeyFormat
+  scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.KeyRef
   map:
     fields:
@@ -825,9 +833,20 @@ var schemaYAML = typed.YAMLObject(`types:
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.Route
   map:
     fields:
+    - name: annotations
+      type:
+        map:
+          elementType:
+            scalar: string
     - name: certificateIssuer
       type:
         scalar: string
+    - name: filters
+      type:
+        list:
+          elementType:
+            namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RouteFilter
+          elementRelationship: atomic
     - name: gateway
       type:
         namedType: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.GatewayRef
@@ -843,7 +862,22 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: listener
       type:
         scalar: string
+    - name: path
+      type:
+        scalar: string
     - name: timeout
+      type:
+        scalar: string
+- name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RouteFilter
+  map:
+    fields:
+    - name: group
+      type:
+        scalar: string
+    - name: kind
+      type:
+        scalar: string
+    - name: name
       type:
         scalar: string
 - name: com.ryuvia.git.niklas.terdut-operator.api.steward.v1alpha1.RunningDrill

@@ -2,6 +2,10 @@
 
 package v1alpha1
 
+import (
+	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
 // GeneratedKeyApplyConfiguration represents a declarative configuration of the GeneratedKey type for use
 // with apply.
 //
@@ -11,6 +15,8 @@ type GeneratedKeyApplyConfiguration struct {
 	Name *string `json:"name,omitempty"`
 	// length of a new value. Default 64.
 	Length *int32 `json:"length,omitempty"`
+	// format of a new value: hex uses only 0-9 and a-f, and length counts these characters. Default: letters and digits.
+	Format *stewardv1alpha1.KeyFormat `json:"format,omitempty"`
 }
 
 // GeneratedKeyApplyConfiguration constructs a declarative configuration of the GeneratedKey type for use with
@@ -32,5 +38,13 @@ func (b *GeneratedKeyApplyConfiguration) WithName(value string) *GeneratedKeyApp
 // If called multiple times, the Length field is set to the value of the last call.
 func (b *GeneratedKeyApplyConfiguration) WithLength(value int32) *GeneratedKeyApplyConfiguration {
 	b.Length = &value
+	return b
+}
+
+// WithFormat sets the Format field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Format field is set to the value of the last call.
+func (b *GeneratedKeyApplyConfiguration) WithFormat(value stewardv1alpha1.KeyFormat) *GeneratedKeyApplyConfiguration {
+	b.Format = &value
 	return b
 }

@@ -22,6 +22,8 @@ type JobApplyConfiguration struct {
 	TimeZone *string `json:"timeZone,omitempty"`
 	// timeout after which a run is stopped and has failed. Default 1h.
 	Timeout *stewardv1alpha1.Timeout `json:"timeout,omitempty"`
+	// suspend starts no further runs, and lets a run that has begun finish. It applies at once to the revision that runs.
+	Suspend *bool `json:"suspend,omitempty"`
 }
 
 // JobApplyConfiguration constructs a declarative configuration of the Job type for use with
@@ -186,5 +188,13 @@ func (b *JobApplyConfiguration) WithTimeZone(value string) *JobApplyConfiguratio
 // If called multiple times, the Timeout field is set to the value of the last call.
 func (b *JobApplyConfiguration) WithTimeout(value stewardv1alpha1.Timeout) *JobApplyConfiguration {
 	b.Timeout = &value
+	return b
+}
+
+// WithSuspend sets the Suspend field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Suspend field is set to the value of the last call.
+func (b *JobApplyConfiguration) WithSuspend(value bool) *JobApplyConfiguration {
+	b.Suspend = &value
 	return b
 }

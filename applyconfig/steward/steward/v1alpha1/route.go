@@ -10,6 +10,15 @@ package v1alpha1
 type RouteApplyConfiguration struct {
 	// hostnames that are routed.
 	Hostnames []string `json:"hostnames,omitempty"`
+	// path is the prefix of the requests that go to the workload, such as /api. It is not stripped. Applications with
+	// different paths can share a hostname. Default /.
+	Path *string `json:"path,omitempty"`
+	// filters of the Gateway's proxy that every request passes in this order, such as a login or a list of addresses.
+	// They need an HTTPRoute.
+	Filters []RouteFilterApplyConfiguration `json:"filters,omitempty"`
+	// annotations of the Ingress, such as for a login or a list of addresses. The operator's configuration says which
+	// keys are permitted.
+	Annotations map[string]string `json:"annotations,omitempty"`
 	// gateway that routes them. Default: the one that the operator is configured with.
 	Gateway *GatewayRefApplyConfiguration `json:"gateway,omitempty"`
 	// listener of the Gateway that the route joins, such as https. Default: the one that the
@@ -38,6 +47,41 @@ func Route() *RouteApplyConfiguration {
 func (b *RouteApplyConfiguration) WithHostnames(values ...string) *RouteApplyConfiguration {
 	for i := range values {
 		b.Hostnames = append(b.Hostnames, values[i])
+	}
+	return b
+}
+
+// WithPath sets the Path field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the Path field is set to the value of the last call.
+func (b *RouteApplyConfiguration) WithPath(value string) *RouteApplyConfiguration {
+	b.Path = &value
+	return b
+}
+
+// WithFilters adds the given value to the Filters field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, values provided by each call will be appended to the Filters field.
+func (b *RouteApplyConfiguration) WithFilters(values ...*RouteFilterApplyConfiguration) *RouteApplyConfiguration {
+	for i := range values {
+		if values[i] == nil {
+			panic("nil value passed to WithFilters")
+		}
+		b.Filters = append(b.Filters, *values[i])
+	}
+	return b
+}
+
+// WithAnnotations puts the entries into the Annotations field in the declarative configuration
+// and returns the receiver, so that objects can be build by chaining "With" function invocations.
+// If called multiple times, the entries provided by each call will be put on the Annotations field,
+// overwriting an existing map entries in Annotations field with the same key.
+func (b *RouteApplyConfiguration) WithAnnotations(entries map[string]string) *RouteApplyConfiguration {
+	if b.Annotations == nil && len(entries) > 0 {
+		b.Annotations = make(map[string]string, len(entries))
+	}
+	for k, v := range entries {
+		b.Annotations[k] = v
 	}
 	return b
 }

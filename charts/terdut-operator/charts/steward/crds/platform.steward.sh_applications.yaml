@@ -40,19 +40,19 @@ spec:
       name: Age
       type: date
     - jsonPath: .status.revision.wanted
-      name: Wanted
+      name: Wanted-Revision
       type: integer
     - jsonPath: .status.revision.running
-      name: Running
+      name: Running-Revision
       type: integer
     - jsonPath: .status.revision.image
       name: Running-Image
       type: string
     - jsonPath: .status.revision.newPods
-      name: New
+      name: New-Pods
       type: integer
     - jsonPath: .status.revision.oldPods
-      name: Old
+      name: Old-Pods
       type: integer
     - jsonPath: .status.url
       name: URL
@@ -271,6 +271,7 @@ spec:
                       - pg_stat_statements
                       - pg_trgm
                       - pgcrypto
+                      - postgis
                       - tablefunc
                       - unaccent
                       - uuid-ossp
@@ -1021,6 +1022,11 @@ spec:
                       x-kubernetes-list-map-keys:
                       - name
                       x-kubernetes-list-type: map
+                    suspend:
+                      description: suspend starts no further runs, and lets a run
+                        that has begun finish. It applies at once to the revision
+                        that runs.
+                      type: boolean
                     timeZone:
                       description: timeZone of the schedule, such as Europe/Stockholm.
                         Default UTC.
@@ -1940,6 +1946,14 @@ spec:
                 description: route makes the first port of the workload reachable
                   from outside.
                 properties:
+                  annotations:
+                    additionalProperties:
+                      type: string
+                    description: |-
+                      annotations of the Ingress, such as for a login or a list of addresses. The operator's configuration says which
+                      keys are permitted.
+                    maxProperties: 32
+                    type: object
                   certificateIssuer:
                     description: |-
                       certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, or none.
@@ -1947,6 +1961,37 @@ spec:
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
+                  filters:
+                    description: |-
+                      filters of the Gateway's proxy that every request passes in this order, such as a login or a list of addresses.
+                      They need an HTTPRoute.
+                    items:
+                      description: RouteFilter names an object of the Gateway's proxy,
+                        in the namespace of the Application.
+                      properties:
+                        group:
+                          description: group of the object, such as traefik.io.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          type: string
+                        kind:
+                          description: kind of the object, such as Middleware.
+                          maxLength: 63
+                          pattern: ^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$
+                          type: string
+                        name:
+                          description: name of the object, such as office-only.
+                          maxLength: 253
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                          type: string
+                      required:
+                      - group
+                      - kind
+                      - name
+                      type: object
+                    maxItems: 8
+                    type: array
+                    x-kubernetes-list-type: atomic
                   gateway:
                     description: 'gateway that routes them. Default: the one that
                       the operator is configured with.'
@@ -1987,6 +2032,13 @@ spec:
                       operator is configured with for its Gateway, else all.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
+                  path:
+                    description: |-
+                      path is the prefix of the requests that go to the workload, such as /api. It is not stripped. Applications with
+                      different paths can share a hostname. Default /.
+                    maxLength: 256
+                    pattern: ^(/|(/[-A-Za-z0-9._~]+)+/?)$
                     type: string
                   timeout:
                     description: |-
@@ -3275,6 +3327,13 @@ spec:
                       description: GeneratedKey is an environment variable with random
                         letters and digits.
                       properties:
+                        format:
+                          description: 'format of a new value: hex uses only 0-9 and
+                            a-f, and length counts these characters. Default: letters
+                            and digits.'
+                          enum:
+                          - hex
+                          type: string
                         length:
                           description: length of a new value. Default 64.
                           format: int32
