@@ -18,44 +18,42 @@ import (
 
 const noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
 
-// Read adds the records in the cache to the snapshot.
+// Read adds the records in the cache to the snapshot. A restored record has no owner, so records are found by their label.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	watched, err := reader.Watches.Ensure(ctx, kinds.Revision)
 	if !watched {
 		warnNotRecorded(snap, noRights)
 		return err
 	}
-	return listRecords(ctx, app, snap, reader.Cached, client.MatchingFields{live.ByApplication: app.Name})
-}
-
-// listRecords replaces the history in the snapshot. A restored record has no owner, so records are found by their
-// label.
-func listRecords(
-	ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, source client.Reader, selector client.ListOption,
-) error {
 	list := live.NewList(kinds.Revision).(*metav1.PartialObjectMetadataList)
-	if err := source.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
+	err = reader.Cached.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingFields{live.ByApplication: app.Name})
+	if err != nil {
 		return fmt.Errorf("list the revisions: %w", err)
 	}
-	for _, record := range snap.Revisions.History {
-		snap.RemoveChild(rollout.RecordRef(app, record.Number))
-	}
-	var records []revision.Record
 	for i := range list.Items {
-		object := &list.Items[i]
-		object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
-		record := revision.RecordOf(object)
-		ref := rollout.RecordRef(app, record.Number)
-		if live.IsChild(app, object) && object.Name == ref.Name {
-			records = append(records, record)
-			snap.AddChild(ref, object)
-		}
+		addRecord(app, snap, &list.Items[i])
 	}
-	snap.Revisions.History = revision.NewHistory(records)
 	return nil
 }
 
-// ReadPending returns the records that have to be written. It reads the history live if that decides what happens next:
+// addRecord adds a ControllerRevision to the snapshot, if it is a record of the Application.
+func addRecord(app *v1alpha1.Application, snap *live.Snapshot, object *metav1.PartialObjectMetadata) {
+	object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
+	record := revision.RecordOf(object)
+	ref := rollout.RecordRef(app, record.Number)
+	if live.IsChild(app, object) && object.Name == ref.Name {
+		snap.Revisions.History = revision.NewHistory(append(snap.Revisions.History, record))
+		snap.AddChild(ref, object)
+	}
+}
+
+// removeRecord removes a record from the snapshot.
+func removeRecord(app *v1alpha1.Application, snap *live.Snapshot, number int64) {
+	snap.Revisions.History = slices.DeleteFunc(snap.Revisions.History, func(record revision.Record) bool { return record.Number == number })
+	snap.RemoveChild(rollout.RecordRef(app, number))
+}
+
+// ReadPending returns the records that have to be written. It reads records live if they decide what happens next:
 // the cache may lack what the last reconcile has recorded, such as a failure that must not be repeated.
 func ReadPending(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
@@ -67,7 +65,7 @@ func ReadPending(
 	if records := Pending(app, snap, choice); isNew(app, snap) || !needsFreshRecords(app, snap, choice, records) {
 		return records, nil
 	}
-	switch err := listRecords(ctx, app, snap, reader.API, client.MatchingLabels{v1alpha1.LabelApplication: app.Name}); {
+	switch err := refreshRecords(ctx, reader.API, app, snap, choice); {
 	case apierrors.IsForbidden(err):
 		warnNotRecorded(snap, noRights)
 	case err != nil:
@@ -78,7 +76,7 @@ func ReadPending(
 }
 
 // needsFreshRecords reports whether an outdated record could change what runs. Marking the only revision as served
-// needs no list, which is slow in a large namespace: the patch fails if the record is outdated.
+// needs no read: the patch fails if the record is outdated.
 func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, records []Record) bool {
 	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !choice.Migrated(app, snap) {
 		return true

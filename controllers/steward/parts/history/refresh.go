@@ -1,0 +1,69 @@
+package history
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+)
+
+// refreshRecords reads the records again that the cache may lack, or have in an old version. It reads them by name,
+// because the API server answers a list by searching the whole namespace.
+func refreshRecords(
+	ctx context.Context, api client.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice,
+) error {
+	numbers := decidingNumbers(snap.Revisions.History, choice)
+	for _, number := range numbers {
+		if err := refreshRecord(ctx, api, app, snap, number); err != nil {
+			return err
+		}
+	}
+	// Later revisions have the next numbers.
+	for last := numbers[len(numbers)-1]; snap.Revisions.History.Has(last); last++ {
+		if err := refreshRecord(ctx, api, app, snap, last+1); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// decidingNumbers returns the revisions whose records may have been written since the cached history, in ascending order.
+// A record no longer changes once a later revision has served, unless a rollback returns to it.
+func decidingNumbers(cached revision.History, choice *rollout.Choice) []int64 {
+	wanted := choice.Wanted.Number
+	numbers := sets.New(wanted, choice.Applied.Number, choice.RollbackTo)
+	for _, record := range cached {
+		if record.Number >= cached.LastServed().Number {
+			numbers.Insert(record.Number)
+		}
+	}
+	firstUncached := max(cached.Latest().Number+1, wanted-revision.Limit)
+	for number := firstUncached; number < wanted; number++ {
+		numbers.Insert(number)
+	}
+	return sets.List(numbers.Delete(0))
+}
+
+// refreshRecord replaces a record in the snapshot with what the API server has.
+func refreshRecord(ctx context.Context, api client.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) error {
+	ref := rollout.RecordRef(app, number)
+	object := live.MetadataOf(kinds.Revision)
+	switch err := api.Get(ctx, live.Key(app, ref.Name), object); {
+	case apierrors.IsNotFound(err):
+		removeRecord(app, snap, number)
+	case err != nil:
+		return fmt.Errorf("read %s: %w", ref, err)
+	default:
+		removeRecord(app, snap, number)
+		addRecord(app, snap, object)
+	}
+	return nil
+}
