@@ -241,7 +241,20 @@ func migrationAttempts() []scenario {
 		r.kept["deployment"] = r.find(thePods)
 		return nil
 	})
+	round := does(func(r *run) error {
+		r.round()
+		return nil
+	})
+	freezeRevisions := does(func(r *run) error {
+		r.freeze(false)
+		r.cache.Frozen = func(kind string) bool { return kind == "ControllerRevision" }
+		return nil
+	})
 	return []scenario{
+		{name: "migration-failure-behind-the-cache", before: running.and(release("hangs")), steps: steps{
+			together(freezeRevisions, migrationEnds("Failed", "BackoffLimitExceeded"), round, round, remove(theMigration), round, round),
+			failed, created(theMigration, 0),
+		}},
 		{name: "migration-failure-outlives-its-job", before: running.and(release("fails")), steps: steps{
 			remove(theMigration), failed, mentions("Ready", "its Job is gone"), created(theMigration, 0),
 			patch(theShop, "spec: {workload: {args: [other]}}"), failed, created(theMigration, 0),

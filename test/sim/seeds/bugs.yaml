@@ -225,6 +225,12 @@
   old: 'Needs: []kinds.Ref{p.Ref}'
   new: 'Needs: []kinds.Ref{}'
   foundBy: Scenarios/shop-foreign-deployment
+- name: failed-migration-repeated
+  what: A failed migration runs again, because an old cache lacks the record of its failure.
+  file: controllers/steward/parts/history/refresh.go
+  old: 'range numbers {'
+  new: 'range numbers[:0] {'
+  foundBy: Scenarios/migration-failure-behind-the-cache
 - name: failed-migration-rolled-out
   what: Pods get an image whose migration has not succeeded.
   file: controllers/steward/rollout/migration.go
