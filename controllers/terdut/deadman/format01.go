@@ -8,22 +8,32 @@ import (
 	"slices"
 	"time"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 )
 
 // deleteRetiredOfFormat01 deletes the switches that 0.1 has replaced and not deleted yet.
 func (m *member) deleteRetiredOfFormat01(ctx context.Context) error {
 	for _, old := range m.sw.Status.Retiring {
-		all, err := m.List(ctx, true)
-		created, _ := time.Parse(time.RFC3339, old.CreatedAt) // zero if the server does not say
-		i := slices.IndexFunc(all, func(o remote.Object) bool { return o.ID == old.ID && remote.SameTime(o.CreatedAt, created) })
-		if i >= 0 && old.ID != m.sw.Status.SwitchID {
-			err = m.Delete(ctx, all[i])
-		}
-		if err != nil {
+		if err := m.deleteRetired(ctx, old); err != nil {
 			return err
 		}
 	}
 	m.sw.Status.Retiring = nil
 	return nil
+}
+
+// deleteRetired deletes a replaced switch, unless a resource holds it now.
+func (m *member) deleteRetired(ctx context.Context, old v1alpha1.RetiringObject) error {
+	all, err := m.List(ctx, true)
+	created, _ := time.Parse(time.RFC3339, old.CreatedAt) // zero if the server does not say
+	i := slices.IndexFunc(all, func(o remote.Object) bool { return o.ID == old.ID && remote.SameTime(o.CreatedAt, created) })
+	if err != nil || i < 0 || old.ID == m.sw.Status.SwitchID {
+		return err
+	}
+	holders, err := m.Holders(ctx, all[i])
+	if err != nil || len(holders) > 0 {
+		return err
+	}
+	return m.Delete(ctx, all[i])
 }
