@@ -16,7 +16,7 @@ spec:
     # Wave 0: the operator. Remove it if you install the operator in another way.
     - repoURL: https://git.ryuvia.com/niklas/terdut-operator
       targetRevision: main
-      path: config/default
+      path: config/modules/terdut
       kustomize:
         images:
           - git.ryuvia.com/niklas/terdut-operator=registry.example.com/team/terdut-operator
@@ -32,7 +32,7 @@ spec:
       prune: true
       selfHeal: true
     syncOptions:
-      - ServerSideApply=true # the definitions are too large for a client-side apply
+      - ServerSideApply=true
 ---
 # The repository of team Payments may change nothing outside of its namespace.
 apiVersion: argoproj.io/v1alpha1

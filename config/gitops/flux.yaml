@@ -24,7 +24,7 @@ spec:
   sourceRef:
     kind: GitRepository
     name: on-call
-  path: config/default
+  path: config/modules/terdut
   images:
     - name: git.ryuvia.com/niklas/terdut-operator
       newName: registry.example.com/team/terdut-operator

@@ -30,7 +30,7 @@ func TestGitOps(t *testing.T) {
 	kubectl("apply", "--server-side", "-f", testenv.Path("config", "gitops", "argocd.yaml"), "-f", testenv.Path("config", "gitops", "flux.yaml"))
 	kubectl("apply", "--server-side", "-f", testenv.Path("config", "rbac", "tenant_role.yaml")) // the operator runs already
 
-	paths := []string{"config/default"} // test/integration/cel applies it
+	paths := []string{"config/modules/terdut"} // test/integration/chart checks it
 	for _, k := range []struct{ name, after, namespace string }{{"on-call", "terdut-operator", "platform-oncall"}, {"payments", "on-call", "payments"}} {
 		spec := strings.Split(kubectl("get", "-n=flux-system", "kustomization", k.name,
 			"-o=jsonpath={.spec.dependsOn[0].name},{.spec.path},{.spec.serviceAccountName},{.spec.sourceRef.name}"), ",")
