@@ -32,6 +32,7 @@ func Warnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []
 	for _, container := range p.Containers() {
 		warnings = slices.Concat(warnings,
 			missingCredentialWarnings(app, snap, container),
+			fixedURLWarnings(app, container),
 			referenceWarnings(app, snap, container),
 			resourceWarnings(container),
 			probeWarnings(container),
