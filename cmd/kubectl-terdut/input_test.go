@@ -189,7 +189,35 @@ func TestNotes(t *testing.T) {
 		{"workload: {image: a, command: [sh, -c, puma -p $PORT]}", "spec.workload uses $PORT, which the operator does not set"},
 		{web + "jobs: [{name: tidy, schedule: '0 3 * * *'}]", "spec.jobs[tidy] has neither command nor args"},
 		{web + "workers: [{name: mail}]", "spec.workers[mail] has neither command nor args"},
+		{web + "migration: {args: [python manage.py migrate]}", "spec.migration.args has spaces in its first item"},
+		{web + "workers: [{name: mail, args: [celery worker]}]", "spec.workers[mail].args has spaces"},
+		{"workload: {image: a, command: [python], args: [manage.py runserver]}", "spec.workload.args has spaces"},
+		{"workload: {image: a, sidecars: [{name: proxy, image: b, args: [--port 80]}]}", "spec.workload.sidecars[proxy].args has spaces"},
+		{
+			"database: {}\n  workload: {image: a, env: [{name: PGHOST, value: db}]}\n  migration: {args: [migrate]}",
+			"spec.workload.env[PGHOST] is used instead of the value from spec.database: unless you want that, remove it",
+		},
+		{
+			web + "database: {}\n  migration: {env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: old, key: url}}}], args: [a]}",
+			"spec.migration.env[DATABASE_URL] is used instead of the value from spec.database",
+		},
+		{
+			"cache: {secretRef: {name: own}}\n  workload: {image: a, env: [{name: REDIS_URL, value: 'redis://redis'}]}",
+			"spec.workload.env[REDIS_URL] is used instead of the value from spec.cache",
+		},
+		{web + "queue: {}\n  workers: [{name: mail, env: [{name: AMQP_URL}]}]", "spec.workers[mail].env[AMQP_URL] is used instead"},
+		{
+			"workload: {image: a, generate: [{name: KEY}], env: [{name: KEY, value: b}]}",
+			"spec.workload.env[KEY] is used instead of the key from spec.workload.generate",
+		},
 
+		{"workload: {image: a, command: [sh, -c]}\n  migration: {args: [python manage.py migrate]}", ""},
+		{"workload: {image: a, command: [node, -e], args: [new Server()]}\n  migration: {command: [a], args: [--name=a b]}", ""},
+		{"workload: {image: a, generate: [{name: KEY}], env: [{name: KEY, value: 'base64:$(KEY)'}]}", ""},
+		{
+			"database: {}\n  workload: {image: a, env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: jdbc-uri}}}]}",
+			"",
+		},
 		{"workload: {image: a, args: [$(APP_NAME), $$HOME, $host, a b]}", ""},
 		{"workload: {image: a, args: [-ec, 'puma -p ${PORT:-80}']}", ""},
 		{"workload: {image: a, command: [/bin/bash, -c], env: [{name: PORT, value: '80'}]}\n  migration: {args: [migrate $PORT]}", ""},

@@ -8,7 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	stewardprocess "git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 )
 
 // process has the fields that say what the workload, the migration, a worker, a job or a sidecar runs.
@@ -57,6 +59,11 @@ func (m Manifest) Notes() []string {
 	for i := range spec.Jobs {
 		notes = append(notes, spec.Jobs[i].notesInList("spec.jobs", &spec.Workload)...)
 	}
+	app := &steward.Application{}
+	app.Name = m.GetName()
+	if json.Unmarshal(raw, &app.Spec) == nil {
+		notes = append(notes, stewardprocess.ReplacementNotes(app)...)
+	}
 	return notes
 }
 
@@ -78,6 +85,7 @@ func (p *process) notes(field string, parent *process) []string {
 	}
 	notes := programNotes(field+".command", p.Command)
 	if !hasShell(slices.Concat(command, p.Args)) {
+		notes = append(notes, argumentNotes(field+".args", command, p.Args)...)
 		notes = append(notes, variableNotes(field+".command", p.Command, "write $(%s)")...)
 		notes = append(notes, variableNotes(field+".args", p.Args, "write $(%s)")...)
 	}
@@ -122,6 +130,20 @@ func programNotes(field string, command []string) []string {
 		return []string{field + " has spaces in the name of its program: write each word as an item, as in [bundle, exec, puma]"}
 	}
 	return nil
+}
+
+// argumentNotes returns a note if the first argument is probably a whole command line. The value of an option may have spaces.
+func argumentNotes(field string, command, args []string) []string {
+	if len(args) == 0 {
+		return nil
+	}
+	firstWord, _, hasSpace := strings.Cut(args[0], " ")
+	followsOption := len(command) > 0 && strings.HasPrefix(command[len(command)-1], "-")
+	hasOption := strings.HasPrefix(firstWord, "-") && strings.Contains(firstWord, "=")
+	if !hasSpace || followsOption || hasOption {
+		return nil
+	}
+	return []string{field + " has spaces in its first item, which stays one argument: write each word as an item, as in [bundle, exec, puma]"}
 }
 
 // variableNotes returns a note for each variable that only a shell would expand. advice is a format for its name.
