@@ -78,9 +78,9 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		}
 	}
 	if o.DryRun {
-		say(o.Out, "%d objects would be released", released)
+		say(o.Out, "%s would be released", status.Count(released, "object", "objects"))
 	} else {
-		say(o.Out, "%d objects released; nothing was deleted on the terdut-servers", released)
+		say(o.Out, "%s released; nothing was deleted on the terdut-servers", status.Count(released, "object", "objects"))
 	}
 	return errors.Join(errs...)
 }

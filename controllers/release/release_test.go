@@ -77,7 +77,7 @@ func TestError(t *testing.T) {
 	}}, team("a"), team("b"))
 	var out strings.Builder
 	g.Expect(Run(t.Context(), c, Options{Out: &out})).To(MatchError(ContainSubstring("release TerdutTeam oncall/a")))
-	g.Expect(out.String()).To(And(ContainSubstring("TerdutTeam oncall/b\n"), ContainSubstring("1 objects released")))
+	g.Expect(out.String()).To(And(ContainSubstring("TerdutTeam oncall/b\n"), ContainSubstring("1 object released")))
 }
 
 func TestLease(t *testing.T) {

@@ -41,7 +41,7 @@ func (rep *Report) Deployment(
 	}
 	switch {
 	case problem == nil:
-		return fmt.Sprintf("%d pods are ready", deployment.Status.ReadyReplicas), err
+		return status.Count(deployment.Status.ReadyReplicas, "pod is ready", "pods are ready"), err
 	case problem.Reason == pods.RolloutFailed && condition != v1alpha1.ConditionCacheReady:
 		problem.Message += choice.HowToRollBack(app, snap)
 		return "", problem

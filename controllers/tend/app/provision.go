@@ -26,8 +26,8 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 
 	foreign, perimeterErr := r.applyPerimeter(ctx, w, box)
 	unchecked, routesErr := r.observeRoutes(ctx, box)
-	found.Report(cmp.Or(perimeterErr, box.CheckPolicies(foreign)),
-		ready(v1alpha1.ConditionPerimeterReady, fmt.Sprintf("%d network policies are applied%s", len(box.Class.Spec.Policies), unchecked)))
+	applied := status.Count(len(box.Class.Spec.Policies), "network policy is applied", "network policies are applied")
+	found.Report(cmp.Or(perimeterErr, box.CheckPolicies(foreign)), ready(v1alpha1.ConditionPerimeterReady, applied+unchecked))
 
 	wiringErr := errors.Join(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Data()), r.applyPullSecret(ctx, box))
 	found.Add(wiringErr)

@@ -61,7 +61,7 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 
 // Describe returns the limits as text. It points out a storage limit without a unit, which works until the first volume.
 func Describe(caps v1alpha1.Caps) string {
-	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %d pods", caps.CPU, caps.Memory, caps.Storage, caps.Pods)
+	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %s", caps.CPU, caps.Memory, caps.Storage, status.Count(caps.Pods, "pod", "pods"))
 	if exceeds("1M", caps.Storage) {
 		text += status.WarningSeparator + "no volume fits into less than a megabyte: write storage as a size such as 10Gi"
 	}

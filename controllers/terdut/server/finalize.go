@@ -126,9 +126,9 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 	if len(teams) > 0 {
 		w.RequeueAfter(time.Minute)
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
-			"%d TerdutTeams live on this server (%s), which runs until they are gone: delete them first. "+
+			"this server has %s (%s), and runs until it has none: delete its teams first. "+
 				"If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
-			len(teams), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
+			status.Count(len(teams), "TerdutTeam", "TerdutTeams"), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
 	busy, err := r.hasMembersCleaningUp(ctx, server)
 	if !busy {

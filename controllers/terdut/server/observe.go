@@ -59,7 +59,8 @@ func (r *Reconciler) observePods(ctx context.Context, d *appsv1.Deployment, foun
 	case d.Status.ReadyReplicas == 0: // somebody has scaled it to 0, which was just undone
 		found.Add(status.On(pods.Changed(), v1alpha1.ConditionAvailable))
 	default:
-		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, fmt.Sprintf("%d pods are ready", d.Status.ReadyReplicas)))
+		message := status.Count(d.Status.ReadyReplicas, "pod is ready", "pods are ready")
+		found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, message))
 	}
 	return nil
 }

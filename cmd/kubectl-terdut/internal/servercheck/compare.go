@@ -141,7 +141,7 @@ func (w *wire) compare(got answer, field string, want any) {
 	case []any:
 		items := got.items()
 		if len(items) != len(want) {
-			w.differ(got, field, "want %d items, got %d", len(want), len(items))
+			w.differ(got, field, "want a list of %d, got %d", len(want), len(items))
 			return
 		}
 		for i := range want {

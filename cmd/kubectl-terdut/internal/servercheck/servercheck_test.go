@@ -162,7 +162,7 @@ func TestDifferences(t *testing.T) {
 			[]string{
 				"PUT" + team + "/oidc-groups: the server does not have this route (404)",
 				"POST" + team + `/integrations: field key: missing; the answer has ["token"]`,
-				"PUT" + team + "/escalation: field levels: want 2 items, got 0", "GET" + team + "/escalation: field levels: want 2 items, got 0",
+				"PUT" + team + "/escalation: field levels: want a list of 2, got 0", "GET" + team + "/escalation: field levels: want a list of 2, got 0",
 				"PUT" + team + "/escalation: field repeat_count", "GET" + team + "/escalation: field repeat_count",
 				"PUT" + team + "/escalation: field fallback_topic", "GET" + team + "/escalation: field fallback_topic",
 			},

@@ -87,8 +87,8 @@ func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) strin
 	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != app.Name:
 		return fmt.Sprintf("its pods lack the label %s=%s: add it to its pod template", v1alpha1.LabelApplication, app.Name)
 	case replicas > spec.Effective(app).Replicas:
-		return fmt.Sprintf("it has %d pods and would keep %d: raise spec.workload.replicas, or scale it down",
-			replicas, spec.Effective(app).Replicas)
+		return fmt.Sprintf("it has %s and would keep %d: raise spec.workload.replicas, or scale it down",
+			status.Count(replicas, "pod", "pods"), spec.Effective(app).Replicas)
 	}
 	return ""
 }
