@@ -178,7 +178,7 @@ var references = map[string]*regexp.Regexp{
 func requirements(application *unstructured.Unstructured) (rows [][2]string) {
 	production := valuesOf(application)
 	if len(production) > 0 { // each Application reads variables from the Secret of its name
-		rows = append(rows, [2]string{"Secret, if it is used", application.GetName()})
+		rows = append(rows, [2]string{"Secret (optional)", application.GetName() + ", whose keys become environment variables"})
 	}
 	if production["route.certificateIssuer"] == "none" {
 		delete(production, "route.certificateIssuer")
