@@ -50,6 +50,8 @@ type Change struct {
 	Destroys bool `json:"destroys,omitempty"`
 	// Notes are reasons, consequences and warnings.
 	Notes []string `json:"notes,omitempty"`
+	// Assumes are the guesses about the site without which something else would happen.
+	Assumes []string `json:"assumes,omitempty"`
 	// Mistake is the message about a value of the spec that the operator refuses, or "".
 	Mistake string `json:"-"`
 	// Object is the child as it is rendered afterwards, or nil.
@@ -129,4 +131,19 @@ func (c *Change) Block(err error) error {
 		c.Mistake = problem.Message
 	}
 	return nil
+}
+
+// MarkGuess adds a guess to the changes that have another result if it is wrong. otherwise are the changes in that case.
+// A child about which there is nothing to say gets no mark.
+func MarkGuess(changes, otherwise []Change, guess string) {
+	for i := range changes {
+		c := &changes[i]
+		isSame := func(other Change) bool {
+			return other.Kind == c.Kind && other.Name == c.Name && other.Action == c.Action &&
+				other.AfterMigration == c.AfterMigration && other.Destroys == c.Destroys && slices.Equal(other.Notes, c.Notes)
+		}
+		if (c.Action != Unchanged || len(c.Notes) > 0) && !slices.ContainsFunc(otherwise, isSame) {
+			c.Assumes = append(c.Assumes, guess)
+		}
+	}
 }

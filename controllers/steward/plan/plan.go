@@ -47,7 +47,17 @@ func Preview(
 	if err != nil {
 		return nil, err
 	}
-	before, err := p.outcomeOf(ctx, stored, false)
+	changes, err := p.changes(ctx, desired)
+	if err != nil {
+		return nil, err
+	}
+	err = p.markGuesses(ctx, desired, changes)
+	return changes, err
+}
+
+// changes compares the outcomes of the stored and the desired Application.
+func (p *previewer) changes(ctx context.Context, desired *v1alpha1.Application) ([]preview.Change, error) {
+	before, err := p.outcomeOf(ctx, p.stored, false)
 	if err != nil {
 		return nil, err
 	}

@@ -32,6 +32,8 @@ type previewer struct {
 	// stored is the Application before the change. For a new Application, its spec is empty.
 	stored    *v1alpha1.Application
 	siteKnown bool
+	// wrongGuess is the guess whose opposite is assumed, or "".
+	wrongGuess guess
 }
 
 // outcome is where the reconciles of one version of an Application end.
@@ -97,6 +99,8 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 	p.assumeSite(ctx, snap)
 	p.assumeMigration(ctx, snap)
 	p.assumeVolumeStore(ctx, app, snap)
+	p.assumeRouteAndPeers(app, snap)
+	p.assumeOpposite(snap)
 	if isDesired { // an upgrade that the stored spec waits for has changed nothing yet
 		p.assumeUpgrade(ctx, app, snap, &facts.Database)
 	}

@@ -80,7 +80,9 @@ func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
 
 // assumeVolumeStore assumes that a hidden store and password exist, unless the status says otherwise.
 func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot) {
-	if app.Spec.Volume == nil || p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) {
+	lacksStore := p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) ||
+		p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
+	if app.Spec.Volume == nil || lacksStore {
 		return
 	}
 	settings := &snap.Site

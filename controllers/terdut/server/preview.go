@@ -8,6 +8,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
@@ -43,6 +44,24 @@ func Preview(ctx context.Context, cluster *preview.Cluster, defaultGateway strin
 			changes = append(changes, preview.Compare(child, nil))
 		}
 	}
+	return changes, err
+}
+
+// PreviewWithoutSettings is Preview for a user who cannot read the default Gateway. It assumes that there is one, and marks
+// the changes that depend on that, unless the stored server shows it.
+func PreviewWithoutSettings(
+	ctx context.Context, cluster *preview.Cluster, stored, desired *v1alpha1.TerdutServer,
+) ([]preview.Change, error) {
+	needsDefault := func(server *v1alpha1.TerdutServer) bool {
+		return server != nil && server.Spec.Networking.GatewayListener != "" && gatewayListener(server, "") == ""
+	}
+	changes, err := Preview(ctx, cluster, "unknown/unknown", stored, desired)
+	isShown := needsDefault(stored) && meta.IsStatusConditionTrue(stored.Status.Conditions, v1alpha1.ConditionRouteReady)
+	if err != nil || !needsDefault(desired) || isShown {
+		return changes, err
+	}
+	otherwise, err := Preview(ctx, cluster, "", stored, desired)
+	preview.MarkGuess(changes, otherwise, "the site has a default Gateway")
 	return changes, err
 }
 

@@ -1,0 +1,141 @@
+package plan
+
+import (
+	"context"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// A team cannot read the settings of the site. Its preview guesses what the status of the Application does not reveal. It is
+// then repeated with the opposite of each guess, and the changes that come out differently are marked.
+
+// guess is an assumption about the site. It continues the words "assumes that".
+type guess string
+
+const (
+	hasBackupStore guess = "the site backs up databases"
+	hasVolumeStore guess = "the site backs up volumes"
+	hasGateway     guess = "the site's routes use a Gateway, not an Ingress"
+	namesPeers     guess = "the site names the peers of isolated pods"
+	lacksPeers     guess = "the site still lacks peers of isolated pods"
+	probesNewHosts guess = "the site probes the new hostnames"
+)
+
+// markGuesses records in each change the guesses that it depends on.
+func (p *previewer) markGuesses(ctx context.Context, desired *v1alpha1.Application, changes []preview.Change) error {
+	for _, g := range p.guesses(desired) {
+		opposite := *p
+		opposite.wrongGuess = g
+		otherwise, err := opposite.changes(ctx, desired)
+		if err != nil {
+			return err
+		}
+		preview.MarkGuess(changes, otherwise, string(g))
+	}
+	return nil
+}
+
+// guesses returns the assumptions that a spec needs, and that the stored status neither confirms nor refutes.
+func (p *previewer) guesses(desired *v1alpha1.Application) (guesses []guess) {
+	if p.siteKnown {
+		return nil
+	}
+	conditions := p.stored.Status.Conditions
+	showsStore := meta.FindStatusCondition(conditions, v1alpha1.ConditionBackupReady) != nil ||
+		meta.IsStatusConditionTrue(conditions, v1alpha1.ConditionVolumeBackupReady)
+	if desired.Spec.Database != nil && !showsStore {
+		guesses = append(guesses, hasBackupStore)
+	}
+	if desired.Spec.Volume != nil && meta.FindStatusCondition(conditions, v1alpha1.ConditionVolumeBackupReady) == nil {
+		guesses = append(guesses, hasVolumeStore)
+	}
+	if desired.Spec.Route != nil {
+		guesses = append(guesses, probesNewHosts)
+		if !p.hasDefaultRoute(kinds.HTTPRoute) {
+			guesses = append(guesses, hasGateway)
+		}
+	}
+	switch {
+	case desired.Spec.Network == nil:
+	case p.hasReason(v1alpha1.ConditionNetworkReady, v1alpha1.ReasonPeersUnknown):
+		guesses = append(guesses, lacksPeers)
+	default:
+		guesses = append(guesses, namesPeers)
+	}
+	return guesses
+}
+
+// assumeRouteAndPeers takes from the status which kind of route the site chooses, and whether it lacks peers.
+func (p *previewer) assumeRouteAndPeers(app *v1alpha1.Application, snap *live.Snapshot) {
+	if p.siteKnown {
+		return
+	}
+	// A listener asks for the default Gateway, about which an Ingress says nothing.
+	if app.Spec.Route != nil && app.Spec.Route.Listener == "" && p.hasDefaultRoute(kinds.Ingress) {
+		assumeIngress(snap)
+	}
+	if p.hasReason(v1alpha1.ConditionNetworkReady, v1alpha1.ReasonPeersUnknown) {
+		snap.Site.Peers = p.confirmedPeers()
+	}
+}
+
+// assumeOpposite changes the site so that wrongGuess is wrong. It does nothing without one.
+func (p *previewer) assumeOpposite(snap *live.Snapshot) {
+	switch p.wrongGuess {
+	case hasBackupStore:
+		snap.BackupStoreExists = false
+	case hasVolumeStore:
+		snap.Site.VolumeBackupSecret = ""
+	case hasGateway:
+		assumeIngress(snap)
+	case namesPeers:
+		snap.Site.Peers = p.confirmedPeers()
+	case lacksPeers:
+		snap.Site.Peers = site.AssumedPeers()
+	case probesNewHosts:
+		if route := p.stored.Spec.Route; route != nil {
+			prober := snap.Site.Prober
+			snap.Site.Prober = site.Prober{Address: prober.Address, Module: prober.Module, Domains: route.Hostnames}
+		}
+	}
+}
+
+func assumeIngress(snap *live.Snapshot) {
+	snap.Site.Gateway = ""
+	snap.Site.IngressClass = "unknown"
+}
+
+// hasDefaultRoute reports whether the site has given the stored Application a route of a kind.
+func (p *previewer) hasDefaultRoute(kind *kinds.Kind) bool {
+	route := p.stored.Spec.Route
+	leavesItToSite := route != nil && route.Gateway == nil && route.IngressClass == ""
+	return leavesItToSite && slices.Contains(p.stored.Status.Children, kind.Named(p.stored.Name).String())
+}
+
+// confirmedPeers returns the peers that the site must have named, because the stored Application is isolated and needs them.
+func (p *previewer) confirmedPeers() site.Peers {
+	if !meta.IsStatusConditionTrue(p.stored.Status.Conditions, v1alpha1.ConditionNetworkReady) {
+		return nil
+	}
+	peers := site.AssumedPeers()
+	cache := spec.Cache(p.stored)
+	for role, isNeeded := range map[site.Role]bool{
+		site.RoleGateway:          p.stored.Spec.Route != nil,
+		site.RoleDatabaseOperator: spec.Database(p.stored).Managed,
+		site.RoleCacheOperator:    cache.Managed && cache.Kind == kinds.RedisFailover,
+		site.RoleQueueOperator:    spec.Queue(p.stored).Managed,
+	} {
+		if !isNeeded {
+			delete(peers, role)
+		}
+	}
+	return peers
+}

@@ -1,0 +1,114 @@
+package plan_test
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+// TestGuesses previews for a user who may read only the Application. All rows with a guess must be among the wanted ones.
+func TestGuesses(t *testing.T) {
+	const (
+		web        = stewardtest.Web
+		routed     = web + "route: {hostnames: [a.example.com]}"
+		renamed    = "route: {hostnames: [b.example.com]}"
+		volume     = "volume: {storage: 1Gi, paths: {a: /a}}"
+		backups    = ", if the site backs up databases"
+		gateway    = ", if the site's routes use a Gateway, not an Ingress"
+		peers      = ", if the site names the peers of isolated pods"
+		backsUp    = "conditions: [{type: BackupReady, status: 'True', reason: Ready}]"
+		lacksStore = "conditions: [{type: BackupReady, status: 'False', reason: NoBackupStore}]"
+		isolated   = "conditions: [{type: NetworkReady, status: 'True', reason: Ready}]"
+	)
+	type rows = map[string]string
+	for name, c := range map[string]struct {
+		stored, status, edit string
+		settings             *plan.Settings
+		want                 rows
+	}{
+		"a new Application": {
+			edit: routed + "\ndatabase: {}",
+			want: rows{"ScheduledBackup shop-db": "created" + backups, "HTTPRoute shop": "created" + gateway, "Cluster shop-db": "created"},
+		},
+		"the settings are known": {
+			edit: routed + "\ndatabase: {}", settings: &plan.Settings{},
+			want: rows{"ScheduledBackup shop-db": "", "HTTPRoute shop": "stalled"},
+		},
+		"a new image": {
+			stored: routed + "\ndatabase: {}", edit: "workload: {image: 'shop:2'}",
+			want: rows{"Deployment shop": "restarted"},
+		},
+		"the status shows backups": {
+			stored: "database: {}", status: backsUp, edit: "database: {backup: {schedule: '@hourly'}}",
+			want: rows{"ScheduledBackup shop-db": "changed"},
+		},
+		"the status shows no store": {
+			stored: "database: {}", status: lacksStore, edit: "database: {backup: {schedule: '@hourly'}}",
+			want: rows{"ScheduledBackup shop-db": ""},
+		},
+		"backups of a volume": {
+			stored: web + volume, edit: "volume: {backup: {}}",
+			want: rows{
+				"CronJob shop.backup": "created, if the site backs up volumes",
+				"PrometheusRule shop": "changed, if the site backs up volumes",
+			},
+		},
+		"the status shows an Ingress": {
+			stored: routed, status: "children: [Ingress shop]", edit: renamed,
+			want: rows{"Ingress shop": "changed", "HTTPRoute shop": ""},
+		},
+		"the status shows an HTTPRoute and a Probe": {
+			stored: routed, status: "children: [HTTPRoute shop, Probe shop.route]", edit: renamed,
+			want: rows{"HTTPRoute shop": "changed", "Probe shop.route": "changed, if the site probes the new hostnames"},
+		},
+		"the spec names the kind of route": {
+			edit: web + "route: {hostnames: [a.example.com], gateway: {name: own}}",
+			want: rows{"HTTPRoute shop": "created"},
+		},
+		"isolation": {
+			stored: web, edit: "network: {}",
+			want: rows{"NetworkPolicy shop.workload": "created" + peers, "NetworkPolicy shop.processes": "created" + peers},
+		},
+		"the status shows the peers": {
+			stored: web + "network: {}", status: isolated, edit: "workers: [{name: mail}]",
+			want: rows{"Deployment shop-mail": "created"},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, c.stored)
+			f.App.Status = *stewardtest.Parse[v1alpha1.ApplicationStatus](t, c.status)
+			f.App.Status.Effective = spec.Effective(f.App)
+			stored := f.App.DeepCopy()
+			if c.stored == "" {
+				stored = nil
+			}
+			f.Edit(c.edit)
+			scheme := runtime.NewScheme()
+			f.Expect(clientgoscheme.AddToScheme(scheme)).To(Succeed())
+			f.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
+
+			all, err := plan.Preview(t.Context(), preview.NewCluster(nil, scheme, nil), c.settings, stored, f.App)
+			f.Expect(err).NotTo(HaveOccurred())
+			got := rows{}
+			for _, change := range all {
+				row := change.Kind + " " + change.Name
+				got[row] = strings.Join(append([]string{string(change.Action)}, change.Assumes...), ", if ")
+				if len(change.Assumes) > 0 {
+					f.Expect(c.want).To(HaveKey(row), got[row])
+				}
+			}
+			for row, want := range c.want {
+				f.Expect(got[row]).To(Equal(want), "%s in %v", row, got)
+			}
+		})
+	}
+}
