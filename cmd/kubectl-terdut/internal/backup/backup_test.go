@@ -9,6 +9,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -156,9 +157,26 @@ func TestList(t *testing.T) {
 	app.Status.Conditions[0].Reason = steward.ReasonDataLost
 	app.Status.Backup.Database = &steward.BackupPart{Phase: steward.BackupFailed, Message: "it has no data"}
 	golden.Compare(t, "testdata/list-lost.txt", List(app, database.Usage{}).Text())
+}
 
+func TestListBeforeABackup(t *testing.T) {
+	g := NewWithT(t)
+	app := newShop(t)
 	app.Status = steward.ApplicationStatus{}
-	NewWithT(t).Expect(List(app, database.Usage{}).Text()).To(HavePrefix("The status of shop has no backup"))
+	g.Expect(List(app, database.Usage{}).Text()).To(ContainSubstring("database: the operator has not reported on it: see kubectl"))
+
+	app.Status.Conditions = []metav1.Condition{
+		{Type: steward.ConditionBackupReady, Message: "waiting for a backup to succeed"},
+		{Type: steward.ConditionVolumeReady},
+	}
+	g.Expect(List(app, database.Usage{}).Text()).To(Equal(`Application shop has no backup yet.
+  database: waiting for a backup to succeed
+  volume: backups are off: set spec.volume.backup.enabled
+`))
+
+	app.Spec.Database = nil
+	app.Spec.Volume = nil
+	g.Expect(List(app, database.Usage{}).Text()).To(Equal("Application shop has no database or volume to back up.\n"))
 }
 
 func TestAfterASwitch(t *testing.T) {

@@ -119,8 +119,7 @@ func (c *Catalog) Text() string {
 	case c.Latest != nil:
 		sections = append(sections, c.Latest.text("all that was saved"))
 	case len(sections) == 0:
-		see := resource.Application.Command("status", c.app)
-		sections = append(sections, fmt.Sprintf("The status of %s has no backup: see %s\n", c.app.Name, see))
+		sections = append(sections, whyNoBackup(c.app))
 	}
 	switch requested := c.Requested; {
 	case requested == nil:
@@ -134,6 +133,33 @@ func (c *Catalog) Text() string {
 			timeText(&requested.StartTime), failures(requested.BackupStatus)))
 	}
 	return strings.Join(sections, "\n")
+}
+
+// whyNoBackup says for the database and the volume of an Application without backups what to wait for or to change.
+func whyNoBackup(app *steward.Application) string {
+	var reasons []string
+	for _, part := range []struct {
+		spec.DataService
+		backupCondition string
+	}{
+		{spec.Database(app), steward.ConditionBackupReady},
+		{spec.Volume(app), steward.ConditionVolumeBackupReady},
+	} {
+		switch condition := meta.FindStatusCondition(app.Status.Conditions, part.backupCondition); {
+		case !part.Managed:
+		case condition != nil:
+			reasons = append(reasons, fmt.Sprintf("  %s: %s\n", part.Block, condition.Message))
+		case meta.FindStatusCondition(app.Status.Conditions, part.Condition) == nil:
+			reasons = append(reasons, fmt.Sprintf("  %s: the operator has not reported on it: see %s\n",
+				part.Block, resource.Application.Command("status", app)))
+		default:
+			reasons = append(reasons, fmt.Sprintf("  %s: backups are off: set spec.%[1]s.backup.enabled\n", part.Block))
+		}
+	}
+	if len(reasons) == 0 {
+		return fmt.Sprintf("Application %s has no database or volume to back up.\n", app.Name)
+	}
+	return fmt.Sprintf("Application %s has no backup yet.\n%s", app.Name, strings.Join(reasons, ""))
 }
 
 // otherDatabase says which database an Application uses in place of its own, and where its backups are. It returns "" if
