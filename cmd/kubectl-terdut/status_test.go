@@ -5,6 +5,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -104,4 +105,18 @@ func TestStatusWatchPrintsChanges(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(stdout, err).To(Equal("\nApplication payments/blog is not ready: MigrationFailed\n  see its log\n\nApplication payments/blog is ready\n"))
 	g.Expect(stderr).To(MatchRegexp(`^warning: .*"blog" not found.*\n$`))
+}
+
+func TestStatusRightAfterAnApply(t *testing.T) {
+	for age, want := range map[time.Duration]string{
+		-time.Hour: "Progressing\n  it is new, and the operator has not handled it yet\n", // however long the test takes
+		time.Hour:  "NotSeen\n  the operator has not looked at it: is it installed",
+	} {
+		created := time.Now().Add(-age).UTC().Format(time.RFC3339)
+		c := clustertest.New(t).WithDefinitions().
+			Put(`{kind: Application, metadata: {namespace: payments, name: shop, creationTimestamp: "` + created + `"}}`)
+		stdout, _, err := executeIn(t, c, "status shop")
+		NewWithT(t).Expect(stdout).To(HavePrefix("Application payments/shop is not ready: " + want))
+		NewWithT(t).Expect(err).To(MatchError(errFinding))
+	}
 }

@@ -83,7 +83,7 @@ func (s *cluster) gaps(version string) []string {
 		}
 	}
 	for _, r := range s.resources {
-		if r.IsOutdated() {
+		if r.IsOutdated() || r.IsNew() {
 			out = append(out, "not checked, because the operator has not handled its last change: "+r.Key())
 		}
 		if r.Is(resource.Server) && isExternal(r) {

@@ -2,6 +2,7 @@ package resource
 
 import (
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -56,13 +57,24 @@ func (r *Resource) Parent() string {
 	return ""
 }
 
-// ReasonNotSeen is the reason of a resource without a status.
+// ReasonNotSeen is the reason of a resource that should have a status by now, and has none.
 const ReasonNotSeen = "NotSeen"
+
+// firstStatusDelay is how long a new resource may be without a status before that suggests a missing operator.
+const firstStatusDelay = 30 * time.Second
+
+// IsNew reports whether the resource was just created, and has no status yet.
+func (r *Resource) IsNew() bool {
+	hasStatus := meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionReady) != nil
+	return !hasStatus && time.Since(r.Object.GetCreationTimestamp().Time) < firstStatusDelay
+}
 
 // Ready returns the condition Ready. It is Unknown while the operator has not handled the last change of the spec.
 func (r *Resource) Ready() metav1.Condition {
 	c := meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionReady)
 	switch {
+	case r.IsNew():
+		return unknown(v1alpha1.ReasonProgressing, "it is new, and the operator has not handled it yet")
 	case c == nil:
 		return unknown(ReasonNotSeen,
 			"the operator has not looked at it: is it installed, with this module, and does it watch the namespace?")
