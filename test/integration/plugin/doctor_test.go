@@ -138,10 +138,11 @@ func TestDoctor(t *testing.T) {
 	for _, namespace := range []string{x.Platform, x.Tenant} {
 		x.Eventually(func() int { _, _, code := shell(t, "kubectl terdut status -n "+namespace); return code }).WithPolling(2 * time.Second).Should(BeZero())
 		x.Eventually(func() string { return get(x, parse(x, healthy[3]), "{.status.availableReplicas}") }).Should(Equal("1"))
-		x.Expect(terdut(t, nil, 0, "doctor -n %s", namespace)).To(And(MatchRegexp(`(?m)^onCall +an Alertmanager +yes `), ContainSubstring("\n\n0 findings")))
+		x.Expect(terdut(t, nil, 0, "doctor -n %s", namespace)).To(HavePrefix("0 findings"))
 	}
 	x.Eventually(func() int { _, _, code := shell(t, "kubectl terdut status app/fine"); return code }).WithPolling(2 * time.Second).Should(BeZero())
 	everywhere, _, _ := shell(t, "kubectl terdut doctor -A") // with what other tests do at the same time
+	x.Expect(everywhere).To(MatchRegexp(`(?m)^onCall +an Alertmanager +yes `))
 	x.Expect(everywhere).NotTo(ContainSubstring("App fine"))
 
 	// Only this test has a Deployment of the operator, from which plan takes its flags.
