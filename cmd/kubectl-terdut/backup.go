@@ -11,7 +11,6 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/backup"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 func (p *plugin) backup() *cobra.Command {
@@ -21,7 +20,7 @@ func (p *plugin) backup() *cobra.Command {
 		Use: "backup APPLICATION", ValidArgsFunction: p.completeApplication,
 		Short: "Back up the database and the volume of an Application now, or list what can be restored",
 		Long: "Ask the operator to back up the database and then the volume, wait for both, and print the blocks of a spec that\n" +
-			"restore them. The exit code is 0 only if all that has backups was backed up.",
+			"restore them. The exit code is 0 only if every configured backup succeeded.",
 		Example: `  # Back up before a deployment, and keep the way back
   kubectl terdut backup shop --timeout 30m >restore.yaml
   kubectl apply -f shop.yaml
@@ -54,7 +53,7 @@ func (p *plugin) backup() *cobra.Command {
 
 func (p *plugin) takeBackup(ctx context.Context, live *liveApplication, usage database.Usage, timeout time.Duration) error {
 	request := backup.Request{
-		Client: live.client, App: client.ObjectKeyFromObject(live.app), Database: usage, Status: terminal.New(p.errOut),
+		Client: live.client, App: client.ObjectKeyFromObject(live.app), Database: usage, Status: p.messages(),
 		Interval: time.Second, Patience: time.Minute, Timeout: timeout,
 	}
 	ctx, stop := untilSignal(ctx)

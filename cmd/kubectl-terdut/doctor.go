@@ -13,9 +13,9 @@ import (
 func (p *plugin) doctor() *cobra.Command {
 	return &cobra.Command{
 		Use: "doctor", Args: noArguments("name a namespace with -n"),
-		Short: "Show which projects the cluster has, and look for common mistakes",
-		Long: "Show which project each feature needs, whether the cluster has it, and where to get it. Then look for common mistakes in\n" +
-			"a namespace and in the installation, and print for each the command that mends it or shows more. It also works before\n" +
+		Short: "Look for common mistakes, and show which projects the cluster has",
+		Long: "Look for common mistakes in a namespace and in the installation, and print for each the command that mends it or shows\n" +
+			"more. With -A, first show which project each feature needs, and whether the cluster has it. It also works before\n" +
 			"the operator is installed, and names what it could not check. Exit code 2: there are findings. Advice about resources that\n" +
 			"work goes to standard error, and does not change the exit code.",
 		Example: `  # Before the installation, or as the platform team
@@ -36,7 +36,7 @@ func (p *plugin) doctor() *cobra.Command {
 				return err
 			}
 			p.stopWaiting()
-			if !p.isForPrograms() {
+			if p.all && !p.isForPrograms() {
 				p.say("%s", report.Table())
 			}
 			if report.IsBlind {
@@ -45,6 +45,11 @@ func (p *plugin) doctor() *cobra.Command {
 			p.warn(report.Gaps...)
 			for _, advice := range report.Advice {
 				p.complain("advice: %s: %s\n  $ %s", advice.Resource, advice.Problem, advice.Command)
+			}
+			if p.isForPrograms() { // write completes the commands of a text
+				for i := range report.Findings {
+					report.Findings[i].Command = p.clusterFlags().AddTo(report.Findings[i].Command)
+				}
 			}
 			return p.print(report.Findings, len(report.Findings) > 0, func() { p.showFindings(report) })
 		},

@@ -80,7 +80,7 @@ func (p *plugin) manifests(objects []client.Object) error {
 		if err != nil {
 			return err
 		}
-		p.say("---\n%s", strings.TrimSpace(string(text)))
+		p.writeData("---\n" + strings.TrimSpace(string(text)) + "\n")
 	}
 	return nil
 }

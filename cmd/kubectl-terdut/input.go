@@ -40,7 +40,7 @@ func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manif
 func (p *plugin) printNotes(manifests []manifest.Manifest) {
 	for _, m := range manifests {
 		for _, note := range m.Notes() {
-			p.complain("note: %s: %s", m.Key(), note)
+			p.note(m.Key(), note)
 		}
 	}
 }

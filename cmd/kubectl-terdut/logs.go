@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/logs"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 func (p *plugin) logs() *cobra.Command {
@@ -31,7 +30,7 @@ func (p *plugin) logs() *cobra.Command {
 				return err
 			}
 			reader := &logs.Reader{
-				Client: live.client, Streams: live.streams, App: live.app, Options: options, Out: p.out, Status: terminal.New(p.errOut),
+				Client: live.client, Streams: live.streams, App: live.app, Options: options, Out: p.out, Status: p.messages(),
 			}
 			return reader.Print(cmd.Context())
 		},

@@ -21,6 +21,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for a kubeconfig with auth-provider
 	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -54,6 +55,9 @@ type plugin struct {
 	all         bool
 	output      string
 	waiting     *time.Timer
+	// remarks are the warnings and notes that were kept back while holdsRemarks was true.
+	remarks      []string
+	holdsRemarks bool
 	// api is the client, once there is one.
 	api client.Client
 }
@@ -209,19 +213,35 @@ func (p *plugin) stopWaiting() {
 // red marks what is broken, on a terminal.
 func (p *plugin) red(text string) string { return terminal.New(p.out).Paint(terminal.Red, text) }
 
+// clusterFlags returns the flags with which the user has chosen the cluster.
+func (p *plugin) clusterFlags() terminal.Flags {
+	return terminal.Flags{}.
+		With("kubeconfig", ptr.Deref(p.rules, clientcmd.ClientConfigLoadingRules{}).ExplicitPath).
+		With("context", p.overrides.CurrentContext).
+		With("cluster", p.overrides.Context.Cluster).
+		With("user", p.overrides.Context.AuthInfo)
+}
+
+// messages returns the standard error. The commands that it suggests reach the user's cluster.
+func (p *plugin) messages() *terminal.Output {
+	return terminal.New(p.errOut).WithFlags(p.clusterFlags())
+}
+
+// write writes to the standard output. In a text for people, the suggested commands reach the user's cluster.
 func (p *plugin) write(text string) {
+	if !p.isForPrograms() {
+		text = p.clusterFlags().AddTo(text)
+	}
+	p.writeData(text)
+}
+
+// writeData is write for a text with values of the user, in which a command is no suggestion.
+func (p *plugin) writeData(text string) {
 	_, _ = io.WriteString(p.out, terminal.New(p.out).Printable(text)) // a closed pipe ends the program
 }
 
 // say writes a line.
 func (p *plugin) say(format string, args ...any) { p.write(fmt.Sprintf(format+"\n", args...)) }
-
-// warn writes each text to the standard error.
-func (p *plugin) warn(warnings ...string) {
-	for _, text := range warnings {
-		p.complain("warning: %s", text)
-	}
-}
 
 // counted returns a number with its noun, such as "1 finding" or "2 findings".
 func counted(number int, noun string) string {
@@ -233,7 +253,7 @@ func counted(number int, noun string) string {
 
 // complain is say for the standard error.
 func (p *plugin) complain(format string, args ...any) {
-	terminal.New(p.errOut).Say(format, args...)
+	p.messages().Say(format, args...)
 }
 
 var (

@@ -124,5 +124,27 @@ func TestDoctorDoesNotHideWhatItCouldNotCheck(t *testing.T) {
 	c := clustertest.New(t).WithDefinitions().Put(readyShop)
 	c.Forbidden = []string{"Deployment", "Namespace"}
 	stdout, _, err := executeIn(t, c, "doctor")
-	NewWithT(t).Expect(stdout, err).To(HaveSuffix("\n0 findings, but not everything was checked: see the warnings\n"))
+	NewWithT(t).Expect(stdout, err).To(Equal("0 findings, but not everything was checked: see the warnings\n"))
+}
+
+func TestSuggestionsKeepTheContext(t *testing.T) {
+	g := NewWithT(t)
+	c := clustertest.New(t).WithDefinitions().Put(`{kind: Application, metadata: {namespace: payments, name: shop}, status: {conditions: [
+  {type: Ready, status: "False", reason: CrashLooping, message: "see kubectl -n payments logs shop, or kubectl terdut rollback shop"}]}}`)
+	c.Forbidden = []string{"Deployment", "Namespace"}
+	inDirectory(t, map[string]string{
+		"config": `{contexts: [{name: eu, context: {cluster: a}}], clusters: [{name: a, cluster: {server: "https://eu.invalid"}}]}`,
+		"a.yaml": shop + "  workload: {image: a, command: [sh, -c, kubectl get pods]}",
+	})
+	t.Setenv("KUBECONFIG", "config")
+	for args, want := range map[string]string{
+		"status shop":         "see kubectl --context=eu -n payments logs shop, or kubectl terdut --context=eu rollback shop",
+		"doctor":              "$ kubectl --context=eu -n payments logs -l",
+		"doctor -o json":      `"command": "kubectl --context=eu -n payments logs -l`,
+		"status shop -o json": "see kubectl -n payments logs shop",
+		"render -f a.yaml":    "- kubectl get pods\n",
+	} {
+		stdout, _, err := executeWith(t.Context(), c, "-n payments --context eu "+args)
+		g.Expect(stdout).To(ContainSubstring(want), "%s: %v", args, err)
+	}
 }

@@ -94,7 +94,7 @@ func (p *plugin) hasTerminal() bool { return terminal.Is(os.Stdin) && terminal.I
 
 // oneOff completes a command that starts a pod. run gets the arguments after --.
 func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Runner, []string) error) *cobra.Command {
-	runner := &oneoff.Runner{In: os.Stdin, Out: p.out, Err: p.errOut, Status: terminal.New(p.errOut)}
+	runner := &oneoff.Runner{In: os.Stdin, Out: p.out, Err: p.errOut, Status: p.messages()}
 	cmd.Flags().DurationVar(&runner.Limit, "timeout", time.Hour, "time after which the command is stopped")
 	cmd.Flags().DurationVar(&runner.StartLimit, "start-timeout", 5*time.Minute, "time to wait for the pod to start")
 	cmd.ValidArgsFunction = p.completeApplication

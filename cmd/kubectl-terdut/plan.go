@@ -33,6 +33,7 @@ func (p *plugin) plan() *cobra.Command {
   # In CI: fail for lost data, and for warnings about the manifest
   kubectl terdut plan -k overlays/production --strict`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			defer p.holdRemarks()()
 			manifests, err := p.read(cmd.Context(), in, p.namespaceOrDefault())
 			if err != nil {
 				return err
@@ -42,7 +43,8 @@ func (p *plugin) plan() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return p.print(changes, plan.Destroys(changes), func() { p.write(plan.Text(changes, p.red)) })
+			text := plan.Text(changes, p.red, p.clusterFlags().AddTo)
+			return p.print(changes, plan.Destroys(changes), func() { p.writeData(text) })
 		},
 	}
 	in.addFlags(cmd.Flags())
@@ -130,7 +132,7 @@ func planOne(
 	all, err := children(ctx, cluster, flags, stored, m.Unstructured)
 	change.Unseen = cluster.TakeUnseen()
 	if flags == nil {
-		change.Unseen = append(change.Unseen, "the flags of the operator")
+		change.Unseen = append(change.Unseen, plan.OperatorFlags)
 	}
 	change.SetChildren(all)
 	return change, err

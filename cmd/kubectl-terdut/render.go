@@ -41,6 +41,7 @@ func (p *plugin) render() *cobra.Command {
   # In CI: check a kustomization, and fail for warnings too
   kubectl terdut render -k overlays/production --strict >/dev/null`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			defer p.holdRemarks()()
 			if err := flags.validate(); err != nil {
 				return err
 			}
@@ -122,7 +123,7 @@ func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []man
 				return nil, errors.New(plan.Describe(m.GetNamespace(), &child))
 			}
 			for _, text := range child.Notes {
-				p.complain("note: %s: %s", resource.Key(child.Kind, m.GetNamespace(), child.Name), text)
+				p.note(resource.Key(child.Kind, m.GetNamespace(), child.Name), text)
 			}
 			// Both depend on the cluster.
 			child.Object.SetOwnerReferences(nil)
@@ -160,7 +161,10 @@ func children(ctx context.Context, cluster *preview.Cluster, flags *settings, st
 		if err != nil {
 			return nil, err
 		}
-		return server.Preview(ctx, cluster, cmp.Or(flags, &settings{gateway: "unknown/unknown"}).gateway, before, after)
+		if flags == nil {
+			return server.PreviewWithoutSettings(ctx, cluster, before, after)
+		}
+		return server.Preview(ctx, cluster, flags.gateway, before, after)
 	}
 	switch before, after, err := decodeBoth[steward.Application](stored, desired); {
 	case err != nil:

@@ -7,7 +7,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/restart"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
 func (p *plugin) restart() *cobra.Command {
@@ -35,7 +34,7 @@ func (p *plugin) restart() *cobra.Command {
 			}
 			ctx, stop := untilSignal(cmd.Context())
 			defer stop()
-			if err = restart.Await(ctx, live.client, live.app, timeout, terminal.New(p.errOut)); err != nil {
+			if err = restart.Await(ctx, live.client, live.app, timeout, p.messages()); err != nil {
 				return err
 			}
 			p.say("all new pods of %s are ready", live.app.Name)

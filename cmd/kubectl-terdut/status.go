@@ -158,7 +158,7 @@ func (p *plugin) formatStatus(report *status.Report, now time.Time) (string, err
 
 // waiter returns a Waiter that shows its progress on the standard error, and the function that erases that.
 func (p *plugin) waiter(c client.Client, timeout time.Duration) (status.Waiter, func()) {
-	line := terminal.New(p.errOut)
+	line := p.messages()
 	progress := func(text string) {
 		p.stopWaiting()
 		line.Progress("%s", text)

@@ -6,7 +6,6 @@ import (
 	"github.com/spf13/cobra"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/testalert"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 )
@@ -51,14 +50,14 @@ func (p *plugin) testAlert() *cobra.Command {
 			ctx, stop := untilSignal(cmd.Context())
 			defer stop()
 			if live.app.Spec.OnCall.TeamRef.Name == "" {
-				if err = testalert.AwaitRule(ctx, live.client, live.app, begin, timeout, terminal.New(p.errOut)); err != nil {
+				if err = testalert.AwaitRule(ctx, live.client, live.app, begin, timeout, p.messages()); err != nil {
 					return err
 				}
 				p.say("The operator has written its rule. This command cannot see the delivery: look at your pager within 3 minutes.\n"+
 					"If it is silent, ask the platform team where Alertmanager routes namespace=%s, severity=critical.", live.app.Namespace)
 				return nil
 			}
-			outcome, err := testalert.Await(ctx, live.client, live.app, begin, timeout, terminal.New(p.errOut))
+			outcome, err := testalert.Await(ctx, live.client, live.app, begin, timeout, p.messages())
 			if err != nil {
 				return err
 			}

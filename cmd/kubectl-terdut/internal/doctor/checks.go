@@ -40,7 +40,6 @@ var commands = map[string]string{
 	v1alpha1.ReasonWaitingForTeam:   "kubectl -n NS edit KIND NAME   # spec.teamRef" + orManifest,
 	v1alpha1.ReasonWaitingForRule:   "kubectl -n NS get tesc",
 	v1alpha1.ReasonUserNotFound:     editLevels,
-	v1alpha1.ReasonNobodyToPage:     "kubectl -n NS get tesc",
 	v1alpha1.ReasonSecretNotFound:   "kubectl -n NS get secrets",
 	v1alpha1.ReasonSecretKeyMissing: "kubectl -n NS describe secrets",
 	v1alpha1.ReasonImagePullFailed:  "kubectl -n NS events --types=Warning",

@@ -40,6 +40,7 @@ func TestReported(t *testing.T) {
 		"Progressing":    "",
 		"WaitingForTeam": "",
 		"WaitingForRule": "kubectl -n payments get tesc",
+		"NobodyToPage":   "kubectl -n payments describe tesc rule",
 		"SomethingNew":   "kubectl -n payments describe tesc rule",
 	} {
 		r := &resource.Resource{Kind: "TerdutEscalationRule", Namespace: "payments", Name: "rule", Object: clustertest.Parse(t, "{metadata: {namespace: payments}, spec: {teamRef: {name: payments}}}")}

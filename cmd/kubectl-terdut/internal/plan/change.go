@@ -36,6 +36,9 @@ type Change struct {
 	own preview.Change
 }
 
+// OperatorFlags is the entry of [Change.Unseen] for the settings of the site.
+const OperatorFlags = "the flags of the operator"
+
 // skipped is the action for an object that is no resource of the operator.
 const skipped preview.Action = "skipped"
 

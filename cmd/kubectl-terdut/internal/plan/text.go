@@ -41,14 +41,16 @@ var wordings = []wording{
 	{skipped, "skip", "not looked at", ""},
 }
 
-// Text returns a plan for people. Its last line has the counts. red marks the loss of data.
-func Text(changes []Change, red func(string) string) string {
+// Text returns a plan for people. Its last line has the counts. red marks the loss of data, and complete completes
+// the commands that rows suggest.
+func Text(changes []Change, red, complete func(string) string) string {
 	if len(changes) == 0 {
 		return "nothing changes\n"
 	}
 	var out strings.Builder
 	counts := map[preview.Action]int{}
 	unseen := sets.New[string]()
+	hasGuess := false
 	for i := range changes {
 		c := &changes[i]
 		out.WriteString(c.Resource + "\n")
@@ -56,11 +58,16 @@ func Text(changes []Change, red func(string) string) string {
 			fmt.Fprintf(&out, "  %s: %s\n", f.Field, transition(f.Before, f.After))
 		}
 		rows := slices.Concat([]preview.Change{c.own}, c.Children)
-		out.WriteString(table(rows, red) + "\n")
+		out.WriteString(complete(table(rows, red)) + "\n")
 		for _, row := range rows {
 			counts[row.Action]++
+			hasGuess = hasGuess || len(row.Assumes) > 0
 		}
 		unseen.Insert(c.Unseen...)
+	}
+	unseen.Delete(OperatorFlags) // each row that depends on them says so
+	if hasGuess {
+		out.WriteString("Could not read the settings of the site. The platform team knows whether the assumptions above hold.\n")
 	}
 	if len(unseen) > 0 {
 		fmt.Fprintf(&out, "Could not read, and assumed to be as the spec expects: %s\n", strings.Join(sets.List(unseen), ", "))
@@ -104,6 +111,9 @@ func table(rows []preview.Change, red func(string) string) string {
 			parts = append(parts, red("its data is destroyed"))
 		}
 		parts = append(parts, waitsFor.ReplaceAllString(strings.Join(strings.Fields(details(row)), " "), "for "))
+		if len(row.Assumes) > 0 {
+			parts = append(parts, "assumes that "+strings.Join(row.Assumes, ", and that "))
+		}
 		parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
 		_, _ = fmt.Fprintf(w, "  %s\t%s\t%s\t%s\n", words.verb, row.Kind, row.Name, strings.Join(parts, "; ")) // a Builder does not fail
 	}

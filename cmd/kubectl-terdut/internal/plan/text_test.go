@@ -57,7 +57,7 @@ func TestText(t *testing.T) {
 	other := Skip(clustertest.Parse(t, "{kind: Namespace, metadata: {name: payments}}"))
 	red := func(text string) string { return "<" + text + ">" }
 
-	g.Expect(Text([]Change{app, team, other}, red)).To(Equal(`Application payments/shop
+	g.Expect(Text([]Change{app, team, other}, red, strings.Clone)).To(Equal(`Application payments/shop
   spec.workload.image: a -> b
   change   Application  shop
   run      Job          shop-migration  the migration
@@ -75,7 +75,26 @@ Namespace payments
 Could not read, and assumed to be as the spec expects: Secret
 Plan: 1 to create, 2 to change, 1 to run, 1 to restart, 1 to delete, 1 waiting, 1 not looked at. <DATA IS DESTROYED.>
 `))
-	g.Expect(Text(nil, red)).To(Equal("nothing changes\n"))
+	g.Expect(Text(nil, red, strings.Clone)).To(Equal("nothing changes\n"))
 	g.Expect(team.Effects).To(ConsistOf("is created"), "programs read the effects")
 	g.Expect(app.Effects).To(ContainElement("Deployment payments/shop is restarted after the migration"))
+}
+
+func TestFooterOnlyWithAGuess(t *testing.T) {
+	text := func(children ...preview.Change) string {
+		app := Compare(nil, clustertest.Parse(t, "{kind: Application, metadata: {namespace: payments, name: shop}}"))
+		app.Unseen = []string{OperatorFlags}
+		app.SetChildren(children)
+		return Text([]Change{app}, strings.Clone, strings.Clone)
+	}
+	g := NewWithT(t)
+	g.Expect(text()).To(Equal("Application payments/shop\n  create  Application  shop\n\nPlan: 1 to create.\n"))
+	guessed := preview.Change{Kind: "ScheduledBackup", Name: "shop-db", Action: preview.Created, Assumes: []string{"there is a store"}}
+	g.Expect(text(guessed)).To(Equal(`Application payments/shop
+  create  Application      shop
+  create  ScheduledBackup  shop-db  assumes that there is a store
+
+Could not read the settings of the site. The platform team knows whether the assumptions above hold.
+Plan: 2 to create.
+`))
 }

@@ -39,6 +39,7 @@ type Output struct {
 	// width returns the number of columns. It is nil unless w is a terminal that knows escape sequences.
 	width  func() int
 	colour bool
+	flags  Flags
 
 	mu sync.Mutex
 	// progress is the last text of Progress, or "" after Clear.
@@ -58,6 +59,12 @@ func New(w io.Writer) *Output {
 		return defaultWidth
 	}
 	return &Output{w: w, width: width, colour: os.Getenv("NO_COLOR") == ""}
+}
+
+// WithFlags has Say and Progress add flags to the commands that they suggest. It returns its receiver.
+func (o *Output) WithFlags(flags Flags) *Output {
+	o.flags = flags
+	return o
 }
 
 // Is reports whether a reader or writer is a terminal.
@@ -103,7 +110,7 @@ func (o *Output) Printable(text string) string {
 // Progress says what a command waits for. Call it at each poll: a terminal shows one line with a spinner, and a pipe gets
 // a line only when the text changes.
 func (o *Output) Progress(format string, args ...any) {
-	text := o.Printable(strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " "))
+	text := o.Printable(o.flags.AddTo(strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ")))
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	switch {
@@ -122,7 +129,7 @@ func (o *Output) Say(format string, args ...any) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.clear()
-	_, _ = fmt.Fprintln(o.w, o.Printable(fmt.Sprintf(format, args...)))
+	_, _ = fmt.Fprintln(o.w, o.Printable(o.flags.AddTo(fmt.Sprintf(format, args...))))
 }
 
 // Clear erases the line of progress. Call it before anything else writes to the terminal.

@@ -1,0 +1,22 @@
+package main
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+)
+
+func TestServerMarksTheDefaultGatewayAsAGuess(t *testing.T) {
+	for listener, want := range map[string][]string{
+		"https":              {"the site has a default Gateway"},
+		"infra/public/https": nil,
+	} {
+		server := clustertest.Parse(t, `{kind: TerdutServer, metadata: {namespace: oncall, name: terdut}, spec: {
+  database: {dsn: "postgres://db/terdut"}, networking: {hostname: a.example.com, gatewayListener: `+listener+`}}}`)
+		all, err := children(t.Context(), preview.NewCluster(nil, previewScheme(), nil), nil, nil, server)
+		NewWithT(t).Expect(all, err).To(ContainElement(And(HaveField("Kind", "HTTPRoute"), HaveField("Assumes", Equal(want)))), listener)
+	}
+}

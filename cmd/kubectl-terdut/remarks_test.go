@@ -1,0 +1,36 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestRemarksComeLast(t *testing.T) {
+	inDirectory(t, map[string]string{"shop.yaml": shop + `  cache:
+  database: {}
+  workload: {image: a, args: [serve, $HOST], env: [{name: DATABASE_URL, value: "postgres://old.example.com/shop"}]}
+`})
+	var screen strings.Builder
+	cmd := (&plugin{out: &screen, errOut: &screen}).command()
+	cmd.SetArgs([]string{"render", "-f", "shop.yaml"})
+	g := NewWithT(t)
+	g.Expect(cmd.Execute()).To(Succeed())
+	lines := strings.Split(strings.TrimSpace(screen.String()), "\n")
+	g.Expect(lines[0]).To(Equal("---"))
+	g.Expect(lines[len(lines)-4:]).To(HaveExactElements(
+		HavePrefix("warning: shop.yaml:7: Application shop: spec.cache has nothing under it"),
+		Equal("note: Cluster default/shop-db: it starts empty"),
+		HavePrefix("note: Deployment default/shop: spec.workload.env[DATABASE_URL] has a fixed address"),
+		HavePrefix("note: Application default/shop: spec.workload.args has $HOST"),
+	))
+}
+
+func TestFixedURLPassesStrict(t *testing.T) {
+	const spec = "  database: {}\n  workload: {image: a, env: [{name: DATABASE_URL, value: 'postgres://old.example.com/shop'}]}"
+	inDirectory(t, map[string]string{"shop.yaml": shop + spec})
+	_, stderr, err := execute("render --strict -f shop.yaml")
+	NewWithT(t).Expect(stderr, err).To(ContainSubstring("has a fixed address"))
+	NewWithT(t).Expect(strings.Count(stderr, "env[DATABASE_URL]")).To(Equal(1), stderr)
+}
