@@ -83,6 +83,7 @@ func TestRollbackAfterAFailedRollout(t *testing.T) {
 	r.change(`{workload: {image: "example.com/crashes:1"}}`, "CrashLooping")
 	r.change(`{rollout: {timeout: 1s}}`, "RolloutFailed")
 	columns, _, _ := shell(t, "kubectl get sapp -n "+r.Tenant)
+	r.Expect(columns).To(MatchRegexp(`WANTED-REVISION +RUNNING-REVISION +RUNNING-IMAGE +NEW-PODS +OLD-PODS`))
 	r.Expect(columns).To(MatchRegexp(`shop +False +RolloutFailed +standard +example.com/crashes:1 +\S+ +2 +1 +example.com/shop:1 +1 +2`))
 	r.Eventually(r.history).Should(Equal([]historyRow{
 		{Revision: 1, Image: "example.com/shop:1", Migration: "Succeeded", Running: true},
