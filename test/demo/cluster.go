@@ -17,6 +17,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
@@ -81,6 +82,9 @@ func (d *demo) start(ctx context.Context) error {
 	if err = d.startNode(filepath.Join(logs, "refserver")); err != nil {
 		return err
 	}
+	if err = during("register three nodes, and a store for backups", func() error { return d.createSite(ctx) }); err != nil {
+		return err
+	}
 	err = d.play(ctx, "create the rights of the operator, and of Bob",
 		"apply --server-side -f config/default/namespace.yaml",
 		"apply --server-side -k config/rbac",
@@ -105,6 +109,9 @@ func (d *demo) startPlane(ctx context.Context) (err error) {
 			"config/crd",
 			"test/integration/crds/tekton.dev_pipelineruns.yaml",
 			"test/integration/crds/postgresql.cnpg.io_clusters.yaml",
+			"test/integration/crds/postgresql.cnpg.io_backups.yaml",
+			"test/integration/crds/postgresql.cnpg.io_scheduledbackups.yaml",
+			"test/integration/crds/barmancloud.cnpg.io_objectstores.yaml",
 			"test/integration/crds/monitoring.coreos.com_alertmanagerconfigs.yaml",
 			"test/integration/crds/monitoring.coreos.com_prometheusrules.yaml",
 			"test/integration/crds/monitoring.coreos.com_servicemonitors.yaml",
@@ -134,6 +141,7 @@ func (d *demo) startOperator() error {
 	}
 	err = controllers.Register(context.Background(), mgr, controllers.Options{
 		Modules: []string{"terdut", "steward", "tend"}, Resync: resync, Proxy: d.network,
+		Site: site.Settings{BackupStore: backupStore},
 	})
 	if err != nil {
 		return err

@@ -70,7 +70,7 @@ func run(ctx context.Context, keep bool) error {
 		d.invite(ctx)
 	}
 	fmt.Println()
-	err = errors.Join(err, during("stop everything", d.stop), figures.Count("demo", "demo-steps", passed, len(steps)))
+	err = errors.Join(err, during("stop everything", d.stop), figures.CountSilently("demo", "demo-steps", passed, len(steps)))
 	if err == nil {
 		fmt.Println("\nWhat to do next")
 		say(next)

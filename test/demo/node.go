@@ -46,7 +46,7 @@ func (d *demo) startNode(server string) error {
 	if d.network, err = url.Parse(httptest.NewServer(node).URL); err != nil {
 		return err
 	}
-	if err = errors.Join(node.SetupWithManager(mgr), neighbours.CloudNativePG(mgr)); err != nil {
+	if err = errors.Join(node.SetupWithManager(mgr), neighbours.CloudNativePG(mgr), completeBackups(mgr)); err != nil {
 		return fmt.Errorf("set up the node: %w", err)
 	}
 	return during("no kubelet and no CloudNativePG run here: start their stand-ins", func() error { return d.manage(mgr) })

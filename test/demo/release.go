@@ -5,11 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 )
 
 // brokenImage is the image of config/samples/failed-release. Its program exits at once.
 const brokenImage = "ghcr.io/org/payments-api:v1.1.0"
+
+// problem matches a warning, and a part that is not ready.
+var problem = regexp.MustCompile(`warning|False|Unknown`)
 
 // release deploys the README's Application, then a release that crashes, and rolls that back. The README shows an excerpt.
 func (d *demo) release(ctx context.Context) error {
@@ -17,16 +21,21 @@ func (d *demo) release(ctx context.Context) error {
 	for _, line := range []struct {
 		command  string
 		exitCode int
+		// isHealthy is true if the output must show no problem.
+		isHealthy bool
 		// then is what happens afterwards, outside of the transcript.
 		then func() error
 	}{
-		{command: "apply -k config/samples/application"},
-		{command: "terdut status payments-api --wait"},
+		{command: "apply -k config/samples/application", then: func() error { return d.awaitBackup(ctx) }},
+		{command: "terdut status payments-api --wait", isHealthy: true},
 		{command: "apply -k config/samples/failed-release"},
 		{command: "terdut status payments-api --wait", exitCode: 1},
 		{command: "terdut rollback payments-api", then: func() error { return d.awaitRollback(ctx) }},
 	} {
 		answer, err := d.show(ctx, line.command, line.exitCode)
+		if err == nil && line.isHealthy && problem.MatchString(answer) {
+			err = errors.New("the status of a healthy service shows a problem")
+		}
 		if err == nil && line.then != nil {
 			err = line.then()
 		}
@@ -43,6 +52,11 @@ func (d *demo) release(ctx context.Context) error {
 		return err
 	}
 	return checkExcerpt(string(readme), transcript.String())
+}
+
+// awaitBackup waits for the first backup, which Ready does not wait for.
+func (d *demo) awaitBackup(ctx context.Context) error {
+	return d.play(ctx, "the database starts, and gets its first backup", "wait sapp payments-api --for=condition=BackupReady")
 }
 
 // awaitRollback waits until the Deployment has only pods of the first release.

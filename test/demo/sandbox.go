@@ -86,7 +86,7 @@ func (d *demo) startGitea(ctx context.Context) (err error) {
 	}
 	_, err = d.kubectl(ctx, fmt.Sprintf(`patch appclass sandbox --type=merge -p={"spec":{`+
 		`"build":{"namespace":"platform-oncall","pipelines":["build-app"]},`+
-		`"git":{"url":%q,"repository":%q,"namespace":"payments","approverGroup":%q,"tokenSecretRef":{"namespace":"platform-oncall","name":"gitea"}}}}`,
+		`"git":{"url":%q,"repository":%q,"approverGroup":%q,"tokenSecretRef":{"namespace":"platform-oncall","name":"gitea"}}}}`,
 		d.forge.URL, repository, gitea.Team))
 	return err
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -85,8 +86,9 @@ func (d *demo) command(ctx context.Context, command string) *exec.Cmd {
 		words = append(words, "--timeout="+patience.String())
 	}
 	if words[0] == "terdut" {
-		words = append(words, "--kubeconfig="+d.plane.AdminKubeconfig())
-		return exec.CommandContext(ctx, filepath.Join(logs, "kubectl-terdut"), words[1:]...)
+		plugin := exec.CommandContext(ctx, filepath.Join(logs, "kubectl-terdut"), words[1:]...)
+		plugin.Env = append(os.Environ(), "KUBECONFIG="+d.plane.AdminKubeconfig()) // it would repeat a flag in its suggestions
+		return plugin
 	}
 	return d.plane.Kubectl(ctx, words...)
 }

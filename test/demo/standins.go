@@ -2,8 +2,64 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 )
+
+// backupStore is the name of the ObjectStore in each namespace with backups. No bucket is behind it.
+const backupStore = "backups"
+
+const (
+	// nodes give each instance of a database a node of its own. The operator only counts them.
+	nodes = `
+{apiVersion: v1, kind: Node, metadata: {name: node-a}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: node-b}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: node-c}}
+`
+	objectStore = `
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata: {name: %s, namespace: %s}
+spec:
+  configuration: {destinationPath: "s3://backups/"}
+`
+)
+
+// createSite creates what a healthy service needs from its platform.
+func (d *demo) createSite(ctx context.Context) error {
+	if err := d.create(ctx, nodes); err != nil {
+		return err
+	}
+	return d.createBackupStore(ctx, "default")
+}
+
+func (d *demo) createBackupStore(ctx context.Context, namespace string) error {
+	return d.create(ctx, fmt.Sprintf(objectStore, backupStore, namespace))
+}
+
+// create creates the objects of a manifest.
+func (d *demo) create(ctx context.Context, manifest string) error {
+	command := d.command(ctx, "create -f -")
+	command.Stdin = strings.NewReader("---" + manifest) // without it, kubectl takes a text that begins with { for JSON
+	_, err := output(command)
+	return err
+}
+
+// completeBackups stands in for the backup plugin of CloudNativePG: each Backup succeeds at once.
+func completeBackups(mgr ctrl.Manager) error {
+	return neighbours.Operate(mgr, cnpg.APIVersion, "Backup", func(backup *metav1.PartialObjectMetadata) (any, []client.Object) {
+		return cnpg.Completed(backup.CreationTimestamp.Time), nil
+	})
+}
 
 // pipelineRun is a run of the platform's pipeline for Bob's idea, and pipelineResult is what Tekton reports of it.
 const (
@@ -33,9 +89,7 @@ status:
 // standInForTekton reports a successful build.
 func (d *demo) standInForTekton(ctx context.Context) error {
 	return during("Tekton does not run here: the demo writes its report of a build", func() error {
-		create := d.command(ctx, "create -f -")
-		create.Stdin = strings.NewReader(pipelineRun)
-		if _, err := output(create); err != nil {
+		if err := d.create(ctx, pipelineRun); err != nil {
 			return err
 		}
 		patch := d.command(ctx, "patch pipelinerun payments-api-1 -n platform-oncall --subresource=status --type=merge")

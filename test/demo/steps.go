@@ -39,6 +39,9 @@ func (d *demo) key(ctx context.Context, namespace, secret string) (string, error
 }
 
 func (d *demo) produce(ctx context.Context) error {
+	if err := d.createBackupStore(ctx, "payments"); err != nil {
+		return err
+	}
 	if err := d.run(ctx, "apply --server-side -n payments -f "+d.manifest); err != nil {
 		return err
 	}

@@ -16,6 +16,11 @@ func Count(suite, name string, passed, total int) error {
 	return Value(suite, name, fmt.Sprintf("%d/%d", passed, total), "")
 }
 
+// CountSilently is Count for a program whose output is for people: it writes only the file.
+func CountSilently(suite, name string, passed, total int) error {
+	return save(suite, name, fmt.Sprintf("FIGURE %s %d/%d", name, passed, total))
+}
+
 // Value publishes a value. The unit may be empty.
 func Value(suite, name string, value any, unit string) error {
 	if number, ok := value.(float64); ok {
@@ -23,6 +28,10 @@ func Value(suite, name string, value any, unit string) error {
 	}
 	line := strings.TrimSpace(fmt.Sprintf("FIGURE %s %v %s", name, value, unit))
 	fmt.Println(line)
+	return save(suite, name, line)
+}
+
+func save(suite, name, line string) error {
 	dir := filepath.Join(Root(), ".figures")
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
