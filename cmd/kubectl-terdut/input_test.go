@@ -215,7 +215,8 @@ func TestNotes(t *testing.T) {
 		{"workload: {image: a, command: [node, -e], args: [new Server()]}\n  migration: {command: [a], args: [--name=a b]}", ""},
 		{"workload: {image: a, generate: [{name: KEY}], env: [{name: KEY, value: 'base64:$(KEY)'}]}", ""},
 		{
-			"database: {}\n  workload: {image: a, env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: jdbc-uri}}}]}",
+			"database: {}\n  workload: {image: a, env: " +
+				"[{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: jdbc-uri}}}]}",
 			"",
 		},
 		{"workload: {image: a, args: [$(APP_NAME), $$HOME, $host, a b]}", ""},

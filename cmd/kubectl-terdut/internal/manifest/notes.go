@@ -143,7 +143,8 @@ func argumentNotes(field string, command, args []string) []string {
 	if !hasSpace || followsOption || hasOption {
 		return nil
 	}
-	return []string{field + " has spaces in its first item, which stays one argument: write each word as an item, as in [bundle, exec, puma]"}
+	return []string{field + " has spaces in its first item, which stays one argument: " +
+		"write each word as an item, as in [bundle, exec, puma]"}
 }
 
 // variableNotes returns a note for each variable that only a shell would expand. advice is a format for its name.
