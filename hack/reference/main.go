@@ -26,6 +26,7 @@ const introduction = `# Field reference
 
 Each page lists the fields of a kind, with their defaults, limits and rules. ` + "`kubectl explain`" + ` shows the same
 descriptions, and also expands the types of Kubernetes. The patterns of strings are only in the [definitions](../../config/crd).
+An editor completes and checks each kind with its [JSON schema](../../config/schemas), which each release also has.
 
 | Kind | API version | Short name |
 |---|---|---|

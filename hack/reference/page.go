@@ -58,7 +58,7 @@ func (w *writer) section(s section) {
 	}
 	w.printf("\n%s %s\n\n| Field | Type | Description |\n|---|---|---|\n", level, s.path)
 	known := len(w.sections)
-	for _, name := range slices.Sorted(maps.Keys(s.schema.Properties)) {
+	for _, name := range fieldNames(&s.schema) {
 		field := section{path: s.path + "." + name, schema: s.schema.Properties[name], goType: fieldType(s.goType, name)}
 		kind := w.typeOf(field)
 		if slices.Contains(s.schema.Required, name) {
@@ -70,6 +70,16 @@ func (w *writer) section(s section) {
 	for _, below := range w.sections[known:] {
 		w.section(below)
 	}
+}
+
+// fieldNames returns the fields of an object in alphabetical order, but workload first. A shared block is described
+// where it first occurs, and readers look for ports and health checks under the workload.
+func fieldNames(schema *props) []string {
+	names := slices.Sorted(maps.Keys(schema.Properties))
+	if i := slices.Index(names, "workload"); i > 0 {
+		return slices.Concat(names[i:i+1], names[:i], names[i+1:])
+	}
+	return names
 }
 
 func (w *writer) rules(rules apiextensionsv1.ValidationRules) {

@@ -2,12 +2,15 @@ package main
 
 import (
 	"reflect"
+	"regexp"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 const thingDefinition = `
@@ -56,4 +59,16 @@ func TestPage(t *testing.T) {
 		g.Expect(got).To(ContainSubstring(want))
 	}
 	g.Expect(got).NotTo(MatchRegexp(`# spec\.(env|second)`))
+}
+
+func TestPageBeginsWithTheWorkload(t *testing.T) {
+	g := NewWithT(t)
+	definition, err := readDefinition("../../config/crd/platform.steward.sh_applications.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	got := page(definition, reflect.TypeFor[steward.Application]())
+	g.Expect(got).To(ContainSubstring("## spec\n\n| Field | Type | Description |\n|---|---|---|\n| `workload` |"))
+	headings := regexp.MustCompile(`(?m)^##+ .*`).FindAllString(got, -1)
+	g.Expect(headings[:2]).To(Equal([]string{"## spec", "## spec.workload"}))
+	g.Expect(headings).To(ContainElements("### spec.workload.healthCheck", "### spec.workload.ports", "### spec.workload.sidecars"))
+	g.Expect(headings).NotTo(ContainElement(MatchRegexp(`spec\.(jobs|migration|workers)\.`)))
 }
