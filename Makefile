@@ -89,6 +89,8 @@ generate: ## Regenerate everything that is generated, and tidy the modules.
 	sed -i '/controller-gen.kubebuilder.io/i\    argocd.argoproj.io/sync-options: Prune=false' config/crd/*_*.yaml
 	sed -i 's/newTag: .*/newTag: $(VERSION)/' config/manager/kustomization.yaml
 	@$(MAKE) --no-print-directory chart
+	rm -rf config/schemas
+	go run ./hack/schemas config/crd config/schemas
 	$(TOOL) oapi-codegen -config terdutapi/cfg.yaml openapi/terdut.yaml
 	{ grep -l '^<!-- Generated' docs/reference/*.md || true; } | xargs rm -f
 	go run ./hack/reference config/crd docs/reference
@@ -118,11 +120,12 @@ lint: ## Check the rules of CONTRIBUTING.md that a machine can check.
 	$(LINT) run ./...
 
 .PHONY: docs
-docs: ## Build a site of the documentation in bin/site, and check it in Chromium.
+docs: ## Build a site of the documentation in bin/site, and check it in Chromium. Check config/schemas as an editor does.
 	@rm -f .figures/docs*
 	@for tool in node npm chromium; do command -v $$tool >/dev/null || \
 		{ echo "make docs needs Node.js 20 or later, npm and Chromium: there is no $$tool in PATH"; exit 1; }; done
 	cd hack/site && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --ignore-scripts --no-audit --no-fund; }
+	cd hack/site && node --test --test-timeout=300000 editor.test.mjs
 	cd hack/site && node pages.mjs && npx vitepress build
 	@mkdir -p .figures
 	cd hack/site && CHROMIUM=$$(command -v chromium) node test.mjs | tee ../../.figures/docs

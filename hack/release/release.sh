@@ -17,6 +17,9 @@ notes=$(awk -v heading="## ${version#v}" '/^## / { inside = $0 == heading; next 
 
 hack/release/chart.sh "$version"
 
+# The schemas for editors.
+cp config/schemas/*.schema.json "$out"
+
 # The plugin for kubectl, and its manifest for krew.
 cat >"$out/terdut.yaml" <<END
 apiVersion: krew.googlecontainertools.github.com/v1alpha2
