@@ -195,7 +195,7 @@ type ScalingMetric struct {
 // Route is an HTTPRoute or an Ingress to the first port of the workload. Without gateway, listener and
 // ingressClass, the operator's configuration chooses the kind of a new route.
 type Route struct {
-	// hostnames that are routed.
+	// hostnames that are routed, such as shop.example.com or *.example.com.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=253
@@ -228,14 +228,14 @@ type Route struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	Listener string `json:"listener,omitempty"`
-	// ingressClass makes the route an Ingress of this class, in place of an HTTPRoute. Default: the one that the
-	// operator is configured with, if it has no Gateway.
+	// ingressClass makes the route an Ingress of this class, such as traefik, in place of an HTTPRoute. Default: the
+	// one that the operator is configured with, if it has no Gateway.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	IngressClass string `json:"ingressClass,omitempty"`
-	// certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, or none.
-	// Default: the one that the operator is configured with. A Gateway has certificates of its own.
+	// certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, such as letsencrypt, or
+	// none. Default: the one that the operator is configured with. A Gateway has certificates of its own.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
@@ -304,24 +304,25 @@ type Metrics struct {
 	// +kubebuilder:validation:Type=""
 	// +kubebuilder:validation:MaxLength=15
 	Port string `json:"port,omitempty"`
-	// path of the metrics. Default /metrics.
+	// path of the metrics, such as /actuator/prometheus. Default /metrics.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/`
 	Path string `json:"path,omitempty"`
-	// requestCounter is the metric that counts requests. Default: those of common libraries. Here and in
-	// the next two fields, a name with dots also matches its spelling with underscores.
+	// requestCounter is the metric that counts requests, such as http_requests_total. Default: those of common
+	// libraries. Here and in the next two fields, a name with dots also matches its spelling with underscores.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:.]*$`
 	RequestCounter string `json:"requestCounter,omitempty"`
-	// statusLabel is the label of requestCounter with the HTTP status, such as 503 or 5xx. Default code.
+	// statusLabel is the label of requestCounter, such as status, whose value is the HTTP status: 503 or 5xx. Default
+	// code.
 	// +optional
 	// +kubebuilder:validation:MaxLength=100
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z_][a-zA-Z0-9_.]*$`
 	StatusLabel string `json:"statusLabel,omitempty"`
-	// durationHistogram is the histogram of the durations of requests, in seconds. Default: those
-	// of common libraries.
+	// durationHistogram is the histogram of the durations of requests, in seconds, such as
+	// http_request_duration_seconds. Default: those of common libraries.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z_:][a-zA-Z0-9_:.]*$`

@@ -106,7 +106,8 @@ const (
 	AntiAffinityPreferred AntiAffinity = "Preferred"
 )
 
-// LogicalDatabaseName is the name of a database within PostgreSQL: lower-case letters, digits and underscores.
+// LogicalDatabaseName is the name of a database within PostgreSQL, such as job_queue: lower-case letters, digits
+// and underscores.
 //
 // +kubebuilder:validation:MaxLength=40
 // +kubebuilder:validation:Pattern=`^[a-z]([a-z0-9_]*[a-z0-9])?$`
@@ -122,7 +123,8 @@ type Extension string
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.backup) || !has(self.time)",message="backup and time each say where the restore ends: remove one"
 type Restore struct {
-	// archive is a folder of the store, as status.database.archive names it.
+	// archive is a folder of the store, as status.database.archive names it, such as
+	// payments.shop-db-20261203t091200-17.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9][-A-Za-z0-9_.]*$`
 	Archive string `json:"archive"`
@@ -131,8 +133,8 @@ type Restore struct {
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}T[0-9:.]{8,}(Z|[-+][0-9:]{5})$') && timestamp(self) > timestamp('2000-01-01T00:00:00Z')",message="time has a date, a time and a zone, such as \"2026-12-20T10:00:00Z\""
 	Time string `json:"time,omitempty"`
-	// backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
-	// Unlike a time, it needs no later transaction in the archive.
+	// backup is the ID of a full backup, as kubectl terdut backup prints it, such as 20261220T100000. The restore ends
+	// where that has ended. Unlike a time, it needs no later transaction in the archive.
 	// +optional
 	// +kubebuilder:validation:MaxLength=15
 	// +kubebuilder:validation:Pattern=`^[0-9]{8}T[0-9]{6}$`
@@ -145,7 +147,8 @@ type Volume struct {
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
 	Storage string `json:"storage"`
-	// paths says where directories of the volume are mounted. A path can change; the key names the data.
+	// paths says where directories of the volume are mounted, such as {uploads: /app/uploads}. A path can change; the
+	// key names the data.
 	// +kubebuilder:validation:MinProperties=1
 	// +kubebuilder:validation:MaxProperties=16
 	// +kubebuilder:validation:XValidation:rule="self.all(k, k.matches('^[A-Za-z0-9][-A-Za-z0-9_.]{0,62}$') && self[k].startsWith('/') && self.exists_one(l, self[l] == self[k]))",message="each key is a name, and each value another absolute path, as in media: /app/media"

@@ -14,11 +14,11 @@ type Network struct {
 
 // NetworkPeer is an Application with all its processes.
 type NetworkPeer struct {
-	// application is its name. It need not exist.
+	// application is its name, such as checkout. It need not exist.
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
 	Application string `json:"application"`
-	// namespace that it is in. Default: that of this Application.
+	// namespace that it is in, such as payments. Default: that of this Application.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`

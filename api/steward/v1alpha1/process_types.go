@@ -7,7 +7,7 @@ import (
 // Process says how a migration, worker or job differs from the workload. It inherits everything
 // else but args, ports, healthCheck and sidecars.
 type Process struct {
-	// image replaces the image of the workload, and with it the command.
+	// image replaces the image of the workload, and with it the command. It is a name such as ghcr.io/org/app:v1.0.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^\S+$`
@@ -64,7 +64,7 @@ type Process struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
-	// priorityClassName replaces that of the workload.
+	// priorityClassName replaces that of the workload with a class such as low-priority.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
@@ -105,7 +105,7 @@ type Migration struct {
 //
 // +kubebuilder:validation:XValidation:rule="has(self.ports) && size(self.ports) > 0 || has(self.sidecars) && self.sidecars.exists(s, has(s.ports) && size(s.ports) > 0) || !has(self.path) && (!has(self.healthCheck) || has(self.healthCheck.port) || has(self.healthCheck.command))",message="path and healthCheck lead to the first port of the worker: add ports"
 type Worker struct {
-	// name of the worker.
+	// name of the worker, such as mail.
 	Name ProcessName `json:"name"`
 	// Process is what runs.
 	Process `json:",inline"`
@@ -141,7 +141,7 @@ type Worker struct {
 
 // Job is a command that runs on a schedule, never twice at the same time.
 type Job struct {
-	// name of the job.
+	// name of the job, such as clean-up.
 	Name ProcessName `json:"name"`
 	// Process is what runs.
 	Process `json:",inline"`

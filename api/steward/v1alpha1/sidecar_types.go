@@ -12,11 +12,11 @@ import (
 // Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
 // and scratch.
 type Sidecar struct {
-	// name of the container.
+	// name of the container, such as proxy.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// image of the container.
+	// image of the container, such as nginx:1.29.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^\S+$`
 	Image string `json:"image"`
@@ -70,7 +70,7 @@ type Sidecar struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.valueFrom)",message="a variable has value or valueFrom: remove one"
 type Variable struct {
-	// name of the variable.
+	// name of the variable, such as LOG_LEVEL.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[-._A-Za-z][-._A-Za-z0-9]*$`
 	Name string `json:"name"`
@@ -136,11 +136,11 @@ type Resources struct {
 
 // Scratch is a directory that is empty in each new pod.
 type Scratch struct {
-	// name of the directory.
+	// name of the directory, such as tmp.
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// path at which all containers of the pod have it.
+	// path at which all containers of the pod have it, such as /tmp.
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/[^:]+$`
 	Path string `json:"path"`

@@ -21,7 +21,8 @@ type VolumeBackup struct {
 
 // VolumeRestore names a snapshot of a volume in the backup store.
 type VolumeRestore struct {
-	// repository is a folder of the store, as status.volume.repository names it.
+	// repository is a folder of the store, as status.volume.repository names it, such as
+	// restic_payments.shop-data-20261203t091200-3fa9c1.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9][-A-Za-z0-9_.]*$`
 	Repository string `json:"repository"`

@@ -21,13 +21,13 @@ type Workload struct {
 	// +optional
 	// +kubebuilder:validation:Enum=RollingUpdate;Recreate
 	Strategy string `json:"strategy,omitempty"`
-	// command replaces the entrypoint of the image.
+	// command replaces the entrypoint of the image, such as [bundle, exec, puma].
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:MaxLength=32768
 	// +listType=atomic
 	Command []string `json:"command,omitempty"`
-	// args are the arguments of the command.
+	// args are the arguments of the command, such as [serve, --verbose].
 	// +optional
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=32768
@@ -132,7 +132,7 @@ type Workload struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Tolerations []corev1.Toleration `json:"tolerations,omitempty"`
-	// priorityClassName of the pods. Default: that of the cluster.
+	// priorityClassName of the pods, such as high-priority. Default: that of the cluster.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
@@ -146,7 +146,7 @@ type Workload struct {
 
 // GeneratedKey is an environment variable with random letters and digits.
 type GeneratedKey struct {
-	// name of the variable.
+	// name of the variable, such as SECRET_KEY.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[A-Za-z]([A-Za-z0-9_]*[A-Za-z0-9])?$`
 	Name string `json:"name"`
@@ -170,12 +170,12 @@ const KeyFormatHex KeyFormat = "hex"
 
 // Port is a port of the container and of the Service.
 type Port struct {
-	// name of the port.
+	// name of the port, such as http.
 	// +kubebuilder:validation:MaxLength=15
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	// +kubebuilder:validation:XValidation:rule="self.matches('[a-z]') && !self.contains('--') || oldSelf.hasValue()",optionalOldSelf=true,message="the name of a port has a letter and no '--': use a name such as http"
 	Name string `json:"name"`
-	// containerPort is its number.
+	// containerPort is its number, such as 8080.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	ContainerPort int32 `json:"containerPort"`
@@ -194,7 +194,7 @@ type Port struct {
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1",message="a health check has one of path, command and grpc"
 type HealthCheck struct {
-	// path of an HTTP request.
+	// path of an HTTP request, such as /healthz.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/`
@@ -214,7 +214,7 @@ type HealthCheck struct {
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port,omitempty"`
-	// host is the Host header, for a server that answers only to its own names. Default: the
+	// host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
 	// address of the pod.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

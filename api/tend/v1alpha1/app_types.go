@@ -125,7 +125,7 @@ type Purpose struct {
 
 // DataScope is a set of data, as the data gateway names it.
 type DataScope struct {
-	// name of the data.
+	// name of the data, such as invoices.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name"`

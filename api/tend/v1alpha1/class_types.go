@@ -41,12 +41,12 @@ type AppClassSpec struct {
 	// caps are the limits of a sandbox, and the highest that an App may ask for.
 	Caps ClassCaps `json:"caps"`
 	// extraCaps are further limits of each sandbox, by their names in a ResourceQuota, such as
-	// count/deployments.apps, limits.ephemeral-storage or requests.nvidia.com/gpu.
+	// {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=24
 	ExtraCaps map[string]Limit `json:"extraCaps,omitempty"`
-	// priorityClasses that pods may have; with an empty list, none. If the cluster has a default class,
-	// list it. Default: all.
+	// priorityClasses that pods may have, such as low-priority; with an empty list, none. If the cluster has a default
+	// class, list it. Default: all.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -58,8 +58,8 @@ type AppClassSpec struct {
 	// +optional
 	// +kubebuilder:validation:Enum=Limits;Requests
 	QuotaOn string `json:"quotaOn,omitempty"`
-	// domain under which sandboxes route, in which __APP__ stands for the name of the App. An admission
-	// policy of the chart refuses other host names. Default: any host name.
+	// domain under which sandboxes route, such as __APP__.apps.example.com, in which __APP__ stands for the name of the
+	// App. An admission policy of the chart refuses other host names. Default: any host name.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:Pattern=`^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
@@ -175,7 +175,7 @@ type Git struct {
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^https?://[^/]+`
 	URL string `json:"url"`
-	// repository as owner/name, or group/subgroup/name on GitLab.
+	// repository as owner/name, such as platform/apps, or group/subgroup/name on GitLab.
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:Pattern=`^[^/]+(/[^/]+)+$`
 	Repository string `json:"repository"`
@@ -206,8 +206,8 @@ type Git struct {
 
 // ProductionRules are the rules for what is promoted.
 type ProductionRules struct {
-	// registries from which an App may declare an image, each a host or a path below one. __APP__ stands
-	// for the name of the App. Default: only builds are promoted.
+	// registries from which an App may declare an image, each a host or a path below one, such as ghcr.io/org. __APP__
+	// stands for the name of the App. Default: only builds are promoted.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32

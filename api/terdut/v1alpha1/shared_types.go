@@ -22,12 +22,12 @@ type Grace string
 
 // SecretKeyRef names one key of a Secret in the namespace of the resource.
 type SecretKeyRef struct {
-	// name of the Secret. Empty: the reference is not set.
+	// name of the Secret, such as terdut-credentials. Empty: the reference is not set.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
 	Name string `json:"name,omitempty"`
-	// key inside the Secret. The field that has the reference documents the default.
+	// key inside the Secret, such as password. The field that has the reference documents the default.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]*$`
@@ -36,7 +36,7 @@ type SecretKeyRef struct {
 
 // LocalRef names an object in the namespace of the resource.
 type LocalRef struct {
-	// name of the object.
+	// name of the object, such as payments.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`

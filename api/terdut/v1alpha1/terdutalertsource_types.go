@@ -50,7 +50,7 @@ type TerdutAlertSourceSpec struct {
 	TeamRef LocalRef `json:"teamRef"`
 	// kind of software that sends the alerts. A change creates a new key.
 	Kind AlertSourceKind `json:"kind"`
-	// name of the integration, unique in its team. A change keeps the key.
+	// name of the integration, such as alertmanager, unique in its team. A change keeps the key.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
@@ -65,7 +65,7 @@ type TerdutAlertSourceSpec struct {
 	// without it. It may be removed after the adoption.
 	// +optional
 	ExistingKeySecretRef *LocalRef `json:"existingKeySecretRef,omitempty"`
-	// webhookSecretName is the Secret that url, key and internalURL are written to;
+	// webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;
 	// <name>-terdut-webhook when empty. A change moves them there and keeps the key.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253

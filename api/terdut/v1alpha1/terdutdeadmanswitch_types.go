@@ -37,7 +37,7 @@ type TerdutDeadmanSwitchSpec struct {
 	// teamRef names the TerdutTeam that is paged.
 	// A change creates the switch in the new team, and then deletes the old one.
 	TeamRef LocalRef `json:"teamRef"`
-	// name of the switch, unique in its team.
+	// name of the switch, such as prod-watchdog, unique in its team.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
@@ -51,7 +51,7 @@ type TerdutDeadmanSwitchSpec struct {
 	Matcher string `json:"matcher"`
 	// timeout is the time without a matching alert after which an incident opens.
 	Timeout Duration `json:"timeout"`
-	// severity of that incident.
+	// severity of that incident, such as critical.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9_-]+$`

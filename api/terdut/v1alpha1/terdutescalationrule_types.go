@@ -40,7 +40,7 @@ type TerdutEscalationRuleSpec struct {
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	RepeatCount int32 `json:"repeatCount"`
-	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic, such as payments-fallback, that is paged when nobody else can be reached.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[-_A-Za-z0-9]*$`

@@ -90,7 +90,7 @@ func (d *ServerDatabase) UnmarshalJSON(data []byte) error {
 // DatabaseClusterRef names a database in a cluster of CloudNativePG or of the Zalando
 // postgres-operator.
 type DatabaseClusterRef struct {
-	// name of the Cluster or postgresql object.
+	// name of the Cluster or postgresql object, such as terdut-db.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`

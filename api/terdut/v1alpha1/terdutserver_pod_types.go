@@ -8,18 +8,19 @@ import (
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.repository) || !self.repository.matches(':[^/]*$') || (has(self.digest) && self.digest != \"\") || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,fieldPath=".repository",message="repository has a tag: move it to image.tag"
 type ServerImage struct {
-	// repository of the image, without tag; git.ryuvia.com/niklas/terdut-server when empty.
+	// repository of the image, without tag, such as registry.example.com/terdut-server;
+	// git.ryuvia.com/niklas/terdut-server when empty.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]+([._:/-]+[a-zA-Z0-9]+)*)?$`
 	Repository string `json:"repository,omitempty"`
-	// tag of the image; v0.10.2 when empty.
+	// tag of the image, such as v0.10.2; v0.10.2 when empty.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^([A-Za-z0-9_][A-Za-z0-9._-]*)?$`
 	Tag string `json:"tag,omitempty"`
-	// digest of the image: sha256: and 64 hexadecimal digits. It takes precedence over
-	// the tag.
+	// digest of the image: sha256: and 64 hexadecimal digits, such as
+	// sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef. It takes precedence over the tag.
 	// +optional
 	// +kubebuilder:validation:MaxLength=71
 	// +kubebuilder:validation:Pattern=`^(sha256:[a-f0-9]{64})?$`
@@ -69,7 +70,7 @@ type ServerPod struct {
 	// +listMapKey=whenUnsatisfiable
 	// +kubebuilder:validation:MaxItems=16
 	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
-	// priorityClassName of the pod; the cluster's default when empty.
+	// priorityClassName of the pod, such as high-priority; the cluster's default when empty.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
@@ -133,7 +134,7 @@ type ServerResources struct {
 	Requests corev1.ResourceList `json:"requests,omitempty"`
 }
 
-// LabelValue is the value of a label.
+// LabelValue is the value of a label, such as eu-west.
 //
 // +kubebuilder:validation:MaxLength=63
 // +kubebuilder:validation:Pattern=`^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$`
@@ -149,7 +150,7 @@ type AnnotationValue string
 // +kubebuilder:validation:XValidation:rule="!has(self.value) || self.value == \"\" || !has(self.valueFrom)",message="set value or valueFrom, not both"
 // +kubebuilder:validation:XValidation:rule="!has(self.valueFrom) || [has(self.valueFrom.fieldRef), has(self.valueFrom.resourceFieldRef), has(self.valueFrom.configMapKeyRef), has(self.valueFrom.secretKeyRef), has(self.valueFrom.fileKeyRef)].filter(x, x).size() == 1",fieldPath=".valueFrom",message="set exactly one of fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef and fileKeyRef"
 type ServerEnvVar struct {
-	// name of the variable.
+	// name of the variable, such as HTTPS_PROXY.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
@@ -169,7 +170,7 @@ type ServerEnvVar struct {
 // +kubebuilder:validation:XValidation:rule="self.name != 'tmp'",fieldPath=".name",message="the operator has a volume named tmp: use another name"
 // +kubebuilder:validation:XValidation:rule="!has(self.projected) || (has(self.projected.sources) && size(self.projected.sources) > 0)",fieldPath=".projected",message="projected needs at least one entry in sources: add one, or use emptyDir"
 type ServerVolume struct {
-	// name of the volume.
+	// name of the volume, such as certificates.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
@@ -198,12 +199,12 @@ type ServerVolume struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.subPath) || self.subPath == \"\" || !has(self.subPathExpr) || self.subPathExpr == \"\"",message="set subPath or subPathExpr, not both"
 type ServerVolumeMount struct {
-	// name of the volume.
+	// name of the volume, such as certificates.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// mountPath in the container. /tmp is writable already.
+	// mountPath in the container, such as /etc/certificates. /tmp is writable already.
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/[^:]*[^:/]$`
 	// +kubebuilder:validation:XValidation:rule="self != '/tmp'",message="/tmp is writable already: use another path"

@@ -175,7 +175,7 @@ type ServerDeadman struct {
 	// timeout is the time without a matching alert after which an incident opens.
 	// +optional
 	Timeout Duration `json:"timeout,omitempty"`
-	// severity of that incident.
+	// severity of that incident, such as critical.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9_-]*$`
@@ -192,7 +192,7 @@ type ServerNotify struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	NtfyURL string `json:"ntfyURL,omitempty"`
-	// fallbackTopic is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic, such as oncall-fallback, that is paged when nobody else can be reached.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[-_A-Za-z0-9]*$`
@@ -236,7 +236,7 @@ type ServerOIDC struct {
 	// +kubebuilder:default="openid profile email"
 	// +kubebuilder:validation:MaxLength=255
 	Scopes string `json:"scopes,omitempty"`
-	// allowedGroups may sign in. Empty: everybody may.
+	// allowedGroups may sign in, such as engineering. Empty: everybody may.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=100
@@ -296,7 +296,7 @@ type AllowedTeams struct {
 
 // AdoptionGrant permits one namespace to take over existing teams.
 type AdoptionGrant struct {
-	// namespace of the TerdutTeams.
+	// namespace of the TerdutTeams, such as payments.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`

@@ -35,7 +35,7 @@ type TerdutTeam struct {
 type TerdutTeamSpec struct {
 	// serverRef names the TerdutServer of the team.
 	ServerRef ServerRef `json:"serverRef"`
-	// displayName is the team's name on the server, unique there. A change renames it.
+	// displayName is the team's name on the server, such as Payments, unique there. A change renames it.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
@@ -73,12 +73,12 @@ const (
 
 // ServerRef names a TerdutServer.
 type ServerRef struct {
-	// name of the TerdutServer.
+	// name of the TerdutServer, such as terdut.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// namespace of the TerdutServer; the team's own when empty. Another one must be
+	// namespace of the TerdutServer, such as oncall; the team's own when empty. Another one must be
 	// permitted by allowedTeams of that server.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
