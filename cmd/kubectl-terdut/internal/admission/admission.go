@@ -1,10 +1,11 @@
 // Package admission defaults and validates custom resources without a cluster, with the code of the API server
-// and the definitions of this version.
+// and the definitions of this version. From these definitions, it also says what to write in place of each mistake.
 package admission
 
 import (
+	"cmp"
 	"context"
-	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -28,6 +29,9 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 )
+
+// originRule marks the errors of CEL rules.
+const originRule = "rule"
 
 // definition is the schema of a kind. Its CEL rules are compiled when they are first needed.
 type definition struct {
@@ -69,21 +73,26 @@ func Schema(kind schema.GroupVersionKind) *structural.Structural { return defini
 func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	d, known := definitions()[o.GroupVersionKind()]
 	if !known {
-		return field.ErrorList{field.Invalid(field.NewPath("kind"), o.GetKind(), fmt.Sprintf("%s has no such kind: check apiVersion and kind", o.GetAPIVersion()))}
+		return field.ErrorList{field.Invalid(field.NewPath("kind"), o.GetKind(), unknownKind(o.GroupVersionKind()))}
 	}
 	metadata, _, unknown, err := objectmeta.GetObjectMetaWithOptions(o.Object, objectmeta.ObjectMetaOptions{ReturnUnknownFieldPaths: true})
 	if err != nil {
 		return field.ErrorList{field.Invalid(field.NewPath("metadata"), field.OmitValueType{}, err.Error())}
 	}
+	written := d.root(o)
 	errs := metavalidation.ValidateObjectMeta(metadata, metadata.Namespace != "", metavalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
 	for _, path := range append(unknown, pruning.PruneWithOptions(o.Object, d.schema, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})...) {
-		errs = append(errs, field.Forbidden(field.NewPath(path), "unknown field: check its spelling and indentation"))
+		errs = append(errs, field.Forbidden(field.NewPath(path), ""))
 	}
 	defaulting.PruneNonNullableNullsWithoutDefaults(o.Object, d.schema)
 	defaulting.Default(o.Object, d.schema)
 	errs = slices.Concat(errs, validation.ValidateCustomResource(nil, o.Object, d.validator), listtype.ValidateListSetsAndMaps(nil, d.schema, o.Object))
+	errs = withoutContentOfWrongTypes(errs)
+	for _, mistake := range errs {
+		mistake.Detail = advice(ctx, written, mistake)
+	}
 	broken, _ := d.rules().Validate(ctx, nil, d.schema, o.Object, nil, celconfig.RuntimeCELCostBudget)
-	errs = withRuleErrors(errs, broken)
+	errs = withRuleErrors(errs, broken.WithOrigin(originRule))
 	if causes := slices.DeleteFunc(slices.Clone(errs), isFollowUp); len(causes) > 0 {
 		errs = causes
 	}
@@ -94,20 +103,55 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	})
 }
 
+// root returns the location of a copy of a manifest, which keeps the unknown fields.
+func (d definition) root(o *unstructured.Unstructured) *location {
+	s := *d.schema
+	s.Properties = maps.Clone(s.Properties)
+	s.Properties["metadata"] = metadataSchema
+	return &location{schema: &s, value: o.DeepCopy().Object}
+}
+
+// withoutContentOfWrongTypes removes the errors within a value of the wrong type: each key of a map that should be a list is unknown.
+func withoutContentOfWrongTypes(errs field.ErrorList) field.ErrorList {
+	wrong := map[string]bool{}
+	for _, err := range errs {
+		wrong[err.Field] = wrong[err.Field] || err.Type == field.ErrorTypeTypeInvalid
+	}
+	return slices.DeleteFunc(errs, func(err *field.Error) bool {
+		for i, c := range err.Field {
+			if (c == '.' || c == '[') && wrong[err.Field[:i]] {
+				return true
+			}
+		}
+		return false
+	})
+}
+
 // withRuleErrors adds the errors of CEL rules to those of the schema. A rule that could not read its own
 // field still has the best advice, such as that a version is 16 and not 16.4.
 func withRuleErrors(errs, broken field.ErrorList) field.ErrorList {
 	for _, err := range broken {
-		if _, advice, unread := strings.Cut(err.Detail, " evaluating rule: "); unread && err.BadValue != "object" && err.BadValue != "array" {
+		if _, message, unread := strings.Cut(err.Detail, " evaluating rule: "); unread && err.BadValue != "object" && err.BadValue != "array" {
 			if i := slices.IndexFunc(errs, func(e *field.Error) bool { return e.Field == err.Field }); i >= 0 {
-				errs[i].Detail += "; " + advice
+				errs[i].Detail = withRuleMessage(errs[i].Detail, message)
 				continue
 			}
-			err.Detail = advice
+			err.Detail = message
 		}
 		errs = append(errs, err)
 	}
 	return errs
+}
+
+// withRuleMessage adds the message of the first rule to the advice for a field. If both have an example, the rule's stays.
+func withRuleMessage(detail, message string) string {
+	if strings.Contains(detail, "; ") {
+		return detail
+	}
+	if strings.Contains(message, " such as ") {
+		detail, _, _ = strings.Cut(detail, " such as ")
+	}
+	return detail + "; " + message
 }
 
 // isFollowUp reports whether an error only says that a check failed on a value that is missing or of another type.
@@ -118,9 +162,24 @@ func isFollowUp(err *field.Error) bool {
 
 // Describe returns the field and what is wrong with it. It leaves out the value, which may be a secret.
 func Describe(err *field.Error) string {
-	detail := strings.TrimPrefix(err.Detail, err.Field+" in body ")
-	if detail == "" {
-		detail = strings.ToLower(err.Type.String())
+	return strings.TrimPrefix(err.Field+": ", "<nil>: ") + cmp.Or(err.Detail, strings.ToLower(err.Type.String()))
+}
+
+// Explain describes the mistakes of an object that the API server names in its refusal. It leaves out all others: the
+// cluster may have newer definitions, and accepts a value that is stored already.
+func Explain(ctx context.Context, o *unstructured.Unstructured, refusal error) []string {
+	if Schema(o.GroupVersionKind()) == nil {
+		return nil
 	}
-	return strings.TrimPrefix(err.Field+": ", "<nil>: ") + detail
+	var mistakes []string
+	for _, err := range Admit(ctx, o) {
+		named, _, _ := strings.Cut(err.Field, "[") // a server-side apply names the entries of a list by their keys
+		if err.Origin == originRule {
+			named = err.Detail
+		}
+		if strings.Contains(refusal.Error(), named) {
+			mistakes = append(mistakes, Describe(err))
+		}
+	}
+	return mistakes
 }

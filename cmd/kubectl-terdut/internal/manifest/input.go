@@ -12,6 +12,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -65,6 +66,17 @@ func (m Manifest) Place(namespace string, isRequired bool) error {
 		return fmt.Errorf("its namespace is %s, and --namespace is %s: remove one of them", m.GetNamespace(), namespace)
 	}
 	return nil
+}
+
+// AdviceForForeign says what to do about manifests of which none is a resource of the operator.
+func AdviceForForeign(all []Manifest) string {
+	for _, m := range all {
+		if m.GroupVersionKind().Group == "apps" {
+			return fmt.Sprintf("write an Application in place of %s %s with docs/services/deploy.md, "+
+				"or see docs/services/adopt.md if it runs already", m.GetKind(), m.GetName())
+		}
+	}
+	return "check its apiVersion"
 }
 
 // source is the text of a file, a URL or a kustomization.
@@ -251,6 +263,8 @@ type header struct {
 		GenerateName string `json:"generateName"`
 	} `json:"metadata"`
 	Items []header `json:"items"`
+	// Services is set in a Compose file.
+	Services any `json:"services"`
 }
 
 func (h header) incomplete() bool {
@@ -265,16 +279,25 @@ type headerCheck struct{ documents int }
 func (c *headerCheck) ValidateBytes(document []byte) error {
 	c.documents++
 	var h header
-	if json.Unmarshal(document, &h) != nil || h.incomplete() {
+	switch err := json.Unmarshal(document, &h); {
+	case h.Services != nil && h.APIVersion == "":
+		return errors.New("it is a Compose file: translate it into an Application with docs/services/deploy.md#from-a-compose-file")
+	case err != nil || h.incomplete():
 		return fmt.Errorf("document %d of the manifest lacks apiVersion, kind or metadata.name", c.documents)
 	}
 	return nil
 }
 
+// wrongMetadata matches what the builder says about labels or annotations that are no map of text.
+var wrongMetadata = regexp.MustCompile(`^unable to decode (".*"): json: cannot unmarshal .*\bmetadata\.(labels|annotations)\b`)
+
 // explain adds the position to a syntax error of the builder, and removes its advice of a flag that only kubectl has.
 func (c *headerCheck) explain(err error) error {
 	if strings.HasPrefix(err.Error(), "error parsing") {
 		return fmt.Errorf("document %d of the manifest: %w", c.documents+1, err)
+	}
+	if wrong := wrongMetadata.FindStringSubmatch(err.Error()); wrong != nil {
+		return fmt.Errorf("%s: metadata.%s must be a map such as {key: value}, with numbers, true and false in quotes", wrong[1], wrong[2])
 	}
 	message, _, _ := strings.Cut(err.Error(), "; if you choose to ignore")
 	return errors.New(strings.NewReplacer("error validating data: ", "", "error validating ", "").Replace(message))

@@ -1,0 +1,140 @@
+package admission
+
+import (
+	"context"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
+	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	celconfig "k8s.io/apiserver/pkg/apis/cel"
+)
+
+// metadataSchema has the fields of metadata that people write. Definitions leave them out.
+var metadataSchema = structural.Structural{
+	Generic:    structural.Generic{Type: "object"},
+	Properties: map[string]structural.Structural{"annotations": {}, "labels": {}, "name": {}, "namespace": {}},
+}
+
+// quotedPattern matches the pattern that Kubernetes appends to its example of a name.
+var quotedPattern = regexp.MustCompile(`,? *regex used for validation is '.*'`)
+
+// advice returns what to write in place of a value that the schema refuses. root is the manifest as it was written.
+func advice(ctx context.Context, root *location, err *field.Error) string {
+	detail := strings.TrimPrefix(err.Detail, err.Field+" in body ")
+	l, rest := root.find(err.Field)
+	switch {
+	case err.Type == field.ErrorTypeForbidden && detail == "":
+		return unknownField(l, rest)
+	case rest != "", strings.HasPrefix(err.Field, "metadata."):
+		return quotedPattern.ReplaceAllString(detail, "")
+	case err.Type == field.ErrorTypeRequired:
+		return l.missing()
+	case err.Type == field.ErrorTypeTypeInvalid:
+		return l.wrongType(ctx)
+	case err.Type == field.ErrorTypeNotSupported:
+		return l.wrongChoice()
+	case err.Type == field.ErrorTypeDuplicate:
+		return l.duplicate()
+	case strings.HasPrefix(detail, "should match"):
+		return l.wrongPattern()
+	case strings.HasPrefix(detail, "should be at least 1 "), strings.HasPrefix(detail, "should have at least 1 "):
+		return "is empty: write " + l.form()
+	case strings.HasPrefix(detail, "should be") && l.schema.Type == "integer":
+		return "must be " + l.form()
+	}
+	return detail
+}
+
+// missing describes a required field.
+func (l *location) missing() string {
+	sentence, _, _ := strings.Cut(l.description(), ". ")
+	sentence, _, _ = strings.Cut(sentence, ", such as ") // the form has the example
+	if sentence == "" {
+		return "is required: add " + l.form()
+	}
+	return fmt.Sprintf("is required: add %s (%s)", l.form(), strings.TrimSuffix(sentence, "."))
+}
+
+// wrongType says which type a value needs, and whether quotes are all that is wrong.
+func (l *location) wrongType(ctx context.Context) string {
+	must := "must be " + l.form()
+	switch s := l.schema; {
+	case len(s.Properties) > 0:
+		return l.wrongBlock(ctx)
+	case s.Items != nil && len(s.Items.Properties) > 0:
+		return fmt.Sprintf("%s; an entry has %s", must, strings.Join(fieldsOf(l.entry("0")), ", "))
+	}
+	takesText := l.schema.Type == "string" || l.schema.XIntOrString
+	switch value := l.value.(type) {
+	case bool, int64, float64:
+		if takesText && l.accepts(ctx, fmt.Sprint(value)) {
+			return "must be text: put the value in quotes"
+		}
+	case string:
+		_, err := strconv.Atoi(value)
+		if l.schema.Type == "integer" && err == nil || l.schema.Type == "boolean" && (value == "true" || value == "false") {
+			return must + ", without quotes"
+		}
+	}
+	return must
+}
+
+// wrongBlock says what to write in place of a value that is no block.
+func (l *location) wrongBlock(ctx context.Context) string {
+	fields := strings.Join(fieldsOf(l), ", ")
+	switch {
+	case l.value == false && slices.Contains(fieldsOf(l), "enabled"):
+		return "must be a block: write {enabled: false}"
+	case l.value == false && l.accepts(ctx, map[string]any{}):
+		return "must be a block: remove the line, or set some of " + fields
+	case l.accepts(ctx, map[string]any{}):
+		return "must be a block: write {} for the defaults, or set some of " + fields
+	}
+	return fmt.Sprintf("must be %s; it has %s", l.form(), fields)
+}
+
+// accepts reports whether a text or an empty block would pass at a location, so that no advice leads to the next refusal.
+func (l *location) accepts(ctx context.Context, value any) bool {
+	text, isText := value.(string)
+	if isText && (!l.matches(text) || len(l.choices()) > 0 && !slices.Contains(l.choices(), text)) {
+		return false
+	}
+	if len(l.limits().Required) > 0 || l.limits().MinProperties != nil {
+		return false
+	}
+	defaulting.Default(value, l.schema)
+	rules := cel.NewValidator(l.schema, false, celconfig.PerCallLimit)
+	broken, _ := rules.Validate(ctx, nil, l.schema, value, nil, celconfig.RuntimeCELCostBudget)
+	return len(broken) == 0
+}
+
+// wrongChoice lists the values of an enumeration, the nearest first.
+func (l *location) wrongChoice() string {
+	if meant := nearest(fmt.Sprint(l.value), l.choices()); meant != "" {
+		return fmt.Sprintf("did you mean %s? It must be %s", meant, l.form())
+	}
+	return "must be " + l.form()
+}
+
+// wrongPattern gives an example in place of the pattern, and names the characters that have to go.
+func (l *location) wrongPattern() string {
+	text, _ := l.value.(string)
+	if characters := stray(l.limits().Pattern, text); characters != "" {
+		return fmt.Sprintf("must be %s, without %s", l.form(), characters)
+	}
+	return "must be " + l.form()
+}
+
+// duplicate says what the entries of a list have to differ in.
+func (l *location) duplicate() string {
+	if l.parent != nil && len(l.parent.schema.XListMapKeys) > 0 {
+		return fmt.Sprintf("an earlier entry has the same %s: change or remove one", strings.Join(l.parent.schema.XListMapKeys, " and "))
+	}
+	return "an earlier entry is the same: remove one"
+}

@@ -1,0 +1,126 @@
+package admission
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/runtime/schema"
+)
+
+// counterparts are fields for which Deployments, claims and Compose files have another name.
+var counterparts = map[string]string{
+	"containers": "workload", "template": "workload", "ingress": "route", "size": "storage", "entrypoint": "command",
+	"readinessProbe": "healthCheck", "livenessProbe": "healthCheck", "startupProbe": "healthCheck",
+}
+
+// unknownField says what to write in place of a field that a block does not have.
+func unknownField(block *location, name string) string {
+	fields := fieldsOf(block)
+	if first, rest, isPath := strings.Cut(name, "."); isPath && slices.Contains(fields, first) {
+		return fmt.Sprintf("unknown field: a key is no path: write %s on a line of its own, and indent %s below it", first, rest)
+	}
+	near := counterparts[name]
+	if !slices.Contains(fields, near) {
+		near = nearest(name, fields)
+	}
+	meant := placesOf(block, name)
+	has := "has"
+	if near != "" {
+		meant = slices.Insert(meant, 0, near)
+		fields = slices.DeleteFunc(fields, func(field string) bool { return field == near })
+		has = "also has"
+	}
+	text := "unknown field:"
+	if len(meant) > 0 {
+		text += fmt.Sprintf(" did you mean %s?", strings.Join(meant, " or "))
+	}
+	if len(fields) > 0 {
+		text += fmt.Sprintf(" %s %s %s", block.name(), has, strings.Join(fields, ", "))
+	}
+	return text
+}
+
+// fieldsOf returns the fields that people write in a block.
+func fieldsOf(block *location) []string {
+	fields := slices.Sorted(maps.Keys(block.schema.Properties))
+	return slices.DeleteFunc(fields, func(field string) bool { return block.parent == nil && field == "status" })
+}
+
+// placesOf returns where a field belongs if it is indented too much or too little. Of the inner blocks, the largest is first.
+func placesOf(block *location, name string) []string {
+	has := func(l *location) bool { return slices.Contains(fieldsOf(l), name) }
+	var inner []*location
+	for _, field := range fieldsOf(block) {
+		if l := block.field(field); has(l) {
+			inner = append(inner, l)
+		}
+	}
+	slices.SortStableFunc(inner, func(a, b *location) int { return cmp.Compare(len(b.schema.Properties), len(a.schema.Properties)) })
+	var places []string
+	for _, l := range inner {
+		places = append(places, l.field(name).path)
+	}
+	for outer := block.parent; outer != nil && len(places) == 0; outer = outer.parent {
+		// A field that is set there already, such as the kind, was not meant.
+		if has(outer) && outer.field(name).value == nil {
+			places = append(places, outer.field(name).path)
+		}
+	}
+	return places
+}
+
+// unknownKind says what to write in place of a kind that its API version does not have.
+func unknownKind(written schema.GroupVersionKind) string {
+	versions := map[string]string{}
+	for kind := range definitions() {
+		versions[kind.Kind] = kind.GroupVersion().String()
+	}
+	kinds := slices.Sorted(maps.Keys(versions))
+	problem := fmt.Sprintf("%s has no such kind", written.GroupVersion())
+	if meant := nearest(written.Kind, kinds); meant != "" {
+		return fmt.Sprintf("%s: did you mean kind %s with apiVersion %s?", problem, meant, versions[meant])
+	}
+	return fmt.Sprintf("%s: the operator has %s", problem, strings.Join(kinds, ", "))
+}
+
+// nearest returns the name that a word most likely stands for, or "" if none is near. A name is near if a third of the
+// letters at most differ, or if one of the two contains the other.
+func nearest(word string, names []string) string {
+	word = strings.ToLower(word)
+	best := ""
+	least := 0
+	for _, name := range names {
+		lower := strings.ToLower(name)
+		edits := distance(word, lower)
+		overlaps := min(len(word), len(lower)) >= 3 && (strings.Contains(word, lower) || strings.Contains(lower, word))
+		if (overlaps || edits <= (len(lower)+1)/3) && (best == "" || edits < least) {
+			best = name
+			least = edits
+		}
+	}
+	return best
+}
+
+// distance returns the Levenshtein distance of two words.
+func distance(a, b string) int {
+	row := make([]int, len(b)+1)
+	for j := range row {
+		row[j] = j
+	}
+	for i := range len(a) {
+		diagonal := row[0]
+		row[0] = i + 1
+		for j := range len(b) {
+			replaced := diagonal
+			if a[i] != b[j] {
+				replaced++
+			}
+			diagonal = row[j+1]
+			row[j+1] = min(replaced, row[j]+1, row[j+1]+1)
+		}
+	}
+	return row[len(b)]
+}

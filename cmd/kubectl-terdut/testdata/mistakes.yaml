@@ -1,0 +1,479 @@
+# Ordinary mistakes, each with the answer of kubectl terdut render. go test -run TestMistakes -update writes the answers.
+
+# The probe of a Deployment.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, readinessProbe: {httpGet: {path: /healthz}}}
+#> a.yaml: Application default/a
+#>   spec.workload.readinessProbe: unknown field: did you mean healthCheck? spec.workload also has args, command, env, envFrom, files, generate, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#> error: the manifest has 1 mistake
+---
+# The replicas of a Deployment.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  replicas: 3
+  workload: {image: shop}
+#> a.yaml: Application default/a
+#>   spec.replicas: unknown field: did you mean spec.workload.replicas? spec has cache, database, jobs, migration, network, observability, onCall, owner, queue, rollout, route, scaling, suspended, team, tier, volume, workers, workload
+#> error: the manifest has 1 mistake
+---
+# A size for the volume.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+  volume: {paths: {data: /data}, size: 5Gi}
+#> a.yaml: Application default/a
+#>   spec.volume.size: unknown field: did you mean storage? spec.volume also has backup, deletionPolicy, paths, restore, shared
+#>   spec.volume.storage: is required: add text such as 20Gi (storage is its size)
+#> error: the manifest has 2 mistakes
+---
+# Variables as a map.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, env: {LOG_LEVEL: debug, REGION: eu}}
+#> a.yaml: Application default/a
+#>   spec.workload.env: must be a list such as [{name: ..., value: ...}]; an entry has name, value, valueFrom
+#> error: the manifest has 1 mistake
+---
+# A block as a switch.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  database: true
+#> a.yaml: Application default/a
+#>   spec.database: must be a block: write {} for the defaults, or set some of additionalDatabases, antiAffinity, backup, deletionPolicy, extensions, highAvailability, locale, maxConnections, restore, secretRef, size, storage, type, version
+#> error: the manifest has 1 mistake
+---
+# A URL as a hostname.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, ports: [{name: http, containerPort: 8080}]}
+  route: {hostnames: ["https://shop.example.com"]}
+#> a.yaml: Application default/a
+#>   spec.route.hostnames[0]: must be text such as shop.example.com, without "://"
+#> error: the manifest has 1 mistake
+---
+# A Compose file.
+services:
+  web: {image: shop}
+#> error: "a.yaml": it is a Compose file: translate it into an Application with docs/services/deploy.md#from-a-compose-file
+---
+# A Deployment.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: shop}
+#> error: the manifest has no resource of the operator: write an Application in place of Deployment shop with docs/services/deploy.md, or see docs/services/adopt.md if it runs already
+---
+# steward: a port as a number.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, ports: [8080]}
+#> a.yaml: Application default/a
+#>   spec.workload.ports[0]: must be a block such as {containerPort: 8080, name: http}; it has appProtocol, containerPort, name, protocol
+#> error: the manifest has 1 mistake
+---
+# steward: a command line as text.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, command: bundle exec puma}
+#> a.yaml: Application default/a
+#>   spec.workload.command: must be a list such as [bundle, exec, puma]
+#> error: the manifest has 1 mistake
+---
+# steward: a block that is indented too far.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload:
+    image: shop
+    database: {}
+#> a.yaml: Application default/a
+#>   spec.workload.database: unknown field: did you mean spec.database? spec.workload has args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, ports, priorityClassName, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#> error: the manifest has 1 mistake
+---
+# steward: a tier that does not exist, and a choice in lower case.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  tier: production
+  workload: {image: shop, strategy: recreate}
+#> a.yaml: Application default/a
+#>   spec.tier: must be one of critical, standard, development
+#>   spec.workload.strategy: did you mean Recreate? It must be one of RollingUpdate, Recreate
+#> error: the manifest has 2 mistakes
+---
+# steward: a number in quotes, and one without.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, replicas: "2", env: [{name: PORT, value: 8080}]}
+#> a.yaml: Application default/a
+#>   spec.workload.env[0].value: must be text: put the value in quotes
+#>   spec.workload.replicas: must be a whole number, from 0 up to 1000, without quotes
+#> error: the manifest has 2 mistakes
+---
+# steward: a worker with the name of a class.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+  workers: [{name: MailWorker, args: [mail]}]
+#> a.yaml: Application default/a
+#>   spec.workers[0].name: must be text such as mail, without capital letters
+#> error: the manifest has 1 mistake
+---
+# steward: workers by name.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+  workers: {mail: {args: [mail]}}
+#> a.yaml: Application default/a
+#>   spec.workers: must be a list such as [{name: mail}]; an entry has args, command, env, healthCheck, image, name, nodeSelector, path, podAnnotations, podLabels, ports, priorityClassName, replicas, resources, runAsUser, scaling, sidecars, terminationGracePeriodSeconds, tolerations
+#> error: the manifest has 1 mistake
+---
+# steward: seconds without a unit, and a path without a slash.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, ports: [{name: http, containerPort: 8080}]}
+  route: {hostnames: [shop.example.com], timeout: 30, path: api}
+#> a.yaml: Application default/a
+#>   spec.route.path: must be text such as /api
+#>   spec.route.timeout: must be text such as 10m
+#> error: the manifest has 2 mistakes
+---
+# steward: units of another program.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, resources: {limits: {cpu: 2 cores, memory: 512MB}}}
+#> a.yaml: Application default/a
+#>   spec.workload.resources.limits.cpu: must be a quantity such as 500m or 2, without spaces
+#>   spec.workload.resources.limits.memory: must be a quantity such as 512Mi or 2G, without "B"
+#> error: the manifest has 2 mistakes
+---
+# steward: one name twice, and a port out of range.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, ports: [{name: http, containerPort: 80}, {name: http, containerPort: 80800}]}
+#> a.yaml: Application default/a
+#>   spec.workload.ports[1]: an earlier entry has the same name: change or remove one
+#>   spec.workload.ports[1].containerPort: must be a whole number such as 8080, from 1 up to 65535
+#> error: the manifest has 2 mistakes
+---
+# steward: a port under a shorter name, and backups as a switch.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop, port: 8080}
+  database: {backup: false}
+#> a.yaml: Application default/a
+#>   spec.database.backup: must be a block: write {enabled: false}
+#>   spec.workload.port: unknown field: did you mean ports or spec.workload.healthCheck.port? spec.workload also has args, command, env, envFrom, files, generate, healthCheck, image, imagePullSecrets, injectCredentials, nodeSelector, podAnnotations, podLabels, priorityClassName, replicas, resources, runAsUser, scratch, secretFiles, securityProfile, serviceAccountAnnotations, sidecars, strategy, terminationGracePeriodSeconds, tolerations
+#> error: the manifest has 2 mistakes
+---
+# steward: a block that is turned off.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+  cache: false
+#> a.yaml: Application default/a
+#>   spec.cache: must be a block: remove the line, or set some of deletionPolicy, evictionPolicy, highAvailability, secretRef, size, storage, type
+#> error: the manifest has 1 mistake
+---
+# steward: a path as a key, as in helm --set.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload.image: shop
+#> a.yaml: Application default/a
+#>   spec.workload.image: unknown field: a key is no path: write workload on a line of its own, and indent image below it
+#> error: the manifest has 1 mistake
+---
+# steward: a title as the name, and a misspelt field of metadata.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: My_Shop, lables: {team: payments}}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+#> a.yaml: Application default/My_Shop
+#>   metadata.name becomes the name of Services: use at most 40 lower case letters, digits and '-', beginning with a letter
+#>   metadata.lables: unknown field: did you mean labels? metadata also has annotations, name, namespace
+#>   metadata.name: a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com')
+#> error: the manifest has 3 mistakes
+---
+# steward: a number as a label.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: shop, labels: {version: 2}}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+#> error: "a.yaml": metadata.labels must be a map such as {key: value}, with numbers, true and false in quotes
+---
+# terdut: a reference as text.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutTeam
+metadata: {name: a}
+spec:
+  serverRef: terdut
+  displayName: Payments
+#> a.yaml: TerdutTeam default/a
+#>   spec.serverRef: must be a block such as {name: terdut}; it has name, namespace
+#> error: the manifest has 1 mistake
+---
+# terdut: a required field under a shorter name.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutTeam
+metadata: {name: a}
+spec:
+  server: {name: terdut}
+  displayName: Payments
+#> a.yaml: TerdutTeam default/a
+#>   spec.server: unknown field: did you mean serverRef? spec also has adoptionPolicy, deletionPolicy, displayName, oidc
+#>   spec.serverRef: is required: add a block such as {name: terdut} (serverRef names the TerdutServer of the team)
+#> error: the manifest has 2 mistakes
+---
+# terdut: a namespace within the name.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutTeam
+metadata: {name: a}
+spec:
+  serverRef: {name: oncall/terdut}
+  displayName: Payments
+#> a.yaml: TerdutTeam default/a
+#>   spec.serverRef.name: must be text such as terdut, without "/"
+#> error: the manifest has 1 mistake
+---
+# terdut: an image as text.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutServer
+metadata: {name: a}
+spec:
+  database: {dsn: "postgres://terdut@db/terdut"}
+  image: terdut-server:v0.10.2
+#> a.yaml: TerdutServer default/a
+#>   spec.image: must be a block: write {} for the defaults, or set some of digest, pullPolicy, repository, tag
+#> error: the manifest has 1 mistake
+---
+# terdut: a tag within the repository, and a digest without its algorithm.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutServer
+metadata: {name: a}
+spec:
+  database: {dsn: "postgres://terdut@db/terdut"}
+  image: {repository: "example.com/terdut@v1", digest: 0a1b2c}
+#> a.yaml: TerdutServer default/a
+#>   spec.image.digest: must be text such as sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef
+#>   spec.image.repository: must be text such as registry.example.com/terdut-server, without "@"
+#> error: the manifest has 2 mistakes
+---
+# terdut: a field that is indented too little, and a switch in quotes.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutServer
+metadata: {name: a}
+spec:
+  database: {dsn: "postgres://terdut@db/terdut"}
+  hostname: terdut.example.com
+  oidc: {enabled: "false"}
+#> a.yaml: TerdutServer default/a
+#>   spec.hostname: unknown field: did you mean spec.networking.hostname? spec has affinity, allowedTeams, args, bootstrap, containerSecurityContext, credentials, database, deadman, external, extraEnv, extraVolumeMounts, extraVolumes, image, imagePullSecrets, networking, nodeSelector, notify, oidc, passwordLogin, podAnnotations, podLabels, podSecurityContext, priorityClassName, replicas, resources, sweeper, takeOver, tolerations, topologySpreadConstraints
+#>   spec.oidc.enabled: must be true or false, without quotes
+#> error: the manifest has 2 mistakes
+---
+# terdut: minutes without a unit, and a target with a hyphen.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutEscalationRule
+metadata: {name: a}
+spec:
+  teamRef: {name: payments}
+  levels: [{timeout: 5, targets: [{kind: on-call}]}]
+#> a.yaml: TerdutEscalationRule default/a
+#>   spec.levels[0].targets[0].kind: did you mean oncall? It must be one of oncall, user
+#>   spec.levels[0].timeout: must be text; not a duration: use h, m and s, such as 24h or 1h30m, and more than 0s
+#> error: the manifest has 2 mistakes
+---
+# terdut: no levels, and a URL as the topic.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutEscalationRule
+metadata: {name: a}
+spec:
+  teamRef: {name: payments}
+  levels: []
+  fallbackTopic: https://ntfy.sh/payments
+#> a.yaml: TerdutEscalationRule default/a
+#>   spec.fallbackTopic: must be text such as payments-fallback, without "://"
+#>   spec.levels: is empty: write a list such as [{targets: [{kind: oncall}], timeout: 24h}]
+#> error: the manifest has 2 mistakes
+---
+# terdut: labels as the matcher.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: TerdutDeadmanSwitch
+metadata: {name: a}
+spec:
+  teamRef: {name: payments}
+  name: watchdog
+  matcher: {alertname: Watchdog}
+  timeout: 15m
+#> a.yaml: TerdutDeadmanSwitch default/a
+#>   spec.matcher: must be text; matcher is label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod
+#>   spec.severity: is required: add text such as critical (severity of that incident)
+#> error: the manifest has 2 mistakes
+---
+# terdut: a kind without its prefix.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: AlertSource
+metadata: {name: a}
+spec:
+  teamRef: {name: payments}
+#> a.yaml: AlertSource default/a
+#>   kind: terdut.ryuvia.com/v1alpha1 has no such kind: did you mean kind TerdutAlertSource with apiVersion terdut.ryuvia.com/v1alpha1?
+#> error: the manifest has 1 mistake
+---
+# terdut: a kind of another module.
+apiVersion: terdut.ryuvia.com/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+#> a.yaml: Application default/a
+#>   kind: terdut.ryuvia.com/v1alpha1 has no such kind: did you mean kind Application with apiVersion platform.steward.sh/v1alpha1?
+#> error: the manifest has 1 mistake
+---
+# tend: a person as the owner.
+apiVersion: tendtech.io/v1alpha1
+kind: App
+metadata: {name: a}
+spec:
+  classRef: {name: sandbox}
+  requestedBy: alice
+  owner: alice
+  expiry: "2030-03-31T00:00:00Z"
+#> a.yaml: App a
+#>   spec.owner: must be a block such as {user: ...}; it has group, user
+#> error: the manifest has 1 mistake
+---
+# tend: a misspelt field that is required.
+apiVersion: tendtech.io/v1alpha1
+kind: App
+metadata: {name: a}
+spec:
+  classRef: {name: sandbox}
+  requestedBy: alice
+  owner: {user: alice, group: finance}
+  expires: "2030-03-31T00:00:00Z"
+#> a.yaml: App a
+#>   spec.expires: unknown field: did you mean expiry? spec also has classRef, dataScopes, deletionPolicy, owner, promotion, purpose, requestedBy, resourceCaps, suspended
+#> error: the manifest has 1 mistake
+---
+# tend: data by name.
+apiVersion: tendtech.io/v1alpha1
+kind: App
+metadata: {name: a}
+spec:
+  classRef: {name: sandbox}
+  requestedBy: alice
+  owner: {user: alice, group: finance}
+  expiry: "2030-03-31T00:00:00Z"
+  dataScopes: [invoices]
+#> a.yaml: App a
+#>   spec.dataScopes[0]: must be a block such as {name: invoices}; it has access, name
+#> error: the manifest has 1 mistake
+---
+# tend: a registry as a URL, and a server without a scheme.
+apiVersion: tendtech.io/v1alpha1
+kind: AppClass
+metadata: {name: a}
+spec:
+  policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}]
+  caps: {cpu: "4", memory: 8Gi, storage: 40Gi, pods: 20}
+  production: {registries: ["https://ghcr.io/acme"]}
+  cost: {url: "opencost:9003"}
+#> a.yaml: AppClass a
+#>   spec.cost.url: must be text such as http://opencost.opencost:9003
+#>   spec.production.registries[0]: must be text such as ghcr.io/org
+#> error: the manifest has 2 mistakes
+---
+# tend: caps as a list, and a choice in the singular.
+apiVersion: tendtech.io/v1alpha1
+kind: AppClass
+metadata: {name: a}
+spec:
+  policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}]
+  caps: {cpu: "4", memory: 8Gi, storage: 40Gi, pods: 20}
+  extraCaps: [{name: count/jobs.batch, limit: 5}]
+  quotaOn: request
+#> a.yaml: AppClass a
+#>   spec.extraCaps: must be a map such as {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}
+#>   spec.quotaOn: did you mean Requests? It must be one of Limits, Requests
+#> error: the manifest has 2 mistakes
