@@ -257,9 +257,6 @@ func (p *plugin) complain(format string, args ...any) {
 }
 
 var (
-	// unquoted matches what validation says about a number or boolean in place of a string.
-	unquoted     = regexp.MustCompile(`must be of type (integer,)?string: "(integer|number|boolean)"|expected string, got &value\S+Value:([-\d]|true|false)\S*`)
-	notAQuantity = regexp.MustCompile(`should match '\S*KMGTPE\S*'`)
 	// misused matches what cobra says about arguments and flags.
 	misused = regexp.MustCompile("^(accepts|flag needs|required flag|unknown flag|unknown shorthand)")
 	// unchecked matches what the API server adds to each invalid field.
@@ -293,11 +290,5 @@ func explain(err error) string {
 		}
 		return fmt.Sprintf("no answer from %s: check --context and the network (%v)", address, unanswered.Err)
 	}
-	return withAdvice(text)
-}
-
-// withAdvice adds the fix to what validation says about a value.
-func withAdvice(message string) string {
-	message = notAQuantity.ReplaceAllString(message, "must be a quantity such as 512Mi or 2G, without a B")
-	return unquoted.ReplaceAllString(message, "$0: put the value in quotes")
+	return text
 }

@@ -12,7 +12,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/charts"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
@@ -110,9 +109,12 @@ func (p *plugin) admit(
 	stored, err := plan.DryRun(withSubject(ctx, m.Key()), c, m.Unstructured)
 	isItsNamespace := func(o manifest.Manifest) bool { return o.GetKind() == "Namespace" && o.GetName() == m.GetNamespace() }
 	if apierrors.IsNotFound(err) && slices.ContainsFunc(all, isItsNamespace) {
-		return nil, admission.Admit(ctx, m.Unstructured).ToAggregate() // the API server checks nothing in a namespace that is yet to come
+		return nil, p.check(ctx, m) // the API server checks nothing in a namespace that is yet to come
 	}
-	return stored, err
+	if err != nil {
+		return nil, p.explainRefusal(ctx, m, err)
+	}
+	return stored, nil
 }
 
 func planOne(

@@ -49,6 +49,9 @@ func (p *plugin) render() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if !slices.ContainsFunc(manifests, manifest.Manifest.IsOurs) {
+				return errors.New("the manifest has no resource of the operator: " + manifest.AdviceForForeign(manifests))
+			}
 			manifests = slices.DeleteFunc(manifests, func(m manifest.Manifest) bool { return !m.IsOurs() })
 			if err = p.validate(cmd.Context(), manifests); err != nil {
 				return err
@@ -70,9 +73,6 @@ func (p *plugin) render() *cobra.Command {
 
 // validate adds the defaults to manifests, and prints all their mistakes.
 func (p *plugin) validate(ctx context.Context, manifests []manifest.Manifest) error {
-	if len(manifests) == 0 {
-		return errors.New("the manifest has no resource of the operator: check its apiVersion")
-	}
 	count := 0
 	for _, m := range manifests {
 		if err := p.place(m, cmp.Or(p.overrides.Context.Namespace, "default")); err != nil {
@@ -81,7 +81,7 @@ func (p *plugin) validate(ctx context.Context, manifests []manifest.Manifest) er
 		plan.DropServerFields(m.Unstructured)
 		var mistakes []string
 		for _, mistake := range admission.Admit(ctx, m.Unstructured) {
-			mistakes = append(mistakes, withAdvice(admission.Describe(mistake)))
+			mistakes = append(mistakes, admission.Describe(mistake))
 		}
 		count += p.printMistakes(m, mistakes)
 	}

@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
@@ -106,7 +107,7 @@ func (p *plugin) identities(ctx context.Context, in *input, namespace string) ([
 		out = append(out, m.Unstructured)
 	}
 	if len(out) == 0 {
-		return nil, errors.New("the manifest has no resource of the operator that has a status: check its apiVersion")
+		return nil, errors.New("the manifest has no resource of the operator that has a status: " + manifest.AdviceForForeign(manifests))
 	}
 	return out, nil
 }
