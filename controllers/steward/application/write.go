@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"encoding/hex"
 	"slices"
 	"strings"
 
@@ -79,7 +80,7 @@ func (x *executor) createSecret(ctx context.Context, c child.Child) error {
 		return nil
 	}
 	secret := c.Object.(*corev1ac.SecretApplyConfiguration)
-	random := randomText(c.RandomLength)
+	random := randomText(c.RandomLength, c.RandomFormat)
 	for key, value := range secret.StringData {
 		secret.WithData(map[string][]byte{key: []byte(strings.ReplaceAll(value, child.Random, random))})
 	}
@@ -87,7 +88,13 @@ func (x *executor) createSecret(ctx context.Context, c child.Child) error {
 	return x.batch.CreateSecret(ctx, secret)
 }
 
-func randomText(length int) (text string) {
+// randomText returns a number of random characters in a format.
+func randomText(length int, format v1alpha1.KeyFormat) (text string) {
+	if format == v1alpha1.KeyFormatHex {
+		random := make([]byte, length)
+		_, _ = rand.Read(random) // never fails
+		return hex.EncodeToString(random)[:length]
+	}
 	for len(text) < length {
 		text += rand.Text()
 	}

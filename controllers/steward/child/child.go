@@ -43,6 +43,8 @@ type Child struct {
 	Stopped bool
 	// RandomLength is the length of the value that replaces [Random] in a Secret.
 	RandomLength int
+	// RandomFormat is the alphabet of that value, or "" for capital letters and digits.
+	RandomFormat v1alpha1.KeyFormat
 	// Cause says why a write gives a process new pods, such as "release of revision 2". It may be "".
 	Cause string
 	// Warnings say where it differs from what the author of the spec may expect.

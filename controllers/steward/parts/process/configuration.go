@@ -81,6 +81,7 @@ func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []chil
 			Ref:          ref,
 			Lifecycle:    child.Once,
 			RandomLength: cmp.Or(int(key.Length), defaultKeyLength),
+			RandomFormat: key.Format,
 			SkipApply:    guard.CannotGenerate(app, snap, key),
 			Object: corev1ac.Secret(ref.Name, app.Namespace).
 				WithLabels(child.DataLabels(app)).
