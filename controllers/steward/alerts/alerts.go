@@ -125,7 +125,7 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 		rules = append(rules, cacheHasNoMaster(app))
 	}
 	if parts.Queue {
-		rules = append(rules, queueDown(app), queueDegraded())
+		rules = append(rules, queueAlerts(app)...)
 	}
 	return slices.Concat(rules, volumeAlerts(app, parts.Claims), volumeBackupAlerts(parts.VolumeBackups), lossAlerts(app, parts))
 }

@@ -57,7 +57,8 @@ func run(t *testing.T, app *v1alpha1.Application, files ...string) map[string]bo
 }
 
 func TestAlerts(t *testing.T) {
-	fires := run(t, payments(), "testdata/firing.yaml", "testdata/silent.yaml", "testdata/days.yaml", "testdata/nodes.yaml")
+	fires := run(t, payments(),
+		"testdata/firing.yaml", "testdata/silent.yaml", "testdata/days.yaml", "testdata/nodes.yaml", "testdata/queue.yaml")
 	for alert := range severities(payments(), everything) {
 		if !fires[alert] {
 			t.Errorf("alert %s fires in no case of testdata", alert)

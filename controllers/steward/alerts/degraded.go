@@ -35,12 +35,6 @@ func statefulSetDegraded(alert, what, statefulSet string) rule {
 	}
 }
 
-func queueDegraded() rule {
-	degraded := statefulSetDegraded("QueueDegraded", "queue $queue", "$queue-server")
-	degraded.description = "The classic queues of the missing instance are unavailable. " + degraded.description
-	return degraded
-}
-
 // standbyAlerts returns the alerts of a highly available database. A standby that is being cloned counts as
 // streaming, so a new database pages nobody, however large it is.
 func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rule {

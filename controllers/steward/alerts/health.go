@@ -33,16 +33,6 @@ func podAlerts(app *v1alpha1.Application) []rule {
 	}}
 }
 
-func queueDown(app *v1alpha1.Application) rule {
-	const selector = `{namespace="$namespace",statefulset="$queue-server"}`
-	return rule{
-		name: "QueueDown", severity: urgent(app), lasting: "5m",
-		expr:        "max(kube_statefulset_status_replicas_ready" + selector + ") / max(kube_statefulset_replicas" + selector + ") <= 0.5",
-		summary:     "queue $queue is down: it has no majority of ready instances",
-		description: "See kubectl -n $namespace describe rabbitmqcluster $queue.",
-	}
-}
-
 const (
 	volumes     = `{namespace="$namespace",persistentvolumeclaim=~"$db-[0-9]+"}`
 	freeShare   = "min(kubelet_volume_stats_available_bytes" + volumes + " / kubelet_volume_stats_capacity_bytes" + volumes + ")"

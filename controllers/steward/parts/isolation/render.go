@@ -130,9 +130,12 @@ func isolatedProcesses(app *v1alpha1.Application, snap *live.Snapshot, running [
 			members: spec.Selector(p.Label),
 			rules:   []*child.IngressRule{own, child.Admit(allowedPeers(app), ports...)},
 			sitePorts: map[site.Role][]intstr.IntOrString{
-				site.RoleGateway:    withTargets(routedPort(app, p), traffic.RoutedPorts(app, snap, p)),
-				site.RolePrometheus: scrapedPort(app, running, p),
+				site.RoleGateway: withTargets(routedPort(app, p), traffic.RoutedPorts(app, snap, p)),
 			},
+		}
+		// No alert reads the metrics of a worker, so its policy does not wait for the site to name Prometheus.
+		if p.IsWorkload() || snap.Site.Peers.Has(site.RolePrometheus) {
+			pods.sitePorts[site.RolePrometheus] = scrapedPort(app, p)
 		}
 		if !p.IsWorkload() {
 			pods.Name = app.Name + ".worker" + strings.TrimPrefix(p.Label, app.Name)
@@ -190,10 +193,10 @@ func routedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString 
 }
 
 // scrapedPort returns the port of a process that its monitor names, or nil.
-func scrapedPort(app *v1alpha1.Application, running []spec.Process, p spec.Process) []intstr.IntOrString {
-	target := monitoring.ScrapeEndpoint(app, running)
+func scrapedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString {
+	target := monitoring.ScrapeEndpoint(app, p)
 	for _, port := range spec.PortsOf(p) {
-		if p.IsWorkload() && target != nil && port.Name == target.Port {
+		if target != nil && port.Name == target.Port {
 			return byNameAndNumber(port)
 		}
 	}

@@ -145,6 +145,20 @@ func reachedBy(f *stewardtest.Fixture, from endOfConnection) (names []string) {
 	return names
 }
 
+func TestPrometheusReachesTheMetricsOfAWorker(t *testing.T) {
+	f := stewardtest.New(t, `{workload: {}, network: {},
+workers: [{name: mail, ports: [{name: http, containerPort: 81}, {name: metrics, containerPort: 82}]}]}`)
+	prometheus := labeledPod("monitoring", "app", "prometheus")
+	worker := podOfProcess("prod", "shop.mail")
+
+	f.Expect(f.SkipReason("NetworkPolicy shop.worker.mail")).To(BeEmpty(), "the site need not name Prometheus")
+	f.Expect(reaches(f, policies(f), prometheus, worker.at("metrics", 82))).To(BeFalse())
+
+	f.SetPeers(allPeers...)
+	f.Expect(reaches(f, policies(f), prometheus, worker.at("metrics", 82))).To(BeTrue())
+	f.Expect(reaches(f, policies(f), prometheus, worker.at("http", 81))).To(BeFalse())
+}
+
 func TestWhoReachesWhom(t *testing.T) {
 	f := stewardtest.New(t, isolatedShop)
 	f.SetPeers(allPeers...)

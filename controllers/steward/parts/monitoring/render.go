@@ -44,8 +44,9 @@ func Render(
 ) []child.Child {
 	return slices.Concat(
 		renderRules(app, snap, choice, running),
-		renderServiceMonitor(app, snap, running),
+		renderServiceMonitors(app, snap, running),
 		renderDatabaseMonitor(app, snap),
+		renderQueueMonitor(app, snap),
 		renderProbe(app, snap, running, url),
 	)
 }
@@ -56,21 +57,31 @@ func objectMeta(app *v1alpha1.Application, snap *live.Snapshot) metav1.ObjectMet
 	return metav1.ObjectMeta{Labels: labels.Merge(snap.Site.MonitoringLabels, child.Labels(app))}
 }
 
-// ScrapeEndpoint returns where the workload has its metrics, or nil if it is not scraped.
-func ScrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *Endpoint {
-	workload := app.Spec.Workload
+// metricsPort is the name of the port that is scraped by default.
+const metricsPort = "metrics"
+
+// ScrapeEndpoint returns where a process has its metrics, or nil if it is not scraped. A worker needs a port named metrics.
+func ScrapeEndpoint(app *v1alpha1.Application, p spec.Process) *Endpoint {
 	var metrics v1alpha1.Metrics
 	if o := app.Spec.Observability; o != nil && o.Metrics != nil {
 		metrics = *o.Metrics
 	}
-	if workload == nil || len(workload.AllPorts()) == 0 || !ptr.Deref(metrics.Enabled, true) {
+	ports := spec.PortsOf(p)
+	var port string
+	switch {
+	case !ptr.Deref(metrics.Enabled, true):
+		return nil
+	case p.IsWorkload() && len(p.Ports) > 0:
+		wanted := cmp.Or(metrics.Port, metricsPort)
+		isWanted := func(port v1alpha1.Port) bool { return wanted == port.Name || wanted == fmt.Sprint(port.ContainerPort) }
+		port = ports[max(slices.IndexFunc(ports, isWanted), 0)].Name
+	case !p.IsWorkload() && p.Kind == kinds.Deployment && spec.HasPort(ports, metricsPort):
+		port = metricsPort
+	default:
 		return nil
 	}
-	ports := spec.PortsOf(running[0])
-	wanted := cmp.Or(metrics.Port, "metrics")
-	i := slices.IndexFunc(ports, func(p v1alpha1.Port) bool { return wanted == p.Name || wanted == fmt.Sprint(p.ContainerPort) })
 	return &Endpoint{
-		Port:     ports[max(i, 0)].Name,
+		Port:     port,
 		Path:     withoutVariables(cmp.Or(metrics.Path, "/metrics")),
 		Interval: spec.Effective(app).ScrapeInterval,
 	}
@@ -80,21 +91,42 @@ func ScrapeEndpoint(app *v1alpha1.Application, running []spec.Process) *Endpoint
 // Any other $ stays, because Prometheus would escape the escape.
 func withoutVariables(path string) string { return strings.ReplaceAll(path, "$(", "%24(") }
 
-// renderServiceMonitor returns the monitor of the workload. It has Prometheus 3 read a response without a proper
-// Content-Type, as Prometheus 2 does. The exporter of a database always sends one.
-func renderServiceMonitor(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) []child.Child {
-	target := ScrapeEndpoint(app, running)
-	if target == nil {
+// renderServiceMonitors returns the monitors of the workload and the workers. They have Prometheus 3 read a response without
+// a proper Content-Type, as Prometheus 2 does. The exporters of a database and a queue always send one.
+//
+// The metrics have the name of their Service as the label job, so the alerts on requests read only those of the workload.
+func renderServiceMonitors(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
+	for _, p := range running {
+		target := ScrapeEndpoint(app, p)
+		if target == nil {
+			continue
+		}
+		ref := kinds.ServiceMonitor.Named(app.Name)
+		if !p.IsWorkload() { // a team's own monitor is likely to have the name of the Service
+			ref.Name += ".worker" + strings.TrimPrefix(p.Label, app.Name)
+		}
+		metadata := objectMeta(app, snap)
+		basic := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: spec.Selector(p.Label)}, Endpoints: []Endpoint{*target}}
+		withProtocol := basic
+		withProtocol.FallbackScrapeProtocol = "PrometheusText0.0.4"
+		monitor := child.Custom(app, ref, metadata, withProtocol, kinds.Service.Named(p.Name))
+		monitor.Fallback = child.Custom(app, ref, metadata, basic).Object
+		children = append(children, monitor)
+	}
+	return children
+}
+
+// renderQueueMonitor returns the monitor of the queue. A team's own monitor is likely to have the name of the queue, so this has a dot.
+func renderQueueMonitor(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
+	queue := spec.Queue(app)
+	if !queue.Managed {
 		return nil
 	}
-	ref := kinds.ServiceMonitor.Named(app.Name)
-	metadata := objectMeta(app, snap)
-	basic := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: spec.Selector(app.Name)}, Endpoints: []Endpoint{*target}}
-	withProtocol := basic
-	withProtocol.FallbackScrapeProtocol = "PrometheusText0.0.4"
-	monitor := child.Custom(app, ref, metadata, withProtocol, kinds.Service.Named(app.Name))
-	monitor.Fallback = child.Custom(app, ref, metadata, basic).Object
-	return []child.Child{monitor}
+	desired := monitorSpec{
+		Selector:            metav1.LabelSelector{MatchLabels: spec.QueuePods(app)},
+		PodMetricsEndpoints: []Endpoint{{Port: "prometheus"}},
+	}
+	return []child.Child{child.Custom(app, kinds.PodMonitor.Named(app.Name+".queue"), objectMeta(app, snap), desired, queue.Ref)}
 }
 
 func renderDatabaseMonitor(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {

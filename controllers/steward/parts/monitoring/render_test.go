@@ -16,6 +16,8 @@ import (
 
 const (
 	withMetrics  = "workload: {ports: [{name: http, containerPort: 80}, {name: metrics, containerPort: 81}]}\n"
+	withWorker   = "workload: {}\nworkers: [{name: mail, ports: [{name: http, containerPort: 80}, {name: metrics, containerPort: 81}]}]\n"
+	workerChild  = "ServiceMonitor shop.worker.mail"
 	monitorChild = "ServiceMonitor shop"
 	scraped      = "{.spec.endpoints[*].port}{.spec.endpoints[*].path}"
 )
@@ -36,6 +38,10 @@ func TestFields(t *testing.T) {
 		"scrape the port of the spec": {
 			withMetrics + "observability: {metrics: {port: http, path: /prometheus}}", "",
 			monitorChild, scraped, "http/prometheus",
+		},
+		"scrape a worker with the path of the spec, and not with its port": {
+			withWorker + "observability: {metrics: {port: http, path: /prometheus}}", "",
+			workerChild, scraped, "metrics/prometheus",
 		},
 		"alerts without a port": {
 			"{workload: {}, onCall: {}}", "",
@@ -81,10 +87,29 @@ func TestOptionalChildren(t *testing.T) {
 		{stewardtest.Web + "observability: {metrics: {enabled: false}}", monitorChild, false},
 		{"workload: {}", monitorChild, false},
 		{"database: {}", monitorChild, false},
+		{withWorker, workerChild, true},
+		{withWorker + "observability: {metrics: {enabled: false}}", workerChild, false},
+		{stewardtest.Web + "workers: [{name: mail, ports: [{name: http, containerPort: 80}]}]", workerChild, false},
+		{"queue: {}", "PodMonitor shop.queue", true},
+		{"queue: {secretRef: {name: own}}", "PodMonitor shop.queue", false},
 	} {
 		f := stewardtest.New(t, c.spec)
 		f.Expect(f.Child(c.child).Object != nil).To(Equal(c.want), "%s of %s", c.child, c.spec)
 	}
+}
+
+// Alerts select metrics by the label job, which is the name of the Service.
+func TestNoAlertReadsTheMetricsOfAWorker(t *testing.T) {
+	f := stewardtest.New(t, stewardtest.Web+"workers: [{name: mail}]")
+	rules := f.YAML(f.Child("PrometheusRule shop").Object)
+	f.Edit("workers: [{name: mail, ports: [{name: metrics, containerPort: 81}]}]")
+	f.Expect(f.YAML(f.Child("PrometheusRule shop").Object)).To(Equal(rules))
+	f.Expect(rules).To(And(ContainSubstring(`job="shop"`), Not(ContainSubstring("job=~"))))
+	for monitor, service := range map[string]string{monitorChild: "Service shop", workerChild: "Service shop-mail"} {
+		const label = `.platform\.steward\.sh/application}`
+		f.Expect(f.Field(monitor, "{.spec.selector.matchLabels"+label)).To(Equal(f.Field(service, "{.metadata.labels"+label)))
+	}
+	f.Expect(f.Field(monitorChild, "{.spec.selector}")).NotTo(Equal(f.Field(workerChild, "{.spec.selector}")))
 }
 
 func TestLostDataPages(t *testing.T) {

@@ -74,7 +74,7 @@ func watchedParts(
 		case snap.Foreign.Has(p.Ref):
 		case p.IsWorkload():
 			parts.Workload = true
-			parts.Requests = ScrapeEndpoint(app, running) != nil
+			parts.Requests = ScrapeEndpoint(app, p) != nil
 			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, ""))
 		case p.Kind == kinds.Deployment:
 			parts.Workers = append(parts.Workers, name)

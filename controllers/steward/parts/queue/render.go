@@ -23,6 +23,11 @@ const (
 	gracePeriodSeconds = 600
 )
 
+// defaultSizeWarning is for a highly available queue, whose clients must use quorum queues. These keep up to 512 MiB of their
+// log in memory, and RabbitMQ blocks publishers at half of the memory of an instance.
+const defaultSizeWarning = "spec.queue.size is not set, and the default small blocks all publishers once about 200 MB wait in " +
+	"quorum queues: set it to medium, which restarts the queue, or to small to accept that"
+
 // Render returns the RabbitmqCluster, and a PodDisruptionBudget if it has several instances.
 func Render(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	service := spec.Queue(app)
@@ -56,6 +61,9 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 		queue.Warnings = []string{
 			fmt.Sprintf("the queue keeps its %d instances, because its operator cannot remove any", desired.Replicas),
 		}
+	}
+	if desired.Replicas > 1 && app.Spec.Queue.Size == "" {
+		queue.Warnings = append(queue.Warnings, defaultSizeWarning)
 	}
 	if problem := nameProblem(app); problem != "" {
 		queue.Warnings = append(queue.Warnings, problem)

@@ -30,11 +30,26 @@ func TestFields(t *testing.T) {
 }
 
 func TestWarnings(t *testing.T) {
-	f := stewardtest.New(t, "{tier: critical, queue: {}}")
+	f := stewardtest.New(t, "{tier: critical, queue: {size: medium}}")
 	f.Applied()
 	f.Expect(f.Child("RabbitmqCluster shop-queue").Warnings).To(BeEmpty())
 	f.Edit("tier: standard")
 	f.Expect(f.Child("RabbitmqCluster shop-queue").Warnings).To(ContainElement(ContainSubstring("keeps its 3 instances")))
+}
+
+func TestWarnsOfTheDefaultSize(t *testing.T) {
+	for spec, warns := range map[string]bool{
+		"{tier: critical, queue: {}}":                        true,
+		"{queue: {highAvailability: true}}":                  true,
+		"{tier: critical, queue: {size: small}}":             false,
+		"{tier: critical, queue: {highAvailability: false}}": false,
+		"{queue: {}}": false,
+	} {
+		f := stewardtest.New(t, spec)
+		warnings := strings.Join(f.Child("RabbitmqCluster shop-queue").Warnings, "\n")
+		f.Expect(strings.Contains(warnings, "set it to medium")).To(Equal(warns), spec)
+		f.Expect(f.Field("RabbitmqCluster shop-queue", "{.spec.resources.limits.memory}")).To(Equal("512Mi"), spec)
+	}
 }
 
 func TestLongNameOfAQueue(t *testing.T) {

@@ -1017,6 +1017,51 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: QueueBlocked
+      annotations:
+        description: Whatever publishes hangs until the consumers catch up, so check
+          that they run. For more memory, raise spec.queue.size of Application prod/shop.
+          If QueueDiskNearlyFull fires too, have the platform team raise spec.persistence.storage
+          of RabbitmqCluster prod/shop-queue.
+        summary: 'queue shop-queue blocks all publishers: it lacks memory or disk
+          space'
+      expr: max(last_over_time({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark",namespace="prod",pod=~"shop-queue-server-[0-9]+"}[2m]))
+        == 1
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: critical
+        team: payments
+    - alert: QueueDiskNearlyFull
+      annotations:
+        description: RabbitMQ blocks all publishers before it is full. Check that
+          the consumers keep up, or have the platform team raise spec.persistence.storage
+          of RabbitmqCluster prod/shop-queue.
+        summary: a disk of queue shop-queue is nearly full
+      expr: min(rabbitmq_disk_space_available_bytes{namespace="prod",pod=~"shop-queue-server-[0-9]+"}
+        / rabbitmq_disk_space_available_limit_bytes{namespace="prod",pod=~"shop-queue-server-[0-9]+"})
+        < 1.5
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
+    - alert: NoQueueMetrics
+      annotations:
+        description: Check that Prometheus selects PodMonitor prod/shop.queue, and
+          look for an error on its page of targets.
+        summary: 'nobody notices when queue shop-queue blocks its publishers: Prometheus
+          has no metrics of it'
+      expr: max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
+        > 0 unless count({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark",namespace="prod",pod=~"shop-queue-server-[0-9]+"})
+      for: 1h
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: NodeLost
       annotations:
         description: Jobs and pods with a volume wait for it. If it will not return,
@@ -1096,6 +1141,28 @@ spec:
   selector:
     matchLabels:
       cnpg.io/cluster: shop-db
+--- # MonitoringReady, needs [RabbitmqCluster shop-queue], after []
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+    release: prometheus
+  name: shop.queue
+  namespace: prod
+spec:
+  podMetricsEndpoints:
+  - port: prometheus
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: rabbitmq
+      app.kubernetes.io/name: shop-queue
 --- # OnCallReady, needs [], after []
 apiVersion: terdut.ryuvia.com/v1alpha1
 kind: TerdutAlertSource

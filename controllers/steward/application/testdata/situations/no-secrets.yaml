@@ -45,3 +45,4 @@
 # PrometheusRule shop: owned, condition "MonitoringReady", needs [], after []
 # ServiceMonitor shop: owned, condition "MonitoringReady", needs [Service shop], after []
 # PodMonitor shop-db: owned, condition "MonitoringReady", needs [Cluster shop-db], after []
+# PodMonitor shop.queue: owned, condition "MonitoringReady", needs [RabbitmqCluster shop-queue], after []

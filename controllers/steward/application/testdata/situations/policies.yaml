@@ -457,3 +457,4 @@ spec:
 # PrometheusRule shop: owned, condition "MonitoringReady", needs [], after []
 # ServiceMonitor shop: owned, condition "MonitoringReady", needs [Service shop], after []
 # PodMonitor shop-db: owned, condition "MonitoringReady", needs [Cluster shop-db], after []
+# PodMonitor shop.queue: owned, condition "MonitoringReady", needs [RabbitmqCluster shop-queue], after []

@@ -1,0 +1,41 @@
+package alerts
+
+import v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+
+// queueAlerts returns the alerts of a queue. Its pods stay ready while RabbitMQ blocks publishers, so only its own metrics show that.
+func queueAlerts(app *v1alpha1.Application) []rule {
+	const (
+		statefulSet = `{namespace="$namespace",statefulset="$queue-server"}`
+		ready       = "max(kube_statefulset_status_replicas_ready" + statefulSet + ")"
+		instances   = `namespace="$namespace",pod=~"$queue-server-[0-9]+"`
+		alarms      = `{__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark",` + instances + "}"
+		growDisk    = "have the platform team raise spec.persistence.storage of RabbitmqCluster $namespace/$queue."
+	)
+	degraded := statefulSetDegraded("QueueDegraded", "queue $queue", "$queue-server")
+	degraded.description = "The classic queues of the missing instance are unavailable. " + degraded.description
+	return []rule{{
+		name: "QueueDown", severity: urgent(app), lasting: "5m",
+		expr:        ready + " / max(kube_statefulset_replicas" + statefulSet + ") <= 0.5",
+		summary:     "queue $queue is down: it has no majority of ready instances",
+		description: "See kubectl -n $namespace describe rabbitmqcluster $queue.",
+	}, degraded, {
+		// An alarm of one instance blocks all. The range keeps a failed scrape from restarting the five minutes.
+		name: "QueueBlocked", severity: urgent(app), lasting: "5m",
+		expr:    "max(last_over_time(" + alarms + "[2m])) == 1",
+		summary: "queue $queue blocks all publishers: it lacks memory or disk space",
+		description: "Whatever publishes hangs until the consumers catch up, so check that they run. " +
+			"For more memory, raise spec.queue.size of Application $namespace/$app. If QueueDiskNearlyFull fires too, " + growDisk,
+	}, {
+		// RabbitMQ blocks at 2 GB of free space, a fifth of its volume. The thresholds of other volumes would come too late.
+		name: "QueueDiskNearlyFull", severity: warning, lasting: "5m",
+		expr: "min(rabbitmq_disk_space_available_bytes{" + instances + "}" +
+			" / rabbitmq_disk_space_available_limit_bytes{" + instances + "}) < 1.5",
+		summary:     "a disk of queue $queue is nearly full",
+		description: "RabbitMQ blocks all publishers before it is full. Check that the consumers keep up, or " + growDisk,
+	}, {
+		name: "NoQueueMetrics", severity: warning, lasting: "1h",
+		expr:        ready + " > 0 unless count(" + alarms + ")",
+		summary:     "nobody notices when queue $queue blocks its publishers: Prometheus has no metrics of it",
+		description: "Check that Prometheus selects PodMonitor $namespace/$app.queue, and look for an error on its page of targets.",
+	}}
+}
