@@ -10,7 +10,7 @@ import (
 // advice returns what could be better although everything works. Unlike a finding, it does not change the exit code, so a new
 // check of healthy resources belongs here.
 func (s *cluster) advice() []Finding {
-	out := s.selinux()
+	out := append(s.selinux(), s.unselectedAmong(isExtraMonitor)...)
 	if !s.pagesSomebody() {
 		out = append(out, s.paging()...)
 	}

@@ -80,15 +80,26 @@ var selections = []struct{ kind, by, selector, without string }{
 	{"AlertmanagerConfig", "Alertmanager", "alertmanagerConfig", "its alerts do not reach the team"},
 }
 
-// unselected finds objects that are ignored without a word. That nothing could select them is left to delivery.
+// unselected finds the objects that must be selected and are not.
 func (s *cluster) unselected() []Finding {
+	return s.unselectedAmong(func(name string) bool { return !isExtraMonitor(name) })
+}
+
+// isExtraMonitor reports whether a name belongs to the monitor of a queue or a worker. These get only advice, because an upgrade adds
+// them to Applications that work.
+func isExtraMonitor(name string) bool {
+	return strings.HasSuffix(name, ".queue") || strings.Contains(name, ".worker.")
+}
+
+// unselectedAmong finds objects that are ignored without a word. That nothing could select them is left to delivery.
+func (s *cluster) unselectedAmong(includes func(name string) bool) []Finding {
 	var out []Finding
 	for _, c := range selections {
 		selecting := s.others[c.by]
 		for i := range s.others[c.kind] {
 			o := &s.others[c.kind][i]
 			selectsIt := func(by unstructured.Unstructured) bool { return s.selects(&by, c.selector, o) }
-			if len(selecting) == 0 || slices.ContainsFunc(selecting, selectsIt) {
+			if len(selecting) == 0 || !includes(o.GetName()) || slices.ContainsFunc(selecting, selectsIt) {
 				continue
 			}
 			out = append(out, Finding{

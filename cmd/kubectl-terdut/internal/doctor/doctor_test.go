@@ -109,6 +109,17 @@ func TestHealthy(t *testing.T) {
 	}
 }
 
+func TestUnselectedMonitorOfAQueueOrWorkerIsAdvice(t *testing.T) {
+	for kind, name := range map[string]string{"PodMonitor": "shop.queue", "ServiceMonitor": "shop.worker.mail"} {
+		objects := maps.Clone(healthy)
+		objects["prometheus"] = monitor("Prometheus", "ruleSelector: {}, ruleNamespaceSelector: {}, "+alerting, "availableReplicas: 1")
+		objects["monitor"] = strings.NewReplacer("PodMonitor", kind, "name: shop", "name: "+name).Replace(healthy["monitor"])
+		report := examineAll(t, objects)
+		NewWithT(t).Expect(report.Findings).To(BeEmpty())
+		NewWithT(t).Expect(report.Advice).To(ConsistOf(HaveField("Resource", kind+" payments/"+name)))
+	}
+}
+
 // TestFindings wants exactly one finding for each fault, although all resources are Ready.
 func TestFindings(t *testing.T) {
 	for _, c := range []struct{ name, replacement, want string }{
