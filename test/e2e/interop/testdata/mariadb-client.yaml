@@ -1,0 +1,15 @@
+# The Application that config/samples/services/mariadb.yaml admits. The test adds the variables of docs/services/examples.md.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: shop}
+spec:
+  team: shop
+  owner: shop@example.com
+  tier: development
+  workload:
+    image: docker.io/library/mariadb:10.11.18
+    command: [sleep, 1d]
+    runAsUser: 999
+    terminationGracePeriodSeconds: 1
+    resources:
+      requests: {cpu: 10m, memory: 32Mi}
