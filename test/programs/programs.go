@@ -60,6 +60,7 @@ var locations = map[string]struct{ group, directory string }{
 	"velero":                     {"velero", "velero"},
 	"velero-plugin-for-aws":      {"velero", "velero"},
 	"restic":                     {"restic", "restic"},
+	"rabbitmq-server":            {"queue", "rabbitmq"},
 	"kube-state-metrics":         {"monitoring", "node"},
 	"operator":                   {"monitoring", "node"},
 	"prometheus-config-reloader": {"monitoring", "node"},

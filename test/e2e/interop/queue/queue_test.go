@@ -1,0 +1,142 @@
+//go:build e2e
+
+// Package queue_test fills a real RabbitMQ, and has a real Prometheus evaluate the rendered alerts. Both are local processes.
+package queue_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"syscall"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	amqp "github.com/rabbitmq/amqp091-go"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+)
+
+const (
+	jobs         = "jobs"
+	messageBytes = 10_000
+	// backlogBytes is more than the 512 MiB at which a quorum queue moves its log out of memory.
+	backlogBytes = 600_000_000
+	// patience covers the five minutes of an alert, and the minute between two evaluations.
+	patience = 10 * time.Minute
+)
+
+func TestSmallQueueBlocksAndPages(t *testing.T) {
+	f := newFixture(t, "{tier: critical, queue: {}}")
+	server := startRabbitMQ(f, operatorDiskLimit)
+	firing := startPrometheus(f, server)
+
+	accepted, reason := publish(f, server, backlogBytes)
+	f.Expect(figures.Value("interop", "queue-small-backlog", accepted/1e6, "MB")).To(Succeed())
+	f.Expect(reason).To(ContainSubstring("memory"))
+	f.Expect(accepted).To(BeNumerically("~", 200e6, 100e6), "the warning about the default size says about 200 MB")
+	f.Eventually(firing, patience, time.Second).Should(ConsistOf("QueueBlocked critical"))
+
+	_, channel := connect(f, server)
+	f.Expect(channel.Qos(100, 0, false)).To(Succeed())
+	deliveries, err := channel.Consume(jobs, "", false, false, false, false, nil)
+	f.Expect(err).NotTo(HaveOccurred())
+	go func() {
+		for delivery := range deliveries {
+			_ = delivery.Ack(false) // it fails only when the test has ended
+		}
+	}()
+	f.Eventually(firing, patience, time.Second).Should(BeEmpty(), "a consumer ends the alert")
+	accepted, reason = publish(f, server, 1e6)
+	f.Expect(accepted).To(BeNumerically(">=", 1e6), reason)
+}
+
+func TestMediumQueueTakesTheBacklogAndWarnsOfItsDisk(t *testing.T) {
+	f := newFixture(t, "{tier: critical, queue: {size: medium}}")
+	server := startRabbitMQ(f, freeBytes(f)*3/4)
+	firing := startPrometheus(f, server)
+
+	accepted, reason := publish(f, server, backlogBytes)
+	f.Expect(figures.Value("interop", "queue-medium-backlog", accepted/1e6, "MB")).To(Succeed())
+	f.Expect(reason).To(BeEmpty())
+	f.Eventually(firing, patience, time.Second).Should(ConsistOf("QueueDiskNearlyFull warning"))
+}
+
+func TestFullDiskBlocksAndPages(t *testing.T) {
+	f := newFixture(t, "{tier: critical, queue: {}}")
+	server := startRabbitMQ(f, freeBytes(f)*2)
+	firing := startPrometheus(f, server)
+
+	_, reason := publish(f, server, backlogBytes)
+	f.Expect(reason).To(ContainSubstring("disk"))
+	f.Eventually(firing, patience, time.Second).Should(ConsistOf("QueueBlocked critical", "QueueDiskNearlyFull warning"))
+}
+
+func newFixture(t *testing.T, spec string) *stewardtest.Fixture {
+	if os.Getenv("INTEROP") == "" {
+		t.Skip("this takes ten minutes: make interop PARTS=queue")
+	}
+	t.Parallel()
+	return stewardtest.New(t, spec)
+}
+
+// freeBytes returns the free space of the disk that RabbitMQ uses. A test moves the limit towards it, instead of filling the disk.
+func freeBytes(f *stewardtest.Fixture) int64 {
+	var disk syscall.Statfs_t
+	f.Expect(syscall.Statfs(f.T.TempDir(), &disk)).To(Succeed())
+	return int64(disk.Bavail) * int64(disk.Bsize)
+}
+
+// connect returns a connection, and a channel on which the quorum queue is declared.
+func connect(f *stewardtest.Fixture, server rabbitMQ) (*amqp.Connection, *amqp.Channel) {
+	connection, err := amqp.Dial(fmt.Sprintf("amqp://guest:guest@%s/", server.amqp))
+	f.Expect(err).NotTo(HaveOccurred())
+	f.T.Cleanup(func() { _ = connection.CloseDeadline(time.Now().Add(time.Second)) }) // a blocked connection gets no answer
+	channel, err := connection.Channel()
+	f.Expect(err).NotTo(HaveOccurred())
+	f.Expect(channel.QueueDeclare(jobs, true, false, false, false, amqp.Table{"x-queue-type": "quorum"})).Error().NotTo(HaveOccurred())
+	return connection, channel
+}
+
+// publish sends a number of bytes, and returns how many RabbitMQ has confirmed. It ends early, with RabbitMQ's reason, when
+// the connection stays blocked for a minute. Like a web request, the publisher goes on hanging then.
+func publish(f *stewardtest.Fixture, server rabbitMQ, bytes int) (accepted int, reason string) {
+	const window = 100
+	connection, channel := connect(f, server)
+	f.Expect(channel.Confirm(false)).To(Succeed())
+	blockings := connection.NotifyBlocked(make(chan amqp.Blocking, 1000))
+	confirmations := channel.NotifyPublish(make(chan amqp.Confirmation, bytes/messageBytes))
+	unconfirmed := make(chan struct{}, window)
+	go publishAll(f.T.Context(), channel, bytes/messageBytes, unconfirmed)
+
+	for accepted < bytes {
+		select {
+		case confirmation := <-confirmations:
+			f.Expect(confirmation.Ack).To(BeTrue())
+			accepted += messageBytes
+			<-unconfirmed
+		case blocking := <-blockings:
+			reason = blocking.Reason
+		case <-time.After(time.Minute):
+			f.Expect(reason).NotTo(BeEmpty(), "RabbitMQ neither confirms nor blocks")
+			return accepted, reason
+		}
+	}
+	return accepted, ""
+}
+
+// publishAll sends persistent messages, each when there is room in unconfirmed.
+func publishAll(ctx context.Context, channel *amqp.Channel, count int, unconfirmed chan<- struct{}) {
+	message := amqp.Publishing{DeliveryMode: amqp.Persistent, Body: make([]byte, messageBytes)}
+	for range count {
+		select {
+		case unconfirmed <- struct{}{}:
+		case <-ctx.Done():
+			return
+		}
+		if channel.PublishWithContext(ctx, "", jobs, false, false, message) != nil {
+			return // the confirmations are missing then
+		}
+	}
+}
