@@ -184,20 +184,24 @@ e2e: ## Play the whole life of an installation on a real node. docs/development/
 	@$(MAKE) --no-print-directory test-image
 	E2E=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services gitops rollouts flux commands tekton isolation nodes recovery velero registry local pager platform
+PARTS ?= backups files drills upgrade monitoring scaling routing services recipes queue gitops rollouts flux commands tekton isolation nodes recovery velero registry local pager platform
 # The parts isolation, nodes, registry and those of the guides each need a cluster of their own, and recovery has one with velero.
-# The others share one.
+# The part queue needs none, and the others share one.
+NODE_PARTS = $(filter-out queue,$(PARTS))
 GUIDE_PARTS = $(filter local pager platform,$(PARTS))
 RECOVERY_PARTS = $(filter recovery velero,$(PARTS))
-SHARED_PARTS = $(filter-out isolation nodes registry $(GUIDE_PARTS) $(RECOVERY_PARTS),$(PARTS))
+SHARED_PARTS = $(filter-out isolation nodes registry $(GUIDE_PARTS) $(RECOVERY_PARTS),$(NODE_PARTS))
 
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
 	@rm -f .figures/interop*
-	$(PROGRAMS) $(if $(NODE),,node helm) $(PARTS)
+	$(PROGRAMS) $(if $(NODE),,$(if $(NODE_PARTS),node helm)) $(PARTS)
+	$(if $(filter queue,$(PARTS)),INTEROP=1 $(GO_TEST) -tags=e2e -count=1 -parallel=3 -timeout=30m ./test/e2e/interop/queue -v)
 	$(if $(filter gitops,$(PARTS)),INTEROP=1 $(GO_TEST) -tags=e2e -count=1 ./test/e2e/interop/pruning -v)
 	$(if $(filter monitoring,$(PARTS)),INTEROP=1 $(GO_TEST) -count=1 ./controllers/steward/alerts && INTEROP=1 $(GO_TEST) -tags=integration -count=1 ./test/integration/chart -run Alerts)
+ifneq ($(NODE_PARTS),)
 	@$(MAKE) --no-print-directory test-image
+endif
 	$(if $(filter pager,$(PARTS)),go -C hack/release run . -trial -version $(VERSION) -out $(CURDIR)/bin -for-tests)
 ifneq ($(SHARED_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
