@@ -71,6 +71,19 @@ func TestRenderSamples(t *testing.T) {
 	}
 }
 
+func TestRenderRecipes(t *testing.T) {
+	g := NewWithT(t)
+	const render = "render --strict --steward-backup-store=bucket --default-gateway=infra/public "
+	preview, stderr, err := execute(render + "-k ../../config/samples/preview")
+	g.Expect(err).NotTo(HaveOccurred(), stderr)
+	g.Expect(preview).To(And(ContainSubstring("payments-api:pr-12"), ContainSubstring("deletion-policy: Delete")))
+	g.Expect(preview).NotTo(Or(ContainSubstring("severity: critical"), ContainSubstring("kind: ScheduledBackup")))
+
+	mariadb, stderr, err := execute(render + "-f ../../config/samples/services/mariadb.yaml")
+	g.Expect(mariadb, err).To(ContainSubstring("name: mariadb.mariadb-password"), stderr)
+	g.Expect(stderr).To(BeEmpty())
+}
+
 func TestRenderGivesOneResultForBothSpellings(t *testing.T) {
 	g := NewWithT(t)
 	const spec = `  workload: {image: a, ports: [{name: http, containerPort: 80%s}], resources: {limits: {cpu: %s}}}
