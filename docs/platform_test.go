@@ -78,6 +78,7 @@ func TestWhatTheNodeSuitesRead(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(read(t, "docs/sandboxes/classes.md")).To(MatchRegexp("```yaml\nmodules:\n  tend:[^`]+10.0.0.1/32"))
 	g.Expect(read(t, "docs/operate/monitoring.md")).To(MatchRegexp("(?s)## The prober.+```yaml\nmodules:\n  steward:\n    prober: http"))
+	g.Expect(read(t, "docs/services/examples.md")).To(MatchRegexp("```yaml\nspec:\n  workload:\n[^`]+DB_HOST[^`]+DB_PASSWORD"))
 	g.Expect(read(t, "docs/on-call/alert-sources.md")).
 		To(MatchRegexp("(?s)kind: TerdutAlertSource.+kind: AlertmanagerConfig.+timeout: 15m.+```yaml\nroute:\n.+\nreceivers:\n"))
 
