@@ -293,12 +293,12 @@ type Observability struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.statusLabel) || has(self.requestCounter)",message="statusLabel is a label of requestCounter: set that, too"
 type Metrics struct {
-	// enabled turns on the scraping of the workload, and the alerts on its requests. Those on
-	// pods and data do not depend on it. Default true.
+	// enabled turns on the scraping of the workload and of each worker with a port named metrics, and the alerts on
+	// the workload's requests. Those on pods and data do not depend on it. Default true.
 	// +optional
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
-	// port by name or number. Default: "metrics", else the first port.
+	// port of the workload, by name or number. Default: "metrics", else the first port.
 	// +optional
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
