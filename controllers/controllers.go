@@ -44,6 +44,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/app"
@@ -327,7 +328,7 @@ func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 
 // unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps, the default ServiceAccounts
 // and the pods of highly available caches: they do not have our label, and a cache has one filter for a kind.
-// Of the metadata it keeps names and versions only; kubectl puts whole values into an annotation.
+// Of the metadata it keeps names, versions and the hostnames of certificates only; kubectl puts whole values into an annotation.
 func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	ofCaches, err := labels.Parse(spec.LabelFailover)
 	if err != nil {
@@ -338,7 +339,7 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 		o.HTTPClient = mgr.GetHTTPClient()
 		o.Cache = cache.Options{DefaultNamespaces: scope.Namespaces(namespaces).Cached(), DefaultTransform: func(o any) (any, error) {
 			if obj, ok := o.(client.Object); ok {
-				obj.SetAnnotations(nil)
+				obj.SetAnnotations(route.CachedAnnotations(obj))
 				obj.SetLabels(nil)
 				obj.SetOwnerReferences(nil)
 				obj.SetManagedFields(nil)

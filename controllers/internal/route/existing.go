@@ -1,24 +1,22 @@
 package route
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 
 	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
 // PathsOf returns the paths of a typed Ingress or of an unstructured HTTPRoute, as far as they have the form that we render.
 func PathsOf(object runtime.Object) (paths []Path) {
 	switch o := object.(type) {
 	case *unstructured.Unstructured:
-		var existing spec
-		content, _ := o.Object["spec"].(map[string]any)
-		if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &existing) != nil {
-			return nil
-		}
-		for _, r := range existing.Rules {
+		for _, r := range rulesOf(o) {
 			if len(r.Matches) == 1 && len(r.BackendRefs) == 1 {
 				paths = append(paths, Path{Prefix: r.Matches[0].Path.Value, Service: r.BackendRefs[0].Name, Port: r.BackendRefs[0].Port})
 			}
@@ -34,6 +32,50 @@ func PathsOf(object runtime.Object) (paths []Path) {
 		}
 	}
 	return slices.DeleteFunc(paths, func(p Path) bool { return !strings.HasPrefix(p.Prefix, "/") })
+}
+
+// rulesOf returns the rules of an HTTPRoute, or nil if they cannot be read.
+func rulesOf(httpRoute *unstructured.Unstructured) []rule {
+	var existing spec
+	content, _ := httpRoute.Object["spec"].(map[string]any)
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &existing) != nil {
+		return nil
+	}
+	return existing.Rules
+}
+
+// FiltersOf returns the filters that every rule of an HTTPRoute has.
+func FiltersOf(httpRoute *unstructured.Unstructured) (filters []Filter) {
+	rules := rulesOf(httpRoute)
+	if len(rules) == 0 {
+		return nil
+	}
+	for _, f := range rules[0].Filters {
+		lacksFilter := func(r rule) bool { return !slices.Contains(r.Filters, f) }
+		if f == extension(f.ExtensionRef) && !slices.ContainsFunc(rules, lacksFilter) {
+			filters = append(filters, f.ExtensionRef)
+		}
+	}
+	return filters
+}
+
+// AddFilters appends filters to each rule of an HTTPRoute that lacks them. It keeps the fields that we do not render.
+func AddFilters(httpRoute *unstructured.Unstructured, filters []Filter) error {
+	rules, _, err := unstructured.NestedSlice(httpRoute.Object, "spec", "rules")
+	if err != nil || len(rules) == 0 {
+		return err
+	}
+	for _, f := range filters {
+		wanted := *apply.As[any](extension(f))
+		for _, item := range rules {
+			fields, _ := item.(map[string]any) // the API server admits only objects
+			existing, _ := fields["filters"].([]any)
+			if !slices.ContainsFunc(existing, func(other any) bool { return reflect.DeepEqual(other, wanted) }) {
+				fields["filters"] = append(existing, wanted)
+			}
+		}
+	}
+	return unstructured.SetNestedSlice(httpRoute.Object, rules, "spec", "rules")
 }
 
 // RemoveHostnames removes hostnames from a typed Ingress or an unstructured HTTPRoute. An HTTPRoute that has none left

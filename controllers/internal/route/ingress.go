@@ -12,7 +12,7 @@ import (
 // RenderIngress returns the route as an Ingress of a class, without TLS.
 func RenderIngress(r *Route, class string) *networkingv1ac.IngressApplyConfiguration {
 	paths := networkingv1ac.HTTPIngressRuleValue()
-	for _, p := range r.allPaths() {
+	for _, p := range r.Paths {
 		service := networkingv1ac.IngressServiceBackend().WithName(p.Service).
 			WithPort(networkingv1ac.ServiceBackendPort().WithNumber(p.Port))
 		paths.WithPaths(networkingv1ac.HTTPIngressPath().

@@ -3,6 +3,7 @@ package route
 
 import (
 	"cmp"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,7 +20,7 @@ import (
 // its types.
 var Kind = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"}
 
-// Route leads to the Service of the same name. An Ingress has no Gateway, Section or Timeout.
+// Route leads hostnames to Services. An Ingress has no Gateway, Section, Filters or Timeout.
 type Route struct {
 	Namespace, Name string
 	Labels          map[string]string
@@ -27,19 +28,32 @@ type Route struct {
 	Gateway         types.NamespacedName
 	// Section is a listener of the Gateway; empty means all.
 	Section string
-	Port    int32
-	// Paths lead to other Services.
-	Paths []Path
+	Paths   []Path
+	// Filters apply to all paths, in this order.
+	Filters []Filter
 	// Timeout is that of each request, as a duration of the Gateway API; empty means that of the Gateway.
 	Timeout string
 }
-
-func (r *Route) allPaths() []Path { return append([]Path{{"/", r.Name, r.Port}}, r.Paths...) }
 
 // Path leads requests with a prefix to a Service.
 type Path struct {
 	Prefix, Service string
 	Port            int32
+}
+
+// Covers reports whether a prefix matches a path. It compares whole segments, and ignores a slash at the end.
+func Covers(prefix, path string) bool {
+	return strings.HasPrefix(path+"/", strings.TrimSuffix(prefix, "/")+"/")
+}
+
+// SamePrefix reports whether two prefixes match the same requests.
+func SamePrefix(a, b string) bool { return strings.TrimSuffix(a, "/") == strings.TrimSuffix(b, "/") }
+
+// Filter names an object of the Gateway's proxy, in the namespace of the route.
+type Filter struct {
+	Group string `json:"group"`
+	Kind  string `json:"kind"`
+	Name  string `json:"name"`
 }
 
 type spec struct {
@@ -60,10 +74,18 @@ type reference struct {
 }
 
 type rule struct {
-	Matches     []match     `json:"matches"`
-	BackendRefs []reference `json:"backendRefs"`
-	Timeouts    *timeouts   `json:"timeouts,omitempty"`
+	Matches     []match      `json:"matches"`
+	Filters     []ruleFilter `json:"filters,omitempty"`
+	BackendRefs []reference  `json:"backendRefs"`
+	Timeouts    *timeouts    `json:"timeouts,omitempty"`
 }
+
+type ruleFilter struct {
+	Type         string `json:"type"`
+	ExtensionRef Filter `json:"extensionRef"`
+}
+
+func extension(f Filter) ruleFilter { return ruleFilter{Type: "ExtensionRef", ExtensionRef: f} }
 
 type timeouts struct {
 	Request string `json:"request"`
@@ -83,12 +105,16 @@ func Render(r *Route) runtime.ApplyConfiguration {
 	if r.Timeout != "" {
 		limits = &timeouts{Request: r.Timeout}
 	}
+	var filters []ruleFilter
+	for _, f := range r.Filters {
+		filters = append(filters, extension(f))
+	}
 	var rules []rule
-	for _, p := range r.allPaths() {
+	for _, p := range r.Paths {
 		var m match
 		m.Path.Type, m.Path.Value = "PathPrefix", p.Prefix
 		backend := reference{Kind: "Service", Name: p.Service, Port: p.Port, Weight: 1}
-		rules = append(rules, rule{Matches: []match{m}, BackendRefs: []reference{backend}, Timeouts: limits})
+		rules = append(rules, rule{Matches: []match{m}, Filters: filters, BackendRefs: []reference{backend}, Timeouts: limits})
 	}
 	return apply.Custom(Kind, metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Name, Labels: r.Labels}, spec{
 		ParentRefs: []reference{{Group: Kind.Group, Kind: "Gateway", Namespace: r.Gateway.Namespace, Name: r.Gateway.Name, SectionName: r.Section}},

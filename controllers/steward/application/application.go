@@ -105,7 +105,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 		database.GrowDisks(ctx, w, app, snap, &facts.Database),
 		cutover.WakeForRollback(ctx, w, app, snap, choice),
 		cutover.Advance(ctx, w, app, snap, &facts.Cutover),
-		route.RevokeHostnames(ctx, w, app, snap, done),
+		route.Tighten(ctx, w, app, snap, &facts.Route, done),
 		process.StopRuns(ctx, w, snap, done),
 		process.EndRuns(ctx, w, app, snap),
 		volume.Reschedule(ctx, r.reader, w, app, snap),

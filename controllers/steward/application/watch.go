@@ -74,6 +74,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	}
 	err = errors.Join(
 		mgr.GetFieldIndexer().IndexField(ctx, app, live.BySource, live.SourcesOf),
+		mgr.GetFieldIndexer().IndexField(ctx, app, route.ByHostname, route.HostnamesOf),
 		mgr.GetFieldIndexer().IndexField(ctx, &autoscalingv2.HorizontalPodAutoscaler{}, live.ByTarget, live.TargetOf),
 		isolation.WatchClients(ctx, r.reader, mgr, c),
 	)

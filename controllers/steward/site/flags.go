@@ -24,6 +24,8 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 	flags.Func("steward-ingress-annotation",
 		"`annotation` for the Ingresses of --steward-ingress-class, or for all without it, as key=value; may be repeated",
 		s.addIngressAnnotation)
+	flags.Var(&s.RouteAnnotationKeys, "steward-route-annotation-keys",
+		"annotations that Applications may set in route.annotations, separated by commas; none when empty")
 	flags.Var(&s.Peers, "steward-peer", peersUsage)
 	flags.StringVar(&s.WaitImage, "steward-wait-image", "",
 		"image of the operator, with which migrations and jobs wait until NetworkPolicies admit them; they do not wait when empty")
@@ -94,6 +96,7 @@ func (s *Settings) Validate() error {
 		checkImage("--steward-restic-image", s.ResticImage, DefaultResticImage),
 		checkServiceAccount(s.BackupServiceAccount),
 		checkOperatorGroup(s.RedisOperatorGroup),
+		s.RouteAnnotationKeys.check(),
 		s.Prober.Check(),
 	)
 }

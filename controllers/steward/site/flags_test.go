@@ -66,3 +66,21 @@ func TestIngressAnnotationsAddUp(t *testing.T) {
 		t.Errorf("got %v, want %v", settings.IngressAnnotations, want)
 	}
 }
+
+func TestRouteAnnotationKeys(t *testing.T) {
+	const option = "--steward-route-annotation-keys="
+	settings, err := parse(option + "example.com/a,b " + option + "c --steward-ingress-annotation=c=1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for key, want := range map[string]bool{"example.com/a": true, "b": true, "c": false, "example.com/b": false} {
+		if got := settings.PermitsAnnotation(key); got != want {
+			t.Errorf("%s: got %v, want %v", key, got, want)
+		}
+	}
+	for _, key := range []string{"example.com/*", "cert-manager.io/issuer", "kubernetes.io/ingress.class", "platform.steward.sh/a"} {
+		if _, err = parse(option + key); err == nil || !strings.Contains(err.Error(), key) {
+			t.Errorf("%s: %v", key, err)
+		}
+	}
+}

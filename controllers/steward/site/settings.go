@@ -12,6 +12,8 @@ type Settings struct {
 	CertificateIssuer string
 	// IngressAnnotations are for the Ingresses of IngressClass, or for all if that is "".
 	IngressAnnotations map[string]string
+	// RouteAnnotationKeys are the annotations that teams may set on their Ingresses.
+	RouteAnnotationKeys AnnotationKeys
 	// Peers are the programs that isolated Applications admit.
 	Peers Peers
 	// WaitImage is an image of the operator, with which migrations and jobs wait until NetworkPolicies admit them.

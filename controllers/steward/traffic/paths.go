@@ -3,7 +3,6 @@ package traffic
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -18,7 +17,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Paths returns the paths that the route gets now, "/" first, and a note on each path that waits for its new backend.
+// Paths returns the paths that the route gets now, the workload's first, and a note on each path that waits for its new
+// backend.
 func Paths(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) (paths []route.Path, waits []string) {
@@ -33,21 +33,45 @@ func Paths(
 	for _, path := range all {
 		from := lookup(current, path.Prefix)
 		to := lookup(wanted, path.Prefix)
-		target := running[slices.IndexFunc(running, func(p spec.Process) bool { return p.Name == to.Service })]
+		if to.Service == "" { // the Application gives up these requests
+			continue
+		}
+		target := processOf(running, to)
 		switch {
 		case from != to && mayStay(app, snap, from) && !takesOver(app, snap, choice, target) && !turnsBack(app, snap, choice, from, to):
 			waits = append(waits, fmt.Sprintf("%s stays on %s:%d until the pods of %s:%d are ready",
 				path.Prefix, from.Service, from.Port, to.Service, to.Port))
-			if hasPrefix(current, path.Prefix) {
+			if hasPrefix(current, path.Prefix) || spec.RoutePath(app) != "/" { // else a shorter prefix still covers it
 				paths = append(paths, from)
 			}
 		case !hasPrefix(wanted, path.Prefix):
+		// Another route may be serving these requests.
+		case len(current) > 0 && from.Service == "" && !target.IsWorkload() && !takesOver(app, snap, choice, target):
+			waits = append(waits, fmt.Sprintf("%s is added once the pods of %s:%d are ready", to.Prefix, to.Service, to.Port))
 		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
 		case target.IsWorkload(), snap.PodsOf(app, target.Ref).Service != nil:
 			paths = append(paths, to)
 		}
 	}
 	return paths, waits
+}
+
+// UnreadyBackend returns the name of the first process with a path that cannot take its requests yet, or "".
+func UnreadyBackend(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) string {
+	if snap.Settled {
+		return ""
+	}
+	for _, path := range wantedPaths(running) {
+		if !takesOver(app, snap, choice, processOf(running, path)) {
+			return path.Service
+		}
+	}
+	return ""
+}
+
+// processOf returns the process behind one of the wanted paths.
+func processOf(running []spec.Process, path route.Path) spec.Process {
+	return running[slices.IndexFunc(running, func(p spec.Process) bool { return p.Name == path.Service })]
 }
 
 // AnyTurnsBack reports whether a path returns to the old pods of a rollout that is about to be undone.
@@ -71,7 +95,7 @@ func currentPaths(snap *live.Snapshot) []route.Path {
 func PathOf(p spec.Process) string {
 	switch {
 	case p.IsWorkload():
-		return "/"
+		return spec.RoutePath(p.Application)
 	case p.Workload == nil && p.Earlier != nil:
 		return p.Earlier.Path
 	}
@@ -97,14 +121,15 @@ func hasPrefix(paths []route.Path, prefix string) bool {
 	return slices.ContainsFunc(paths, func(path route.Path) bool { return path.Prefix == prefix })
 }
 
-// lookup returns a prefix with the backend that the paths give it: the longest match of whole segments.
+// lookup returns a prefix with the backend that the paths give it: the longest match of whole segments. Without a match,
+// the Service is "".
 func lookup(paths []route.Path, prefix string) route.Path {
 	var best route.Path
 	for _, path := range paths {
 		if path.Prefix == prefix {
 			return path
 		}
-		if strings.HasPrefix(prefix+"/", strings.TrimSuffix(path.Prefix, "/")+"/") && len(path.Prefix) > len(best.Prefix) {
+		if route.Covers(path.Prefix, prefix) && len(path.Prefix) > len(best.Prefix) {
 			best = path
 		}
 	}

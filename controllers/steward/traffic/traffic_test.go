@@ -97,3 +97,28 @@ func TestRouteDoesNotWait(t *testing.T) {
 		f.Expect(f.Field("HTTPRoute shop", "{..backendRefs[*].name}:{..backendRefs[*].port}")).To(Equal("shop:80"), name)
 	}
 }
+
+func TestPathsOutsideOfTheRoutePath(t *testing.T) {
+	const worker = "workers: [{name: stream, path: /stream, ports: [{name: http, containerPort: 4000}]}]"
+	for name, c := range map[string]struct{ current, edit, want, waits string }{
+		"the workload gives up /": {"/", "route: {path: /api}", "/api shop", ""},
+		"the workload moves":      {"/v1", "route: {path: /v2}", "/v2 shop", ""},
+		"the workload takes /":    {"/api", "", "/ shop", ""},
+		"a new worker waits":      {"/api", "route: {path: /api}\n" + worker, "/api shop", "/stream is added once"},
+		"a new worker has a path that the workload gives up": {
+			"/", "route: {path: /api}\n" + worker, "/api /stream shop shop", "/stream stays on shop:8080",
+		},
+	} {
+		f := changePorts(t, "[{name: http, containerPort: 8080}]")
+		f.Snap.Routes[0][0].Prefix = c.current
+		f.Edit(c.edit)
+		f.Expect(f.Field("HTTPRoute shop", "{..path.value} {..backendRefs[*].name}")).To(Equal(c.want), name)
+		choice := rollout.Choose(f.App, f.Snap)
+		_, waits := traffic.Paths(f.App, f.Snap, choice, choice.RunningProcesses(f.App, f.Snap))
+		if c.waits == "" {
+			f.Expect(waits).To(BeEmpty(), name)
+		} else {
+			f.Expect(waits).To(ConsistOf(HavePrefix(c.waits)), name)
+		}
+	}
+}

@@ -221,6 +221,7 @@ func httpRoute(in *Inputs) runtime.ApplyConfiguration {
 	namespace, gateway, section := listener(&in.Spec)
 	return route.Render(&route.Route{
 		Namespace: in.Namespace, Name: in.Name, Labels: labels(in.Name), Hostnames: []string{in.Spec.Networking.Hostname},
-		Gateway: types.NamespacedName{Namespace: namespace, Name: gateway}, Section: section, Port: port(&in.Spec),
+		Gateway: types.NamespacedName{Namespace: namespace, Name: gateway}, Section: section,
+		Paths: []route.Path{{Prefix: "/", Service: in.Name, Port: port(&in.Spec)}},
 	})
 }

@@ -71,6 +71,22 @@ spec:
                               properties:
                                 type: {type: string, default: PathPrefix, enum: [Exact, PathPrefix, RegularExpression]}
                                 value: {type: string, default: /, maxLength: 1024}
+                      filters:
+                        type: array
+                        maxItems: 16
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: object
+                          required: [type]
+                          properties:
+                            type: {type: string, enum: [ExtensionRef]}
+                            extensionRef:
+                              type: object
+                              required: [group, kind, name]
+                              properties:
+                                group: {type: string, maxLength: 253}
+                                kind: {type: string, minLength: 1, maxLength: 63}
+                                name: {type: string, minLength: 1, maxLength: 253}
                       timeouts:
                         type: object
                         properties:

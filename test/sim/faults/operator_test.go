@@ -53,7 +53,7 @@ func (r *run) start() {
 	must(controllers.Register(p.life, p, controllers.Options{
 		Modules: []string{"terdut", "steward", "tend"}, Resync: resync, Transport: p, ServerQPS: 1000, ServerBurst: 1000,
 		Unlabeled: &world.Client{World: r.world, Cache: &r.cache, Unlabeled: true},
-		Site:      site.Settings{BackupStore: "backups", Peers: sitePeers},
+		Site:      site.Settings{BackupStore: "backups", Peers: sitePeers, RouteAnnotationKeys: site.AnnotationKeys{"login", "limit"}},
 	}))
 	r.operator = p
 	r.wake()

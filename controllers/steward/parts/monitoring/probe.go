@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"path"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -55,10 +57,13 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 		return nil
 	}
 	scheme, _, _ := strings.Cut(address, ":")
-	path := healthPath(running)
+	request := healthPath(running)
+	if prefix := spec.RoutePath(app); !isBelow(prefix, request) { // another Application may answer there
+		request = prefix
+	}
 	var targets []string
 	for _, host := range hosts {
-		targets = append(targets, probedURL(scheme, host, path))
+		targets = append(targets, probedURL(scheme, host, request))
 	}
 	ref := ProbeRef(app)
 	prober := snap.Site.Prober
@@ -73,13 +78,12 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 
 // probedHosts returns the hostnames that are checked from outside, and warnings about the others.
 func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts, warnings []string) {
-	route := app.Spec.Route
 	prober := &snap.Site.Prober
-	if route == nil || prober.Address == "" || spec.Effective(app).Replicas == 0 {
+	if app.Spec.Route == nil || prober.Address == "" || spec.Effective(app).Replicas == 0 {
 		return nil, nil
 	}
 	var internal, unlisted []string
-	for _, host := range route.Hostnames {
+	for _, host := range app.Spec.Route.Hostnames {
 		switch {
 		case strings.HasPrefix(host, "*"), slices.Contains(hosts, host):
 		case !site.IsOutsideName(host):
@@ -119,6 +123,14 @@ func healthPath(running []spec.Process) string {
 		}
 	}
 	return "/"
+}
+
+// isBelow reports whether a route sends the request of a health check to a prefix.
+func isBelow(prefix, request string) bool {
+	if parsed, err := url.Parse(request); err == nil {
+		request = parsed.Path
+	}
+	return route.Covers(prefix, path.Clean("/"+request))
 }
 
 // readinessProbes returns the probe of each container in the revision of a process that runs. Some may be nil.

@@ -20,6 +20,7 @@ const (
 	routeProbe = "Probe shop.route"
 	probedURLs = "{.spec.targets.staticConfig.static[*]}"
 	shopRoute  = "route: {hostnames: [shop.example.com]}\n"
+	apiRoute   = "route: {hostnames: [shop.example.com], path: /api}\n"
 )
 
 func withProber(t *testing.T, manifest string) *stewardtest.Fixture {
@@ -45,6 +46,10 @@ func TestProbe(t *testing.T) {
 		{stewardtest.Web + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{path: '/up?full=1', port: 80}") + shopRoute, "https://shop.example.com/up?full=1", ""},
 		{checkedBy("{path: /up, port: 81}") + shopRoute, "https://shop.example.com/", ""},
+		{checkedBy("{path: '/api/up?full=1'}") + apiRoute, "https://shop.example.com/api/up?full=1", ""},
+		{checkedBy("{path: /apiary}") + apiRoute, "https://shop.example.com/api", ""},
+		{checkedBy("{path: /api/../up}") + apiRoute, "https://shop.example.com/api", ""},
+		{stewardtest.Web + apiRoute, "https://shop.example.com/api", ""},
 		{checkedBy("{command: [ping]}") + shopRoute, "https://shop.example.com/", ""},
 		{checkedBy("{grpc: true}") + shopRoute, "https://shop.example.com/", ""},
 		{

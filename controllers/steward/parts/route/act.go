@@ -3,12 +3,18 @@ package route
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
+	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -16,39 +22,74 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// RevokeHostnames removes the hostnames that the spec no longer has from each route that was not applied, because it
-// waits or is being replaced.
-func RevokeHostnames(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, done child.Results) error {
+// Tighten makes the changes that never wait in each route that was not applied, because it waits, is stalled or is being
+// replaced. It removes the hostnames that the spec no longer has, and adds the protection that the route can have.
+func Tighten(
+	ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, done child.Results,
+) error {
 	if app.Spec.Route == nil {
 		return nil
 	}
+	if len(facts.Handovers) > 0 { // the status of a successor is not watched
+		w.RequeueAfter(live.PollInterval)
+	}
 	for _, kind := range kinds.Routes {
 		ref := kind.Named(app.Name)
-		if res := done.Find(ref); snap.Owned(ref) == nil || res != nil && (res.Err == nil || res.Obsolete) {
+		existing := snap.Owned(ref)
+		res := done.Find(ref)
+		if existing == nil || existing.GetDeletionTimestamp() != nil || res != nil && (res.Err == nil || res.Obsolete) {
 			continue
 		}
-		if err := keepHostnames(ctx, w, snap.Owned(ref), app.Spec.Route.Hostnames); client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("remove hostnames from %s: %w", ref, err)
+		patched, err := patchSpec(ctx, w, existing, app.Spec.Route)
+		if ingress, isIngress := patched.(*networkingv1.Ingress); isIngress && err == nil {
+			err = setAnnotations(ctx, w, ingress, tightenedAnnotations(app, snap, facts))
+		}
+		if client.IgnoreNotFound(err) != nil {
+			return fmt.Errorf("remove hostnames from %s, or protect it: %w", ref, err)
 		}
 	}
 	return nil
 }
 
-// keepHostnames removes all other hostnames from a route, and deletes a route that has none left.
-func keepHostnames(ctx context.Context, w *status.Writer, existing client.Object, wanted []string) error {
-	isRemoved := func(hostname string) bool { return !slices.Contains(wanted, hostname) }
-	if !slices.ContainsFunc(route.Hostnames(existing), isRemoved) || existing.GetDeletionTimestamp() != nil {
+// patchSpec removes all other hostnames from a route, and adds the wanted filters to an HTTPRoute. It returns the route
+// afterwards, or nil if it has deleted a route without hostnames.
+func patchSpec(ctx context.Context, w *status.Writer, existing client.Object, wanted *v1alpha1.Route) (client.Object, error) {
+	next := existing.DeepCopyObject().(client.Object)
+	isRemoved := func(hostname string) bool { return !slices.Contains(wanted.Hostnames, hostname) }
+	if err := route.RemoveHostnames(next, isRemoved); err != nil {
+		return nil, err
+	}
+	if httpRoute, isHTTPRoute := next.(*unstructured.Unstructured); isHTTPRoute {
+		if err := route.AddFilters(httpRoute, filtersOf(wanted)); err != nil {
+			return nil, err
+		}
+	}
+	if equality.Semantic.DeepEqual(existing, next) {
+		return existing, nil
+	}
+	if err := w.CheckFresh(ctx); err != nil {
+		return nil, err
+	}
+	if len(route.Hostnames(next)) == 0 {
+		return nil, child.Delete(ctx, w.Client, existing, metav1.DeletePropagationBackground)
+	}
+	return next, w.Client.Patch(ctx, next, client.MergeFromWithOptions(existing, client.MergeFromWithOptimisticLock{}))
+}
+
+// setAnnotations gives an Ingress the annotations of its team, and changes nothing else. It applies them, because a later
+// apply would not remove a key that a patch has added.
+func setAnnotations(ctx context.Context, w *status.Writer, ingress *networkingv1.Ingress, annotations map[string]string) error {
+	if maps.Equal(teamAnnotations(ingress), annotations) {
 		return nil
 	}
 	if err := w.CheckFresh(ctx); err != nil {
 		return err
 	}
-	next := existing.DeepCopyObject().(client.Object)
-	if err := route.RemoveHostnames(next, isRemoved); err != nil {
+	config, err := networkingv1ac.ExtractIngress(ingress, apply.FieldManager)
+	if err != nil {
 		return err
 	}
-	if len(route.Hostnames(next)) == 0 {
-		return child.Delete(ctx, w.Client, existing, metav1.DeletePropagationBackground)
-	}
-	return w.Client.Patch(ctx, next, client.MergeFromWithOptions(existing, client.MergeFromWithOptimisticLock{}))
+	config.WithUID(ingress.UID).WithResourceVersion(ingress.ResourceVersion).WithAnnotations(withKeyList(annotations))
+	config.WithAnnotations(map[string]string{apply.HashAnnotation: "partial"}) // no rendering may count as applied
+	return w.Client.Apply(ctx, config, client.FieldOwner(apply.FieldManager), client.ForceOwnership)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -20,10 +21,18 @@ type Facts struct {
 	// HasHTTPRoute is true if the Application has one. Ingress is nil if it has none.
 	HasHTTPRoute bool
 	Ingress      *networkingv1.Ingress
+	// Filters are those on all rules of the HTTPRoute.
+	Filters []route.Filter
 	// Created is when the newer of the two was created.
 	Created time.Time
 	// HasCertificate is true if the Secret of [v1alpha1.CertificateSecretName] exists. It is read only for an Ingress.
 	HasCertificate bool
+	// CertificateNames are the DNS names that cert-manager has noted on that Secret, separated by commas, or "".
+	CertificateNames string
+	// SharesHostname is true if another route of the namespace has one of the hostnames. It is read only for a route that
+	// is new or drops a path.
+	SharesHostname bool
+	Handovers      []Handover
 }
 
 // Read reads the routes of both kinds from the cache. They decide which kind is wanted, and only that one is read live
@@ -50,14 +59,19 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		}
 	}
 	snap.Routes = existingPaths(app, snap, kind)
+	if err = readSharing(ctx, reader, app, snap, facts); err != nil {
+		return err
+	}
 	if !watched || kind != kinds.Ingress {
 		return nil
 	}
-	err = reader.Unlabeled.Get(ctx, live.Key(app, v1alpha1.CertificateSecretName(app.Name)), live.MetadataOf(kinds.Secret))
+	secret := live.MetadataOf(kinds.Secret)
+	err = reader.Unlabeled.Get(ctx, live.Key(app, v1alpha1.CertificateSecretName(app.Name)), secret)
 	if client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read the Secret of the certificate: %w", err)
 	}
 	facts.HasCertificate = err == nil
+	facts.CertificateNames = secret.GetAnnotations()[annotationAltNames]
 	return nil
 }
 
@@ -89,6 +103,7 @@ func load(
 		facts.Ingress = snap.Owned(ref).(*networkingv1.Ingress)
 	} else {
 		facts.HasHTTPRoute = true
+		facts.Filters = route.FiltersOf(snap.Owned(ref).(*unstructured.Unstructured))
 	}
 	if created := snap.Owned(ref).GetCreationTimestamp(); created.After(facts.Created) {
 		facts.Created = created.Time

@@ -36,13 +36,14 @@ const (
 	overlap = 30 * time.Second
 )
 
-// Render returns the HTTPRoute or the Ingress, which leads to the workload and to each worker with a path.
+// Render returns the HTTPRoute or the Ingress, which leads to the workload and to each worker with a path. It is applied
+// only with all the filters and annotations that the spec asks for.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts) []child.Child {
 	wanted := app.Spec.Route
 	if wanted == nil {
 		return nil
 	}
-	paths, _ := traffic.Paths(app, snap, choice, running)
+	paths, _ := pathsNow(app, snap, choice, running, facts)
 	config := &route.Route{
 		Namespace: app.Namespace,
 		Name:      app.Name,
@@ -51,13 +52,33 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		Gateway:   gateway(app, snap.Site),
 		Section:   listener(app, snap.Site),
 		Timeout:   wanted.Timeout,
-		Port:      paths[0].Port,
-		Paths:     paths[1:],
+		Paths:     paths,
+		Filters:   filtersOf(wanted),
 	}
+	var c child.Child
 	if class := ingressClass(app, snap, facts); class != "" {
-		return []child.Child{renderIngress(app, snap, facts, config, class)}
+		c = renderIngress(app, snap, facts, config, class)
+	} else {
+		c = renderHTTPRoute(app, config)
 	}
-	return []child.Child{renderHTTPRoute(app, config)}
+	c.SkipApply = cmp.Or(stalledProblem(app, snap, facts), waitForPods(app, snap, choice, running, facts))
+	c.Obsolete = c.Obsolete && c.SkipApply == nil // an Ingress is deleted only for a successor that can be created
+	return []child.Child{c}
+}
+
+// stalledProblem returns why the route cannot be as the spec asks, or nil. Existing routes then go on serving.
+func stalledProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
+	if problem := cmp.Or(pathProblem(app), protectionProblem(app, snap, facts)); problem != nil {
+		if len(snap.Routes) > 0 {
+			problem.Message += ". Until then, the existing route goes on serving, and may lack protection that the spec has added"
+		}
+		return problem
+	}
+	if wantedKind(app, snap, facts) == kinds.HTTPRoute && gateway(app, snap.Site).Name == "" {
+		return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
+			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
+	}
+	return nil
 }
 
 // TurnBackFirst moves the route ahead of the Deployments if it returns to their old pods, because undoing a rollout ends the
@@ -75,7 +96,7 @@ func TurnBackFirst(
 	return slices.Insert(slices.Delete(children, from, from+1), to, moved)
 }
 
-// URL returns the address of the first hostname of the route that is no wildcard, or "". It assumes TLS at a Gateway,
+// URL returns the address of the workload under the first hostname that is no wildcard, or "". It assumes TLS at a Gateway,
 // unless the listener is named http.
 func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	if app.Spec.Route == nil {
@@ -89,9 +110,13 @@ func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	if secure {
 		scheme = "https://"
 	}
+	path := spec.RoutePath(app)
+	if path == "/" {
+		path = ""
+	}
 	for _, hostname := range app.Spec.Route.Hostnames {
 		if !strings.HasPrefix(hostname, "*") {
-			return scheme + hostname
+			return scheme + hostname + path
 		}
 	}
 	return ""
@@ -100,18 +125,23 @@ func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 // KeepsFormerRoute reports whether a route of the other kind must go on serving, because the wanted route has not been
 // ready for long enough.
 func KeepsFormerRoute(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
-	if app.Spec.Route == nil {
+	if app.Spec.Route == nil || FormerRouteIsOpen(app, snap, facts) {
 		return false
 	}
+	return stalledProblem(app, snap, facts) != nil || !hasBeenReady(app, facts.Created, snap.Now)
+}
+
+// hasBeenReady reports whether the route of an Application has been ready for long enough that proxies serve it.
+func hasBeenReady(app *v1alpha1.Application, created, now time.Time) bool {
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
 	if ready == nil || ready.Status != metav1.ConditionTrue || ready.ObservedGeneration != app.Generation {
-		return true
+		return false
 	}
 	since := ready.LastTransitionTime.Time
-	if facts.Created.After(since) { // the reconcile that created it may have ended before the condition became False
-		since = facts.Created
+	if created.After(since) { // the reconcile that created it may have ended before the condition became False
+		since = created
 	}
-	return snap.Now.Before(since.Add(overlap))
+	return !now.Before(since.Add(overlap))
 }
 
 func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) child.Child {
@@ -119,10 +149,6 @@ func renderHTTPRoute(app *v1alpha1.Application, config *route.Route) child.Child
 		Ref:    kinds.HTTPRoute.Named(app.Name),
 		After:  []kinds.Ref{kinds.Service.Named(app.Name)},
 		Object: route.Render(config),
-	}
-	if config.Gateway.Name == "" {
-		c.SkipApply = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
 	}
 	if issuer := app.Spec.Route.CertificateIssuer; issuer != "" && issuer != v1alpha1.NoCertificateIssuer {
 		c.Warnings = append(c.Warnings, "spec.route.certificateIssuer has no effect on an HTTPRoute: "+
@@ -135,7 +161,7 @@ func renderIngress(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, config *route.Route, class string,
 ) child.Child {
 	wanted := app.Spec.Route
-	ingress := route.RenderIngress(config, class)
+	ingress := route.RenderIngress(config, class).WithAnnotations(withKeyList(wanted.Annotations))
 	if snap.Site.IngressClass == "" || snap.Site.IngressClass == class { // they could make an internal class public
 		ingress.WithAnnotations(snap.Site.IngressAnnotations)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	networkingv1 "k8s.io/api/networking/v1"
@@ -17,11 +18,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
-// Status returns the message or the problem of the condition RouteReady. It adds a new conflict about a hostname to the
-// warnings of the report.
+// Status returns the message or the problem of the condition RouteReady. It adds new warnings about hostnames to the
+// report.
 func Status(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, facts *Facts, rep *report.Report,
@@ -41,17 +41,22 @@ func Status(
 		problem.Message += formerRouteNote(app, snap, facts, kind)
 		return "", problem
 	}
-	_, waits := traffic.Paths(app, snap, choice, choice.RunningProcesses(app, snap))
+	_, waits := pathsNow(app, snap, choice, choice.RunningProcesses(app, snap), facts)
 	message = strings.Join(append(waits, message), "; ") + formerRouteNote(app, snap, facts, kind)
-	warning, err := hostnameWarning(ctx, reader, app, snap.Owned(kind.Named(app.Name)))
-	if warning == "" {
+	conflict, err := hostnameWarning(ctx, reader, app, snap.Owned(kind.Named(app.Name)))
+	warnings := slices.DeleteFunc([]string{conflict, certificateWarning(app, facts)}, func(warning string) bool { return warning == "" })
+	if err != nil || len(warnings) == 0 {
 		return message, err
 	}
+	message = status.Shorten(message) // many hostnames would leave no room for the warnings
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
-	if reported == nil || !strings.Contains(reported.Message, warning) {
-		rep.NewWarnings = append(rep.NewWarnings, warning)
+	for _, warning := range warnings {
+		if reported == nil || !strings.Contains(reported.Message, warning) {
+			rep.NewWarnings = append(rep.NewWarnings, warning)
+		}
+		message += status.WarningSeparator + warning
 	}
-	return status.Shorten(message) + status.WarningSeparator + warning, nil // many hostnames would leave no room for it
+	return message, nil
 }
 
 // formerRouteNote returns a suffix for the condition's message while a route of the other kind is kept, or "".

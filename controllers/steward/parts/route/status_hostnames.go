@@ -40,19 +40,20 @@ type attachment struct {
 }
 
 // hostnameWarning returns a warning if another namespace or Application competes for the requests of an accepted route,
-// or "". It names neither that namespace nor its paths, which are no business of this one.
+// or "". Applications of one namespace compete only for equal paths. The warning names neither another namespace nor its
+// paths, which are no business of this one.
 func hostnameWarning(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ours client.Object,
 ) (string, error) {
 	var shared []string
 	rivals := sets.New[string]()
-	for _, hostname := range hostnamesOf(ours) {
+	for _, hostname := range route.Hostnames(ours) {
 		others, err := routesOf(ctx, reader, hostname)
 		if err != nil {
 			return "", err
 		}
 		for _, other := range others {
-			if rival := otherOwner(app, other); rival != "" && competes(ours, other) {
+			if rival := rivalOf(app, ours, other); rival != "" && competes(ours, other) {
 				rivals.Insert(rival)
 				shared = append(shared, hostname)
 			}
@@ -66,13 +67,14 @@ func hostnameWarning(
 		sets.List(rivals)[0], status.Shorten(strings.Join(slices.Compact(shared), ", "))), nil
 }
 
-// otherOwner says whose a route is. It returns "" for the route of this Application, and for routes that its team has
-// written.
-func otherOwner(app *v1alpha1.Application, other client.Object) string {
+// rivalOf says whose another route is. It returns "" for the route of this Application, for routes that its team has
+// written, and for an Application of the namespace that has only other paths.
+func rivalOf(app *v1alpha1.Application, ours, other client.Object) string {
+	isOurPath := func(path route.Path) bool { return hasPrefix(route.PathsOf(ours), path.Prefix) }
 	switch {
 	case other.GetNamespace() != app.Namespace:
 		return "another namespace"
-	case live.ControllerOf(other) != nil && other.GetName() != app.Name:
+	case live.ControllerOf(other) != nil && other.GetName() != app.Name && slices.ContainsFunc(route.PathsOf(other), isOurPath):
 		return "Application " + other.GetName()
 	}
 	return ""

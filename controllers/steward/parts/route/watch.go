@@ -20,18 +20,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// byHostname is the index that finds the routes of all namespaces by a hostname: all HTTPRoutes, and the Ingresses of
-// Applications.
-const byHostname = "steward.hostname"
+// ByHostname is the index that finds Applications and routes by a hostname. The cache has all HTTPRoutes, and the Ingresses
+// of Applications.
+const ByHostname = "steward.hostname"
 
-func hostnamesOf(o client.Object) []string { return route.Hostnames(o) }
+// HostnamesOf returns the keys of an Application or a route in the index [ByHostname].
+func HostnamesOf(o client.Object) []string {
+	if app, isApplication := o.(*v1alpha1.Application); isApplication && app.Spec.Route != nil {
+		return app.Spec.Route.Hostnames
+	}
+	return route.Hostnames(o)
+}
 
 // WatchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
 func WatchHostnames(
 	ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller, kind *kinds.Kind,
 ) error {
 	o := live.NewObject(kind)
-	if err := mgr.GetFieldIndexer().IndexField(ctx, o, byHostname, hostnamesOf); err != nil {
+	if err := mgr.GetFieldIndexer().IndexField(ctx, o, ByHostname, HostnamesOf); err != nil {
 		return err
 	}
 	rivals := func(ctx context.Context, changed client.Object) []reconcile.Request {
@@ -42,7 +48,7 @@ func WatchHostnames(
 
 // sharingHostnames returns the Applications whose routes have a hostname of a route.
 func sharingHostnames(ctx context.Context, reader *live.Reader, changed client.Object) (requests []reconcile.Request) {
-	for _, hostname := range hostnamesOf(changed) {
+	for _, hostname := range route.Hostnames(changed) {
 		others, err := routesOf(ctx, reader, hostname)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "find the Applications that a route concerns")
@@ -55,13 +61,16 @@ func sharingHostnames(ctx context.Context, reader *live.Reader, changed client.O
 }
 
 // routesOf returns the routes of the watched kinds that have a hostname. They belong to the cache.
-func routesOf(ctx context.Context, reader *live.Reader, hostname string) (routes []client.Object, err error) {
+func routesOf(
+	ctx context.Context, reader *live.Reader, hostname string, options ...client.ListOption,
+) (routes []client.Object, err error) {
+	options = append(options, client.MatchingFields{ByHostname: hostname}, client.UnsafeDisableDeepCopy)
 	for _, kind := range kinds.Routes {
 		if !reader.Watches.Has(kind) {
 			continue
 		}
 		list := live.NewList(kind)
-		err = reader.Cached.List(ctx, list, client.MatchingFields{byHostname: hostname}, client.UnsafeDisableDeepCopy)
+		err = reader.Cached.List(ctx, list, options...)
 		if err != nil {
 			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
 		}

@@ -37,6 +37,9 @@ spec:
         target: 70
   route:
     hostnames: [pay.example.com]
+    path: /pay
+    filters: [{group: traefik.io, kind: Middleware, name: office-only}]
+    annotations: {example.com/login: staff}
     ingressClass: traefik
     certificateIssuer: letsencrypt
     timeout: 10m
