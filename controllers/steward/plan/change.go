@@ -17,10 +17,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
 // lifecycleAction returns the action for a child that is not simply applied, or "".
@@ -101,10 +100,11 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 		notes = append(notes, origin(change.Object))
 	case ref == spec.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
 		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
-	case slices.Contains(kinds.Routes, ref.Kind) && change.Touches("spec.rules"):
-		choice := rollout.Choose(c.after.app, c.after.end)
-		_, waits := traffic.Paths(c.after.app, c.after.snap, choice, choice.RunningProcesses(c.after.app, c.after.end))
-		notes = append(notes, waits...)
+	case slices.Contains(kinds.Routes, ref.Kind) && change.Action != preview.Unchanged:
+		notes = append(notes, route.ProtectionNotes(c.stored.Spec.Route, c.after.app, c.after.snap, &c.after.facts.Route)...)
+		if change.Touches("spec.rules") {
+			notes = append(notes, route.WaitNotes(c.after.app, c.after.snap, c.after.end, &c.after.facts.Route)...)
+		}
 	case restartsCache && (hasNoCacheStorage(c.stored) || hasNoCacheStorage(c.after.app)):
 		notes = append(notes, "the keys in its memory are lost")
 	}

@@ -16,6 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -96,6 +97,8 @@ func (o *outcome) keptDuringMigration(existing sets.Set[kinds.Ref]) sets.Set[kin
 func (c comparison) leftover(step *decide.Step) *preview.Change {
 	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
 	switch {
+	case slices.Contains(kinds.Routes, step.Kind) && route.FormerRouteIsOpen(c.after.app, c.after.snap, &c.after.facts.Route):
+		change.Notes = []string{"it has no protection, and is deleted at once. Requests fail until its successor serves"}
 	case slices.Contains(kinds.Routes, step.Kind) && c.after.app.Spec.Route != nil:
 		change.Notes = []string{
 			"it serves until its successor is ready. If that has another address, DNS must lead there by then",

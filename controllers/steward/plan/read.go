@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -97,6 +98,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 		return nil, err
 	}
 	p.assumeSite(ctx, snap)
+	p.assumeAnnotations(app, snap)
 	p.assumeMigration(ctx, snap)
 	p.assumeVolumeStore(ctx, app, snap)
 	p.assumeRouteAndPeers(app, snap)
@@ -148,6 +150,7 @@ var indexes = map[string]client.IndexerFunc{
 	live.ByController:        live.ControllerOf,
 	live.ByApplication:       live.ApplicationOf,
 	isolation.BySharedSecret: isolation.SharedSecretsOf,
+	route.ByHostname:         route.HostnamesOf,
 }
 
 // List implements client.Reader.

@@ -1,0 +1,29 @@
+package plan_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+func TestPlanOfRoutes(t *testing.T) {
+	const (
+		office = "filters: [{group: traefik.io, kind: Middleware, name: office}]"
+		login  = "annotations: {login: staff}"
+	)
+	for _, c := range []struct{ stored, edit, child, want string }{
+		{"", "path: /api", "HTTPRoute shop", "changed"},
+		{"", office, "HTTPRoute shop", "changed"},
+		{office, "timeout: 1m", "HTTPRoute shop", "changed"},
+		{office, "filters: null", "HTTPRoute shop", "changed; removes protection: requests no longer pass Middleware office"},
+		{office, "filters: null, ingressClass: a", "Ingress shop", "created; removes protection: requests no longer pass Middleware office"},
+		{login, "timeout: ''", "Ingress shop", "unchanged"},
+		{login, "annotations: {login: all}", "Ingress shop", "changed; changes any protection by the annotation login"},
+		{"ingressClass: a, " + login, "annotations: null", "Ingress shop", "changed; removes any protection by the annotation login"},
+	} {
+		got := changes(t, stewardtest.Web+"route: {hostnames: [a.example.com], "+c.stored+"}", "route: {"+c.edit+"}")
+		NewWithT(t).Expect(got).To(HaveKeyWithValue(c.child, c.want), "%v", c)
+	}
+}
