@@ -172,6 +172,7 @@ var references = map[string]*regexp.Regexp{
 
 	"IngressClass":  regexp.MustCompile(`^route\.ingressClass$`),
 	"ClusterIssuer": regexp.MustCompile(`^route\.certificateIssuer$`),
+	"Route filter":  regexp.MustCompile(`^route\.filters\[.*\]\.name$`),
 }
 
 // requirements returns the kinds and names of what an Application needs in production.

@@ -104,6 +104,8 @@ func TestRouteInProduction(t *testing.T) {
 	rules.Replacements = append(rules.Replacements, v1alpha1.Replacement{Field: "route.ingressClass", From: "sandbox", To: "public"})
 	needs := func() [][2]string { return requirements(forProduction(f.source, &f.class)) }
 	f.Expect(needs()).To(ContainElements([2]string{"IngressClass", "public"}, [2]string{"ClusterIssuer", "acme"}))
+	f.set("route.filters", "[{group: traefik.io, kind: Middleware, name: office-only}]")
+	f.Expect(needs()).To(ContainElement([2]string{"Route filter", "office-only"}))
 	f.set("route.certificateIssuer", "none")
 	f.Expect(needs()).NotTo(ContainElement(ContainElement("ClusterIssuer")))
 }
