@@ -46,6 +46,8 @@ modules:
       ingressClass: ""
       # -- Annotations for the Ingresses of `ingressClass`, or for all without it, including existing ones. See docs/operate/clouds.md.
       ingressAnnotations: {}
+      # -- Annotations that teams may set in `route.annotations`, as whole keys. See docs/operate/site-settings.md. Default: none.
+      routeAnnotationKeys: []
       # -- ClusterIssuer of cert-manager for Ingresses that name none. Default: no certificates.
       certificateIssuer: ""
       # -- Pods that may connect to Applications with `network`, by role: `gateway`, `prometheus`, `databaseOperator`,

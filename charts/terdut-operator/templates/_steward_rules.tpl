@@ -78,9 +78,13 @@ variables that a validation needs.
     - name: newCertificate
       expression: >-
         variables.issuers[0] != '' && (variables.issuers[0] != variables.issuers[1] || variables.classes[0] != variables.classes[1])
+    # A new path claims other requests of all hostnames.
+    - name: newPath
+      expression: >-
+        variables.specs[0].?route.?path.orValue('/') != variables.specs[1].?route.?path.orValue('/')
     - name: domainsRefused
       expression: >-
-        variables.hostnames[0].filter(host, variables.newCertificate || !(host in variables.hostnames[1]))
+        variables.hostnames[0].filter(host, variables.newCertificate || variables.newPath || !(host in variables.hostnames[1]))
         .filter(host, {{ if not $wildcards }}host.startsWith('*') || {{ end -}}
         !{{ include "terdut.rules.list" $rules.domains }}.exists(allowed, ('.' + host).endsWith('.' + allowed)))
         .map(host, 'spec.route.hostnames has ' + host)

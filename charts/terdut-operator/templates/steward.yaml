@@ -11,6 +11,7 @@
       "volume-backup-secret" .volumeBackupSecret "restic-image" .resticImage "shared-storage-class" .sharedStorageClass
       "backup-service-account" .backupServiceAccount "selinux" .selinux
       "cache-image" .cacheImage "redis-operator-group" .redisOperatorGroup
+      "route-annotation-keys" (join "," (default list .routeAnnotationKeys))
       "gateway-listener" .gatewayListener "monitoring-labels" (join "," $labels) -}}
 {{- range $flag, $value := $flags }}
 {{- with $value }}

@@ -357,6 +357,8 @@ func rulesOnChange(w *world, dana client.Client) {
 		{shop, "{spec: {suspended: true, workload: {image: 'other.example.com/web:10'}}}", "teams.registries"},
 		{shop, "{spec: {workload: {files: null, priorityClassName: higher}}}", "teams.priorityClasses"},
 		{shop, "{spec: {workload: {files: null}, route: {hostnames: ['*.example.com', example.org]}}}", "has example.org"},
+		{shop, "{spec: {workload: {files: null}, route: {path: /login}}}", "has *.example.com"},
+		{shop, "{spec: {workload: {files: null}, route: {filters: [{group: traefik.io, kind: Middleware, name: office}]}}}", ""},
 		{shop, "{spec: {workload: {files: null}, route: {gateway: {name: next}}}}", "joins other/next"},
 		{shop, "{spec: {workload: {files: null}, route: {ingressClass: admin}}}", "teams.ingressClasses"},
 		{shop, "{spec: {workload: {files: null}, route: {ingressClass: traefik, certificateIssuer: letsencrypt}}}", "has *.example.com"},

@@ -1167,6 +1167,7 @@ spec:
             - --steward-monitoring-labels=release=prometheus,team=platform
             - --steward-redis-operator-group=main
             - --steward-restic-image=registry.example.com/restic:0.18.1
+            - --steward-route-annotation-keys=example.com/login,example.com/allowed-addresses
             - --steward-selinux=true
             - --steward-shared-storage-class=nfs
             - --steward-volume-backup-secret=restic

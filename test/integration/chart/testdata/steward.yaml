@@ -15,6 +15,7 @@ modules:
       backupServiceAccount: backups
       selinux: true
       ingressAnnotations: {alb.ingress.kubernetes.io/listen-ports: '[{"HTTP": 80}, {"HTTPS": 443}]'}
+      routeAnnotationKeys: [example.com/login, example.com/allowed-addresses]
       volumeBackupSecret: restic
       resticImage: registry.example.com/restic:0.18.1
       sharedStorageClass: nfs
