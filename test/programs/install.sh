@@ -157,7 +157,7 @@ for group; do
 		;;
 	local) build_static miniflux tool ;;
 	scaling) build_static metrics-server tool ;;
-	routing) download traefik traefik=3.7.1 ;;
+	routing | shared-routes) download traefik traefik=3.7.1 ;;
 	queue) download rabbitmq rabbitmq-server=4.2.5 ;;
 	recipes) ./install.sh routing ;;
 	valkey) download valkey valkey-server=9.1.0 ;;
