@@ -91,6 +91,12 @@ func installGateway(ctx context.Context) {
 		} {
 			cluster.Apply(ctx, "", cluster.Read(testdata+"gateway-crd.yaml", "KIND", crd.kind, "PLURAL", crd.plural, "SCOPE", crd.scope))
 		}
+		for _, kind := range []string{
+			"IngressRoute", "IngressRouteTCP", "IngressRouteUDP", "Middleware", "MiddlewareTCP",
+			"ServersTransport", "ServersTransportTCP", "TLSOption", "TLSStore", "TraefikService",
+		} {
+			cluster.Apply(ctx, "", cluster.Read(testdata+"traefik-crd.yaml", "KIND", kind, "PLURAL", strings.ToLower(kind)+"s"))
+		}
 		cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/traefik:1", cluster.Program("traefik")))
 		cluster.Apply(ctx, "infra", cluster.Read(testdata+"traefik.yaml"))
 		cluster.CreateCertificate(ctx, "infra", "public", "*.example.com")

@@ -33,7 +33,9 @@ var _ = BeforeSuite(func(ctx SpecContext) {
 	if part := GinkgoLabelFilter(); part == platform || part == local || part == pager { // their pages install the operator
 		return
 	}
-	cluster.InstallOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
+	if GinkgoLabelFilter() != sharedRoutes {
+		cluster.InstallOnce("CloudNativePG", func() { cluster.InstallCloudNativePG(ctx) })
+	}
 	installOperator(ctx)
 })
 

@@ -10,6 +10,7 @@ rules:
   - {apiGroups: [""], resources: [namespaces, services, secrets, configmaps, nodes], verbs: [get, list, watch]}
   - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}
   - {apiGroups: [gateway.networking.k8s.io], resources: ["*"], verbs: [get, list, watch, update]}
+  - {apiGroups: [traefik.io], resources: ["*"], verbs: [get, list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses, ingressclasses], verbs: [get, list, watch]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses/status], verbs: [update]}
 ---
@@ -47,6 +48,7 @@ spec:
             - --entrypoints.http.address=:8000
             - --entrypoints.https.address=:8443
             - --entrypoints.https.http.tls=true
+            - --providers.kubernetescrd
             - --providers.kubernetesgateway
             - --providers.kubernetesingress.ingressendpoint.hostname=traefik.infra.svc
           readinessProbe:

@@ -1,0 +1,151 @@
+//go:build e2e
+
+package interop
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+)
+
+// sharedRoutes is the label that runs these specs alone. They need no database.
+const sharedRoutes = "shared-routes"
+
+// routeKind is how a route of one kind is written and reached.
+type routeKind struct {
+	name, namespace, scheme string
+	// fields choose the kind, and protection has a place for the name of a Middleware. Both are JSON.
+	fields, protection string
+}
+
+var _ = Describe("Shared and protected routes", Label("routing", sharedRoutes), func() {
+	for _, kind := range []routeKind{
+		{
+			name: "an HTTPRoute", namespace: "split-gateway", scheme: "https",
+			fields:     `"listener":"https"`,
+			protection: `"filters":[{"group":"traefik.io","kind":"Middleware","name":"%s"}]`,
+		},
+		{
+			name: "an Ingress", namespace: "split-ingress", scheme: "http",
+			fields:     `"ingressClass":"traefik","certificateIssuer":"none"`,
+			protection: `"annotations":{"traefik.ingress.kubernetes.io/router.middlewares":"split-ingress-%s@kubernetescrd"}`,
+		},
+	} {
+		Describe("through "+kind.name, Ordered, ContinueOnFailure, func() { describeSharedRoute(kind) })
+	}
+})
+
+// describeSharedRoute moves the path /api from a worker of the Application shop to the Application api, and protects it.
+func describeSharedRoute(kind routeKind) {
+	const worker = `workers: [{name: old, path: /api, env: [{name: PREFIX, value: /api}], ports: [{name: http, containerPort: 8080}],` +
+		` healthCheck: {path: /ready, periodSeconds: 1, timeoutSeconds: 5}}]`
+	var (
+		hostname = kind.namespace + ".example.com"
+		origin   = kind.scheme + "://" + hostname
+		api      = application{kind.namespace, "api"}
+		shop     releasedShop
+		browser  *http.Client
+	)
+	route := func(path string) string {
+		return fmt.Sprintf(`route: {"hostnames":[%q],"path":%q,%s}`, hostname, path, kind.fields)
+	}
+	applyAPI := func(ctx context.Context, version string) {
+		GinkgoHelper()
+		manifest := cluster.Read(testdata+"release.yaml", "name: shop", "name: api", "VERSION", version)
+		cluster.Apply(ctx, kind.namespace, manifest+"    env: [{name: PREFIX, value: /api}]\n  tier: development\n  "+route("/api")+"\n")
+	}
+	askShop := func(ctx context.Context) (string, error) { return askVersion(ctx, browser, origin+"/version") }
+	askAPI := func(ctx context.Context) (string, error) { return askVersion(ctx, browser, origin+"/api/version") }
+	statusOfAPI := func() (int, error) {
+		response, err := browser.Get(origin + "/api/version")
+		if err != nil {
+			return 0, err
+		}
+		return response.StatusCode, response.Body.Close()
+	}
+	admit := func(ctx context.Context, middleware, addresses string) {
+		GinkgoHelper()
+		cluster.Apply(ctx, kind.namespace, fmt.Sprintf(
+			"apiVersion: traefik.io/v1alpha1\nkind: Middleware\nmetadata: {name: %s}\nspec: {ipAllowList: {sourceRange: [%s]}}\n",
+			middleware, addresses))
+	}
+	protect := func(ctx context.Context, middleware string) {
+		GinkgoHelper()
+		api.patch(ctx, `{"route":{`+fmt.Sprintf(kind.protection, middleware)+`}}`)
+		api.await(ctx, "RouteReady", "Ready")
+	}
+	const (
+		everybody = `"0.0.0.0/0", "::/0"`
+		nobody    = `"203.0.113.1/32"`
+	)
+
+	BeforeAll(func(ctx SpecContext) {
+		installGateway(ctx)
+		browser = gatewayClient(ctx)
+		shop = newReleasedShop(ctx, kind.namespace, "tier: development", route("/"), worker)
+		shop.apply(ctx, goodVersion)
+		shop.await(ctx, "Ready", "Ready")
+	})
+
+	It("loses no request when one Application is split into two", func(ctx SpecContext) {
+		front := startVersionRequests(ctx, askShop)
+		back := startVersionRequests(ctx, askAPI)
+
+		// The worker is removed while its successor cannot serve.
+		applyAPI(ctx, brokenVersion)
+		Expect(api.await(ctx, "RouteReady", "Progressing").Message).To(ContainSubstring("the pods of Deployment api"))
+		shop.patch(ctx, `{"workers":null}`)
+		Eventually(ctx, func() string { return shop.await(ctx, "RouteReady", "Ready").Message }).
+			Should(ContainSubstring("/api stays on shop-old:8080 until Application api serves it"))
+
+		applyAPI(ctx, fixedVersion)
+		api.await(ctx, "Ready", "Ready")
+		Eventually(ctx, func() string { return cluster.Kubectl(ctx, "get pods -o name -n", kind.namespace) }).
+			ShouldNot(ContainSubstring("shop-old"), "the worker ends")
+		Eventually(ctx, askAPI).Should(Equal(fixedVersion))
+
+		front.finish(ctx)
+		back.finish(ctx)
+		Expect(figures.Value("interop", kind.namespace+"-requests", front.sent+back.sent, "")).To(Succeed())
+		Expect(figures.Value("interop", kind.namespace+"-requests-lost", len(front.errors)+len(back.errors), "")).To(Succeed())
+		Expect(front.errors).To(BeEmpty())
+		Expect(back.errors).To(BeEmpty())
+		Expect(sets.List(front.versions)).To(ConsistOf(goodVersion))
+		Expect(sets.List(back.versions)).To(ConsistOf(goodVersion, fixedVersion))
+		Expect(api.get(ctx).Status.URL).To(Equal(origin + "/api"))
+		for _, app := range []application{shop.application, api} {
+			Eventually(ctx, func() string { return app.await(ctx, "RouteReady", "Ready").Message }).
+				ShouldNot(ContainSubstring(hostname + " too"))
+		}
+	})
+
+	It("refuses the requests that a Middleware refuses, and only under its path", func(ctx SpecContext) {
+		admit(ctx, "office", nobody)
+		protect(ctx, "office")
+		Eventually(ctx, statusOfAPI).Should(Equal(http.StatusForbidden))
+		Expect(askShop(ctx)).To(Equal(goodVersion))
+
+		admit(ctx, "office", everybody)
+		Eventually(ctx, askAPI).Should(Equal(fixedVersion))
+	})
+
+	// Traefik drops the route. The request goes to the owner of /, which does not know the path.
+	It("opens nothing when the Middleware is missing", func(ctx SpecContext) {
+		protect(ctx, "late")
+		Eventually(ctx, statusOfAPI).Should(Equal(http.StatusNotFound))
+		for range 50 {
+			Expect(statusOfAPI()).To(Equal(http.StatusNotFound))
+		}
+		Expect(askShop(ctx)).To(Equal(goodVersion))
+
+		admit(ctx, "late", everybody)
+		Eventually(ctx, askAPI).Should(Equal(fixedVersion), "only the Middleware was missing")
+	})
+}
