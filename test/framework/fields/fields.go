@@ -29,6 +29,9 @@ func (c Change) Patch() ([]byte, error) {
 	return yaml.YAMLToJSON([]byte(patch))
 }
 
+// RouteAnnotation is the key of route.annotations that the site must permit.
+const RouteAnnotation = "login"
+
 const web = "workload: {image: example.com/shop:1, ports: [{name: http, containerPort: 8080}]}"
 
 const (
@@ -196,6 +199,7 @@ var (
 	Ingress = Sequence{"{tier: development, " + web + ", route: {hostnames: [shop.example.com], ingressClass: nginx}}", []Change{
 		{"route.ingressClass", "traefik", ingress, "{.spec.ingressClassName}", "traefik"},
 		{"route.certificateIssuer", "acme", ingress, `{.metadata.annotations.cert-manager\.io/cluster-issuer} {..secretName}`, "acme shop.route.tls"},
+		{"route.annotations", "{" + RouteAnnotation + ": staff}", ingress, "{.metadata.annotations." + RouteAnnotation + "}", "staff"},
 	}}
 	Volume = Sequence{"{tier: standard, " + web + ", volume: {storage: 1Gi, paths: {media: /media}, shared: true}}", []Change{
 		{"volume.backup.schedule", "0 1 * * 7", snapshots, "{.spec.schedule}", "0 1 * * 0"},
@@ -214,6 +218,8 @@ var (
 		{"route.listener", "https", routes, "{.spec.parentRefs[*].sectionName}", "https"},
 		{"workload.healthCheck.grpc", "true", workload, container + ".readinessProbe.grpc.port}", "8080"},
 		{"route.timeout", "10m", routes, "{..timeouts.request}", "10m 10m"},
+		{"route.path", "/shop", routes, "{..path.value}", "/shop /stream"},
+		{"route.filters", "[{group: traefik.io, kind: Middleware, name: office}]", routes, "{..extensionRef.name}", "office office"},
 		{"scaling.minReplicas", "2", scaler, "{.spec.minReplicas}", "2"},
 		{"scaling.maxReplicas", "4", scaler, "{.spec.maxReplicas}", "4"},
 		{"scaling.metrics[].type", "[{type: memory, target: 70}]", scaler, "{.spec.metrics[*].resource.name}", "memory"},

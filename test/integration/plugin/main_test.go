@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
@@ -59,6 +60,7 @@ func setUp(e *testenv.Env) error {
 	options.Site.BackupStore = "backups"
 	options.Site.VolumeBackupSecret = "restic"
 	options.Site.Peers = site.AssumedPeers()
+	options.Site.RouteAnnotationKeys = site.AnnotationKeys{fields.RouteAnnotation}
 	if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
 		return err
 	}

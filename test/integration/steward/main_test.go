@@ -19,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -62,6 +63,7 @@ func TestMain(m *testing.M) {
 		options := controllers.Options{Modules: []string{"steward"}, Resync: time.Second}
 		options.Site.BackupStore, options.Site.StorageClass = "backups", "fast"
 		options.Site.Peers = site.AssumedPeers()
+		options.Site.RouteAnnotationKeys = site.AnnotationKeys{fields.RouteAnnotation}
 		options.Site.Prober = site.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: site.Domains{"example.com"}}
 		options.Site.VolumeBackupSecret = "restic"
 		_, err := e.StartOperator(options, traffic.wrap)

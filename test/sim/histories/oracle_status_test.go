@@ -235,6 +235,10 @@ func (r *run) follow(problem metav1.Condition) bool {
 	isSound := !strings.Contains(strings.TrimSuffix(image, migrationIsSlow), "-")
 	switch {
 	case r.world.Revision != before:
+	case strings.Contains(problem.Message, "spec.route.filters need"), strings.Contains(problem.Message, "both filters and annotations"):
+		r.edit([]string{"route.filters: null"})
+	case strings.Contains(problem.Message, "spec.route.annotations need"):
+		r.edit([]string{"route.ingressClass: traefik"})
 	case strings.Contains(problem.Message, "set spec.route.gateway"):
 		r.edit([]string{"route.gateway.name: public"})
 	case strings.Contains(problem.Message, "spec.volume.storage") && r.app().Spec.Volume.Storage == tooLarge:

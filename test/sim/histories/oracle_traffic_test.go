@@ -3,18 +3,22 @@ package histories
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
-// requestPaths are the paths that users ask for: one for each path that a worker may have.
-var requestPaths = []string{"/", "/api", "/api/v2", "/stream"}
+// requestPaths are the paths that users ask for: one for each path that a process may have.
+var requestPaths = []string{"/", "/api", "/api/v2", "/stream", "/shop"}
 
 type request struct{ host, path string }
 
@@ -60,7 +64,7 @@ func (o *oracle) checkAnswers(written *unstructured.Unstructured) {
 		return
 	}
 	for _, r := range before.requests {
-		if o.mustAnswer(r) && !slices.Contains(o.answered.requests, r) && !o.leavesToSinglePod(written, r) {
+		if o.mustAnswer(r) && !slices.Contains(o.answered.requests, r) && !o.leavesToSinglePod(written, r) && !o.closesAtOnce(written, r) {
 			o.breaks("9 a write of a "+kind+" cuts off a path", "%s%s has no ready pod after %s", r.host, r.path, written.GetName())
 		}
 	}
@@ -85,6 +89,26 @@ func (o *oracle) changesClass(written *unstructured.Unstructured) bool {
 		route.IngressClass != field[string](written, "spec", "ingressClassName")
 }
 
+// closesAtOnce reports whether a write of a route may cut off a request: the route had no protection and gives way to the
+// other kind, or the workload gives up the request, and its worker has to wait for a migration.
+func (o *oracle) closesAtOnce(written *unstructured.Unstructured, r request) bool {
+	route := o.app().Spec.Route
+	isGone := o.find(written.GetKind()+" shop") == nil
+	switch written.GetKind() {
+	case "HTTPRoute":
+		if isGone && len(route.Annotations) > 0 && len(world.Decode[httpRoute](written).Spec.Rules[0].Filters) == 0 {
+			return true
+		}
+	case "Ingress":
+		if isGone && len(route.Filters) > 0 && written.GetAnnotations()[fields.RouteAnnotation] == "" {
+			return true
+		}
+	default:
+		return false
+	}
+	return !strings.HasPrefix(r.path, route.Path)
+}
+
 // leavesToSinglePod reports whether a route of the former kind is gone, and the other route sends a request to the
 // process of the spec, which runs alone. The former route had only hidden the gap of that process.
 func (o *oracle) leavesToSinglePod(written *unstructured.Unstructured, r request) bool {
@@ -104,14 +128,18 @@ func (o *oracle) mustAnswer(r request) bool {
 	if route == nil || !slices.Contains(route.Hostnames, r.host) {
 		return false
 	}
-	replicas, _ := o.sizeInSpec(o.wantedTable().lookup(r.path).service)
+	service := o.wantedTable().lookup(r.path).service
+	if service == "" {
+		return false
+	}
+	replicas, _ := o.sizeInSpec(service)
 	return ptr.Deref(replicas, 1) > 0
 }
 
 // wantedTable returns where a spec with a route sends requests.
 func (o *oracle) wantedTable() routeTable {
 	spec := &o.app().Spec
-	table := routeTable{"/": {"shop", spec.Workload.AllPorts()[0].ContainerPort}}
+	table := routeTable{cmp.Or(spec.Route.Path, "/"): {"shop", spec.Workload.AllPorts()[0].ContainerPort}}
 	for _, worker := range spec.GetWorkers() {
 		if worker.Path != "" {
 			table[worker.Path] = backend{"shop-" + string(worker.Name), worker.Ports[0].ContainerPort}
@@ -135,7 +163,7 @@ func (o *oracle) checkPodEnds(p *pod) {
 	}
 }
 
-// checkHostnames checks that a reconcile has left no hostname that the spec lacks.
+// checkHostnames checks that a reconcile has left no hostname that the spec lacks, and none without its protection.
 func (o *oracle) checkHostnames() {
 	app := o.app()
 	for _, name := range []string{"HTTPRoute shop", "Ingress shop"} {
@@ -146,6 +174,31 @@ func (o *oracle) checkHostnames() {
 	for host := range o.routeTables() {
 		if app != nil && !o.deleted && (app.Spec.Route == nil || !slices.Contains(app.Spec.Route.Hostnames, host)) {
 			o.breaks("9 a removed hostname stays", "%s is still routed", host)
+		}
+	}
+	if app != nil && !o.deleted && app.Spec.Route != nil {
+		o.checkProtection(app.Spec.Route)
+	}
+}
+
+// checkProtection checks that each route has the filters or annotations of the spec that its kind can have.
+func (o *oracle) checkProtection(wanted *steward.Route) {
+	if existing := o.find("HTTPRoute shop"); existing != nil {
+		for _, rule := range world.Decode[httpRoute](existing).Spec.Rules {
+			missing := sets.New(wanted.Filters...)
+			for _, filter := range rule.Filters {
+				missing.Delete(filter.ExtensionRef)
+			}
+			if len(missing) > 0 {
+				o.breaks("9 a path lacks a filter", "%s lacks %v", rule.Matches[0].Path.Value, missing.UnsortedList())
+			}
+		}
+	}
+	if existing := o.find("Ingress shop"); existing != nil && existing.GetDeletionTimestamp() == nil {
+		for key := range wanted.Annotations {
+			if existing.GetAnnotations()[key] == "" {
+				o.breaks("9 an Ingress lacks an annotation", "it lacks %s", key)
+			}
 		}
 	}
 }

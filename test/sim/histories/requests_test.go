@@ -46,6 +46,9 @@ type httpRoute struct {
 					Value string `json:"value"`
 				} `json:"path"`
 			} `json:"matches"`
+			Filters []struct {
+				ExtensionRef steward.RouteFilter `json:"extensionRef"`
+			} `json:"filters"`
 			BackendRefs []struct {
 				Name string `json:"name"`
 				Port int32  `json:"port"`

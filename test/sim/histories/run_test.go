@@ -29,6 +29,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -37,7 +38,10 @@ const resync = 1000 * time.Hour
 
 var (
 	ctx      = logf.IntoContext(context.Background(), logr.Discard())
-	settings = site.Settings{BackupStore: "backups", VolumeBackupSecret: "restic", Peers: sitePeers()}
+	settings = site.Settings{
+		BackupStore: "backups", VolumeBackupSecret: "restic", Peers: sitePeers(),
+		RouteAnnotationKeys: site.AnnotationKeys{fields.RouteAnnotation},
+	}
 	// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
 	cacheOptions = controllers.ManagerOptions().Cache
 )
