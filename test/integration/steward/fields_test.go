@@ -11,6 +11,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -50,8 +51,13 @@ func TestFields(t *testing.T) {
 			address := client.RawPatch(types.MergePatchType, []byte(`{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}`))
 			w.Expect(env.Admin.Status().Patch(t.Context(), ingress, address)).To(Succeed())
 			w.Is(w.app, "Ready", "False CertificateMissing")
-			w.Create(testenv.NewSecret(w.Tenant, "shop.route.tls", "tls.crt", "certificate-of-shop-canary"))
+			certificate := testenv.NewSecret(w.Tenant, "shop.route.tls", "tls.crt", "certificate-of-shop-canary")
+			certificate.Annotations = map[string]string{"cert-manager.io/alt-names": "old.example.com"}
+			w.Create(certificate)
 			w.Is(w.app, "RouteReady", "True Ready")
+			w.Expect(meta.FindStatusCondition(w.app.Status.Conditions, "RouteReady").Message).
+				To(ContainSubstring("the certificate lacks shop.example.com"))
+			w.checkStalledIngress()
 			w.Change(w.app, func() { w.app.Spec.Route = nil })
 			w.Gone(ingress)
 		})
@@ -76,6 +82,26 @@ func TestFields(t *testing.T) {
 			w.Gone(w.object("gateway.networking.k8s.io/v1", "HTTPRoute", "shop"))
 		})
 	})
+}
+
+// checkStalledIngress checks that a stalled Ingress gains a permitted annotation, and loses it with the spec.
+func (w *world) checkStalledIngress() {
+	w.t.Helper()
+	shows := func() string {
+		return w.get("networking.k8s.io/v1", "Ingress", "shop", "{.spec.rules[*].host} {.metadata.annotations."+fields.RouteAnnotation+"}")
+	}
+	for _, step := range []struct {
+		annotations     map[string]string
+		condition, want string
+	}{
+		{nil, "True Ready", "shop.example.com "},
+		{map[string]string{fields.RouteAnnotation: "staff", "snippet": "a"}, "False RouteNotAccepted", "shop.example.com staff"},
+		{nil, "True Ready", "shop.example.com "},
+	} {
+		w.Change(w.app, func() { w.app.Spec.Route.Annotations = step.annotations })
+		w.Is(w.app, "RouteReady", step.condition)
+		w.Eventually(shows).Should(Equal(step.want))
+	}
 }
 
 // change makes the changes one after another, and waits until each shows.

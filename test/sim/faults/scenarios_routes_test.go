@@ -28,6 +28,7 @@ func routes() []scenario {
 		return apply("{apiVersion: v1, kind: Secret, metadata: {name: shop.route.tls, namespace: platform, "+
 			"annotations: {cert-manager.io/alt-names: %q}}}", names)
 	}
+	withLogin := routed("shop", "ingressClass: traefik, annotations: {login: staff}")
 	isKept := together(shows(theRoute, "{.kind}", "HTTPRoute"), mentions("RouteReady", "HTTPRoute shop stays as it was"))
 	noAddress := says(theShop, "Ready", "False RouteNotAccepted")
 	forbid := func(kind string) step {
@@ -71,20 +72,21 @@ func routes() []scenario {
 			change("gateway: null, filters: null, annotations: {login: staff}"), ready(theShop),
 			shows(theIngress, annotations, "staff "), absent(theRoute),
 		}},
-		{name: "stalled-route-keeps-its-annotations", before: start.and(routed("shop", "ingressClass: traefik, annotations: {login: staff}")), steps: steps{
+		{name: "stalled-route-keeps-its-annotations", before: start.and(withLogin), steps: steps{
 			change("hostnames: [a.example.com, b.example.com], ingressClass: other, annotations: {login: all, limit: '5', snippet: a}"),
 			says(theShop, "Stalled", "True RouteNotAccepted"), shows(theIngress, annotations, "staff 5"),
 			shows(theIngress, "{.spec.ingressClassName} {.spec.rules[*].host}", "traefik a.example.com"),
-			routed("shop", "ingressClass: traefik, annotations: {login: staff}"), change("annotations: {limit: null, snippet: null}"),
+			withLogin, change("annotations: {limit: null, snippet: null}"),
 			ready(theShop), shows(theIngress, annotations, "staff "),
 		}},
 		{name: "open-route-has-no-overlap", before: start.and(routed("shop", byGateway)), steps: steps{
 			change("gateway: null, ingressClass: misspelt, annotations: {snippet: a}"), shows(theRoute, paths, "/"), absent(theIngress),
 			change("annotations: {snippet: null, login: staff}"), noAddress, absent(theRoute),
 		}},
-		{name: "certificate-lacks-a-hostname", before: start.and(certified("a.example.com"), routed("shop", "ingressClass: traefik")), steps: steps{
+		{name: "certificate-lacks-a-hostname", before: start.and(certified("a.example.com"), withLogin), steps: steps{
 			ready(theShop), omits("RouteReady", "lacks"),
-			change("hostnames: [a.example.com, b.example.com]"), ready(theShop), mentions("RouteReady", "the certificate lacks b.example.com,"),
+			change("hostnames: [a.example.com, b.example.com]"), ready(theShop),
+			mentions("RouteReady", "the certificate lacks b.example.com,"),
 			certified("*.example.com"), omits("RouteReady", "lacks"),
 		}},
 		{name: "ingress-without-rights", before: start.and(together(forbid("Ingress"), restart), routed("shop", "gateway: {name: public}")), steps: steps{

@@ -56,7 +56,8 @@ func waitForPods(
 func pathProblem(app *v1alpha1.Application) *status.Error {
 	for _, worker := range app.Spec.GetWorkers() {
 		if worker.Path != "" && route.SamePrefix(worker.Path, spec.RoutePath(app)) {
-			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.workers[%s].path is the same as spec.route.path: change one", worker.Name)
+			return status.Stalled("", v1alpha1.ReasonInvalid,
+				"spec.workers[%s].path is the same as spec.route.path: change one", worker.Name)
 		}
 	}
 	return nil
