@@ -99,15 +99,39 @@ func Fail(d *appsv1.Deployment, problem *status.Error) {
 	problem.Message = fmt.Sprintf("the rollout has made no progress for %s: %s", deadline(d), problem.Message)
 }
 
-// TimedOut reports whether the rollout of a Deployment has passed its deadline, and lacks pods.
+// AwaitsOldPods reports whether a Deployment with the strategy Recreate has made no attempt at a new pod yet. Kubernetes makes
+// it when the last old pod has ended.
+func AwaitsOldPods(d *appsv1.Deployment) bool {
+	recreates := d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && ptr.Deref(d.Spec.Replicas, 1) > 0
+	isRefused := message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue) != ""
+	isObserved := d.Status.ObservedGeneration > 0 && d.Status.ObservedGeneration >= d.Generation
+	return recreates && isObserved && d.Status.UpdatedReplicas == 0 && !isRefused
+}
+
+// LastToEnd returns the terminating pod whose grace period ends last, or nil. Its DeletionTimestamp is that end.
+func LastToEnd(pods []corev1.Pod) (last *corev1.Pod) {
+	for i := range pods {
+		pod := &pods[i]
+		if pod.DeletionTimestamp != nil && !HasEnded(pod) && (last == nil || last.DeletionTimestamp.Before(pod.DeletionTimestamp)) {
+			last = pod
+		}
+	}
+	return last
+}
+
+// TimedOut reports whether the rollout of a Deployment has passed its deadline, and lacks pods. A deadline that passes while
+// old pods end says nothing about the new template.
 func TimedOut(d *appsv1.Deployment) bool {
+	if AwaitsOldPods(d) {
+		return false
+	}
 	isComplete := RolledOut(d) && d.Status.AvailableReplicas >= ptr.Deref(d.Spec.Replicas, 1)
 	i := slices.IndexFunc(d.Status.Conditions, isDeadlineExceeded)
 	return d.Status.ObservedGeneration >= d.Generation && !isComplete && i >= 0 && !isOfEarlierTemplate(d, &d.Status.Conditions[i])
 }
 
 // isOfEarlierTemplate reports whether a condition is older than the last apply, whose template has not had an attempt at a pod yet.
-// Kubernetes keeps an exceeded deadline until the next rollout makes progress, which with Recreate waits for the old pods.
+// Kubernetes keeps an exceeded deadline until the next rollout makes progress.
 func isOfEarlierTemplate(d *appsv1.Deployment, c *appsv1.DeploymentCondition) bool {
 	isRefused := message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue) != ""
 	if d.Status.UpdatedReplicas > 0 || isRefused || c.LastUpdateTime.IsZero() {
@@ -174,6 +198,10 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	if found := Problem(pods); found != nil {
 		return found
 	}
+	if old := LastToEnd(pods); old != nil && AwaitsOldPods(d) {
+		return is(rolloutInProgress, "new pods start when pod %s has ended, which its terminationGracePeriodSeconds let run until %s",
+			old.Name, old.DeletionTimestamp.UTC().Format(time.RFC3339))
+	}
 	if name, _ := UnreadySidecar(pods); name != "" {
 		reason := rolloutInProgress
 		if message(d, appsv1.DeploymentProgressing, corev1.ConditionFalse) != "" || HasSettled(d) && slices.ContainsFunc(pods, wasReady) {
@@ -189,6 +217,9 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	if HasSettled(d) && slices.ContainsFunc(pods, wasReady) {
 		return is(notReady, "%d of %d pods are ready, and others fail their health check: see kubectl -n %s describe pods -l %s",
 			d.Status.AvailableReplicas, want, d.Namespace, metav1.FormatLabelSelector(d.Spec.Selector))
+	}
+	if d.Status.ReadyReplicas > d.Status.AvailableReplicas && d.Spec.MinReadySeconds > 0 {
+		return is(rolloutInProgress, "%s; a pod counts once it has been ready for %ds", readiness(d), d.Spec.MinReadySeconds)
 	}
 	return is(rolloutInProgress, "%s", readiness(d))
 }

@@ -36,6 +36,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		func() error { return database.Read(ctx, reader, app, snap, &facts.Database) },
 		func() error { return cache.Read(ctx, reader, app, snap, &facts.Cache) },
 		func() error { return process.Read(ctx, reader, app, snap, &facts.Process) },
+		func() error { return rollout.ReadDrains(ctx, reader, app, snap) },
 		func() error { return isolation.Read(ctx, reader, app, snap) },
 		func() error { return route.Read(ctx, reader, app, snap, &facts.Route) },
 		func() error { return volume.Read(ctx, reader, app, snap) },

@@ -19,7 +19,7 @@ import (
 // the policy Retain. Neither waits for anything.
 func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Application, c child.Child, existing client.Object) error {
 	before := existing.DeepCopyObject().(client.Object)
-	if c.Stopped {
+	if c.Stopped || c.Suspended {
 		live.SetStopped(existing)
 	}
 	for _, data := range spec.Persistent(app) {

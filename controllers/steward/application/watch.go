@@ -137,13 +137,15 @@ func (r *Reconciler) watch(
 }
 
 // ignoreHPAStatus reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
+// The status that ends a warning passes.
 func ignoreHPAStatus(e event.UpdateEvent) bool {
 	before, ok := e.ObjectOld.(*autoscalingv2.HorizontalPodAutoscaler)
 	if !ok {
 		return true
 	}
 	after := e.ObjectNew.(*autoscalingv2.HorizontalPodAutoscaler)
-	return equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
+	hasRecovered := live.ScalingFault(before) != nil && live.ScalingFault(after) == nil
+	return hasRecovered || equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
 }
 
 // applicationsSharingData returns the Applications whose data services an Application uses, and those that use its own.

@@ -41,6 +41,9 @@ type Child struct {
 	Obsolete bool
 	// Stopped is true if it should have no pods. That holds also while SkipApply is set.
 	Stopped bool
+	// Suspended is true if a CronJob should start no further runs, and let the current run end. That also holds while
+	// SkipApply is set.
+	Suspended bool
 	// RandomLength is the length of the value that replaces [Random] in a Secret.
 	RandomLength int
 	// RandomFormat is the alphabet of that value, or "" for capital letters and digits.

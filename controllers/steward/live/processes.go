@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,6 +34,10 @@ type Pods struct {
 	Run Run
 	// HasOwnAutoscaler is true if the autoscaler that we render for it exists.
 	HasOwnAutoscaler bool
+	// ScalingFault says why the external autoscaler, or else ours, cannot measure. It may be nil.
+	ScalingFault *autoscalingv2.HorizontalPodAutoscalerCondition
+	// Draining is an old pod within its grace period that new pods have to wait for, or "". Package rollout sets it.
+	Draining string
 	// Hash covers the values that the pods read from Secrets and ConfigMaps.
 	Hash string
 	// EarlierHash is the same for an earlier revision. Package rollout sets it.
@@ -77,6 +82,17 @@ func (p Pods) Scaler() kinds.Ref {
 		return kinds.ScaledObject.Named(p.Autoscaler)
 	}
 	return kinds.Autoscaler.Named(p.Autoscaler)
+}
+
+// ScalingFault returns the condition that says why an autoscaler cannot measure, or nil. It has nothing to measure at zero pods.
+func ScalingFault(hpa *autoscalingv2.HorizontalPodAutoscaler) *autoscalingv2.HorizontalPodAutoscalerCondition {
+	for i := range hpa.Status.Conditions {
+		c := &hpa.Status.Conditions[i]
+		if c.Type == autoscalingv2.ScalingActive && c.Status == corev1.ConditionFalse && c.Reason != "ScalingDisabled" {
+			return c
+		}
+	}
+	return nil
 }
 
 // HasStopped reports whether an existing process has no pods, and gets none.

@@ -156,10 +156,14 @@ func (reader *Reader) readDeployment(
 		existing.Service = service
 	}
 	for i := range autoscalers.Items {
-		if hpa := &autoscalers.Items[i]; !IsChild(app, hpa) {
-			existing.Autoscaler = max(existing.Autoscaler, hpa.Name) // the same one in any order
-		} else {
+		hpa := &autoscalers.Items[i]
+		if IsChild(app, hpa) {
 			existing.HasOwnAutoscaler = true
+		} else {
+			existing.Autoscaler = max(existing.Autoscaler, hpa.Name) // the same one in any order
+		}
+		if existing.Autoscaler == "" || existing.Autoscaler == hpa.Name {
+			existing.ScalingFault = ScalingFault(hpa)
 		}
 	}
 	return nil

@@ -87,7 +87,7 @@ func ID(manifest *v1alpha1.ApplicationSpec, credentials []string) string {
 		Workload:    *manifest.Workload,
 		Migration:   manifest.Migration,
 		Workers:     slices.Clone(manifest.GetWorkers()),
-		Jobs:        manifest.GetJobs(),
+		Jobs:        slices.Clone(manifest.GetJobs()),
 		Credentials: credentials,
 	}
 	fields.Workload.Replicas = nil
@@ -100,6 +100,9 @@ func ID(manifest *v1alpha1.ApplicationSpec, credentials []string) string {
 		fields.Workers[i].Path = ""
 		fields.Workers[i].Sidecars = sidecarsWithoutProtocol(fields.Workers[i].Sidecars)
 		fields.Workers[i].Ports = withoutProtocol(fields.Workers[i].Ports)
+	}
+	for i := range fields.Jobs {
+		fields.Jobs[i].Suspend = false
 	}
 	if manifest.Volume != nil {
 		fields.Volume = &v1alpha1.Volume{Paths: manifest.Volume.Paths, Shared: manifest.Volume.Shared}

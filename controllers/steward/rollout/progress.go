@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -18,6 +19,9 @@ import (
 
 // AnnotationReplacing is on a Deployment while pods that ran alone give way to a revision with other settings.
 const AnnotationReplacing = v1alpha1.Domain + "/replacing-single-pod"
+
+// clockDelay is how long a rollout goes on before its clock is recorded, so that a quick release costs no write for that.
+const clockDelay = 30 * time.Second
 
 // Replaced reports whether no process needs what only earlier revisions use: all have rolled out the wanted one.
 // Pods that are ending may still use it.
@@ -65,26 +69,38 @@ func (choice *Choice) HasTimedOut(app *v1alpha1.Application, snap *live.Snapshot
 	return key == choice.Wanted && choice.deadlinePassed(app, snap)
 }
 
-// LacksDeadline reports whether the wanted revision has never served, and has a rollout for which Kubernetes keeps no
-// deadline.
+// LacksDeadline reports whether the wanted revision has never served, and has a rollout that our own clock has to limit.
 func (choice *Choice) LacksDeadline(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	wanted := choice.Wanted
+	needsClock := func(d *appsv1.Deployment) bool { return choice.needsClock(app, snap, d) }
 	return !app.Spec.Suspended && !snap.Revisions.History.Find(wanted.Number).HasServed() &&
-		choice.anyDeployment(app, snap, wanted, lacksDeadline)
+		choice.anyDeployment(app, snap, wanted, needsClock)
 }
 
-// lacksDeadline also covers new pods of which none has stayed ready for minReadySeconds. Kubernetes counts each restart
-// of such a pod as progress, so its deadline may never pass.
-func lacksDeadline(d *appsv1.Deployment) bool {
+// needsClock reports whether the deadline of Kubernetes does not serve for a Deployment. That deadline runs while an old pod
+// drains, is missing after some changes, and begins again with each restart of a pod that crashes. Every release passes
+// through the first and the last state, so they count only after clockDelay.
+func (choice *Choice) needsClock(app *v1alpha1.Application, snap *live.Snapshot, d *appsv1.Deployment) bool {
+	hasStarted := !snap.Revisions.History.Find(choice.Wanted.Number).Unready.IsZero()
+	isSlow := hasStarted || snap.Now.Sub(apply.LastApplied(d)) >= clockDelay
+	if pods.AwaitsOldPods(d) {
+		return isSlow && snap.PodsOf(app, kinds.Deployment.Named(d.Name)).Draining == ""
+	}
+	return pods.LacksDeadline(d) || isSlow && hasNoLastingPod(d)
+}
+
+// hasNoLastingPod reports whether a Deployment has new pods, of which none has stayed ready for minReadySeconds. The status
+// does not say which pods are available, but a rolling update removes an old pod only for such a new pod.
+func hasNoLastingPod(d *appsv1.Deployment) bool {
 	hasNewPods := d.Status.ObservedGeneration >= d.Generation && d.Status.UpdatedReplicas > 0
 	oldPods := d.Status.Replicas - d.Status.UpdatedReplicas
-	return pods.LacksDeadline(d) || d.Spec.MinReadySeconds > 0 && hasNewPods && d.Status.AvailableReplicas <= oldPods
+	hasReplacedNone := oldPods >= ptr.Deref(d.Spec.Replicas, 1) && d.Status.AvailableReplicas <= oldPods
+	return d.Spec.MinReadySeconds > 0 && hasNewPods && (d.Status.AvailableReplicas == 0 || hasReplacedNone)
 }
 
-// IsOverdue reports whether a Deployment has passed the timeout of the wanted revision, in a rollout for which
-// Kubernetes keeps no deadline.
+// IsOverdue reports whether a Deployment has passed the timeout of the wanted revision by our own clock.
 func (choice *Choice) IsOverdue(app *v1alpha1.Application, snap *live.Snapshot, d *appsv1.Deployment) bool {
-	return lacksDeadline(d) && choice.deadlinePassed(app, snap)
+	return choice.deadlinePassed(app, snap) && choice.needsClock(app, snap, d)
 }
 
 // deadlinePassed reports whether the wanted revision has lacked pods for its whole timeout, by our own record.

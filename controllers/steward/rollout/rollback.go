@@ -45,6 +45,9 @@ func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snaps
 	case choice.AwaitsMigrationOfNewData(app, snap): // and none runs during a rollback
 		choice.Refusal = lacksData(app, snap, choice.recordOf(app, snap, choice.Applied))
 	}
+	if choice.Refusal == "" && choice.RollbackTo == choice.Applied.Number && choice.awaitsAcceptance(app) {
+		choice.Refusal = checkStart(app, snap, choice.recordOf(app, snap, choice.Applied))
+	}
 	cause := "whose rollout has failed. Correct the spec, or try again with " + spec.RetryCommand(app)
 	if choice.isRequestedRollback(app) {
 		cause = fmt.Sprintf("as was asked. Correct the spec, or run kubectl terdut rollback --cancel -n %s application/%s",
@@ -63,6 +66,14 @@ func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snaps
 		choice.Held = status.Stalled("", v1alpha1.ReasonRolledBack, "revision %d runs in place of revision %d, %s",
 			choice.RollbackTo, choice.Wanted.Number, cause)
 	}
+}
+
+// awaitsAcceptance reports whether a person has asked for the rollback, and the status has not accepted it yet. What its
+// target loses afterwards is a problem of the processes, and no refusal.
+func (choice *Choice) awaitsAcceptance(app *v1alpha1.Application) bool {
+	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback
+	isAccepted := reported != nil && reported.To == choice.RollbackTo && reported.Refusal == ""
+	return choice.isRequestedRollback(app) && !isAccepted
 }
 
 // appliedID returns the ID of a revision if the workload has it, or "".
@@ -100,13 +111,24 @@ func SwitchRefusal(app *v1alpha1.Application, targetRevision int64, old, current
 func (choice *Choice) checkRollback(app *v1alpha1.Application, snap *live.Snapshot) string {
 	history := snap.Revisions.History
 	number := choice.RollbackTo
-	switch record := history.Find(number); {
+	record := history.Find(number)
+	switch {
 	case !history.Has(number):
 		return "it is not recorded"
 	case !record.WasRolledOut():
 		return "no rollout of it is recorded"
 	case snap.Revisions.Content == nil:
 		return "its record cannot be read"
+	}
+	return checkStart(app, snap, record)
+}
+
+// checkStart returns why a revision cannot start new pods, or "". The Content of the snapshot must be that revision's. If
+// it is nil, nothing is known to be missing.
+func checkStart(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) string {
+	switch {
+	case snap.Revisions.Content == nil:
+		return ""
 	case lacksData(app, snap, record) != "":
 		return lacksData(app, snap, record)
 	case record.Files != "" && !snap.Existing.Has(kinds.ConfigMap.Named(record.Files)):

@@ -15,7 +15,9 @@ migration: {args: [rake, "db:prepare"], timeout: 30m}
 workers:
   - {name: jobs, args: [sidekiq], replicas: 2, env: [{name: THREADS, value: "25"}]}
   - {name: stream, image: example.com/stream:1, ports: [{name: http, containerPort: 4000}], path: /stream}
-jobs: [{name: tidy, schedule: "0 3 * * 7", args: [rake, tidy]}]
+jobs:
+  - {name: tidy, schedule: "0 3 * * 7", args: [rake, tidy]}
+  - {name: report, schedule: "@daily", args: [rake, report], suspend: true}
 volume: {storage: 20Gi, paths: {media: /app/media}}
 route: {hostnames: [shop.example.com]}
 cache: {storage: 2Gi}

@@ -3,16 +3,19 @@ package process
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -22,6 +25,8 @@ const (
 	annotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 	// annotationHeldSecretsOnly is that hash without the values of ConfigMaps. It is left out if both are equal.
 	annotationHeldSecretsOnly = v1alpha1.Domain + "/held-secrets-only-hash"
+	// annotationAfterDrain is on a pod template: the generation of the Deployment whose old pods it last had to wait for.
+	annotationAfterDrain = v1alpha1.Domain + "/after-drain"
 )
 
 // renderMainDeployment returns the Deployment of the workload, with its Service, autoscaler and disruption budget. It
@@ -50,29 +55,55 @@ func renderDeployment(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, annotations map[string]string,
 ) []child.Child {
 	size := currentSize(app, snap, choice, p)
+	existing := snap.PodsOf(app, p.Ref)
 	template, hashes := runningTemplate(app, snap, choice, p)
+	startAfterOldPods(existing.Deployment, choice, template)
 	object := child.Deployment(app, p.Name, p.Label, size.Recreate, template, hashes)
 	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
 		object.WithAnnotations(map[string]string{rollout.AnnotationReplacing: "true"})
 	}
 	if size.Replicas == 0 || !isAutoscaled(app, snap, choice, p) {
-		object.Spec.WithReplicas(appliedReplicas(snap.PodsOf(app, p.Ref), p, size))
+		object.Spec.WithReplicas(appliedReplicas(existing, p, size))
 	}
 	if timeout := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout; timeout != "" {
 		seconds := int32(spec.TimeoutSeconds(timeout)) //nolint:gosec // admission allows less than 2^31
 		object.Spec.WithProgressDeadlineSeconds(seconds)
 	}
-	setMinReady(app, snap, choice, p, object.Spec)
+	setMinReady(existing.Deployment, choice, object.Spec)
 	deployment := runningChild(app, snap, choice, p, object)
 	deployment.Cause = cmp.Or(releaseCause(app, snap, choice, p, template), restartCause(app, snap, p, template))
 	deployment.Stopped = size.Replicas == 0
-	deployment.Warnings = append(deployment.Warnings, scalingWarnings(app, snap, choice, p)...)
+	deployment.Warnings = slices.Concat(deployment.Warnings, scalingWarnings(app, snap, choice, p), measuringWarnings(app, snap, p))
 	return slices.Concat(
 		[]child.Child{deployment},
 		renderService(app, snap, p),
 		renderScaling(app, snap, choice, p, size.Replicas),
 	)
+}
+
+// getsAnotherRevision reports whether a Deployment records a revision, and that is not the chosen one.
+func getsAnotherRevision(existing *appsv1.Deployment, choice *rollout.Choice) bool {
+	has := revision.KeyOf(existing.Annotations).Number
+	return has != 0 && has != choice.Run.Number
+}
+
+// startAfterOldPods makes a template unique if it arrives while a Deployment waits for its old pods. Kubernetes waits only
+// for the pods of other templates, so a rollback would start a second pod beside the pod that is ending. The annotation
+// stays, because its removal would restart the pod. existing may be nil.
+func startAfterOldPods(existing *appsv1.Deployment, choice *rollout.Choice, template *child.PodTemplate) {
+	if existing == nil {
+		return
+	}
+	before := existing.Spec.Template.Annotations
+	mark := before[annotationAfterDrain]
+	hasOtherValues := before[v1alpha1.AnnotationSecretsHash] != template.Annotations[v1alpha1.AnnotationSecretsHash]
+	if pods.AwaitsOldPods(existing) && (getsAnotherRevision(existing, choice) || hasOtherValues) {
+		mark = strconv.FormatInt(existing.Generation, 10)
+	}
+	if mark != "" {
+		template.WithAnnotations(map[string]string{annotationAfterDrain: mark})
+	}
 }
 
 // WantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.

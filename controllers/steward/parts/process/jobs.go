@@ -14,6 +14,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// annotationJobSuspended is on a CronJob that the field suspend of its job has suspended.
+const annotationJobSuspended = v1alpha1.Domain + "/job-suspended"
+
+// IsSuspendedJob reports whether a job should start no further runs. A suspended job that the spec has dropped stays
+// suspended while an earlier revision keeps its CronJob.
+func IsSuspendedJob(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
+	if p.Job != nil {
+		return p.Job.Suspend
+	}
+	return hasSuspendedJob(snap.PodsOf(app, p.Ref).CronJob)
+}
+
+// hasSuspendedJob reports whether a CronJob, which may be nil, was last applied for a suspended job.
+func hasSuspendedJob(cronJob *batchv1.CronJob) bool {
+	return cronJob != nil && cronJob.Annotations[annotationJobSuspended] != ""
+}
+
 // CronJobSpec returns the spec of the CronJob of a job, as a revision records it: without suspension and wait
 // container.
 func CronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {

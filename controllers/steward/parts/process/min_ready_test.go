@@ -10,12 +10,12 @@ import (
 
 const minReady = "{.spec.minReadySeconds}"
 
-func TestMinReadyWithoutProbe(t *testing.T) {
+func TestEveryProcessMustStayReady(t *testing.T) {
 	for manifest, want := range map[string]string{
 		"workload: {image: shop}":                            "10",
 		"{workload: {image: shop}, rollout: {timeout: 10s}}": "5",
-		"workload: {healthCheck: {command: [check]}}":        "",
-		stewardtest.Web: "",
+		"workload: {healthCheck: {command: [check]}}":        "10",
+		stewardtest.Web: "10",
 	} {
 		f := stewardtest.New(t, manifest)
 		f.Expect(f.Field(stewardtest.Workload, minReady)).To(Equal(want), manifest)
@@ -23,7 +23,7 @@ func TestMinReadyWithoutProbe(t *testing.T) {
 }
 
 func TestMinReadyComesWithNextRevision(t *testing.T) {
-	f := stewardtest.New(t, "workload: {image: 'shop:1'}")
+	f := stewardtest.New(t, stewardtest.Web)
 	f.Applied()
 	f.Snap.Workload.Deployment.Spec.MinReadySeconds = 0
 	f.Expect(f.Field(stewardtest.Workload, minReady)).To(BeEmpty())

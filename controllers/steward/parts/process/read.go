@@ -51,7 +51,9 @@ func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 	for ref, existing := range snap.Processes {
 		cronJob := existing.CronJob
 		switch {
-		case cronJob == nil, live.IsStopped(cronJob), app.Spec.Suspended:
+		case cronJob == nil, app.Spec.Suspended:
+			continue
+		case live.IsStopped(cronJob) && (len(cronJob.Status.Active) == 0 || !hasSuspendedJob(cronJob)):
 			continue
 		case len(cronJob.Status.Active) == 0:
 			existing.Run = live.AwaitedRun(cronJob, snap.Now)

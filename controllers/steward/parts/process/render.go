@@ -9,6 +9,7 @@ import (
 	batchv1ac "k8s.io/client-go/applyconfigurations/batch/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -62,13 +63,18 @@ func RenderJobs(
 			cronSpec = CronJobSpec(app, snap, p)
 		}
 		cronSpec.JobTemplate.WithSpec(WithWaitContainer(app, snap, choice, running, p, cronSpec.JobTemplate.Spec))
+		isSuspended := IsSuspendedJob(app, snap, p)
 		object := batchv1ac.CronJob(p.Name, app.Namespace).
 			WithLabels(child.LabelsOf(app, p.Label)).
 			WithAnnotations(choice.Run.Annotations()).
-			WithSpec(cronSpec.WithSuspend(app.Spec.Suspended))
+			WithSpec(cronSpec.WithSuspend(app.Spec.Suspended || isSuspended))
+		if isSuspended {
+			object.WithAnnotations(map[string]string{annotationJobSuspended: "true"})
+		}
 		cronJob := runningChild(app, snap, choice, p, object)
 		cronJob.Cause = releaseCause(app, snap, choice, p, cronSpec.JobTemplate.Spec.Template)
 		cronJob.Stopped = app.Spec.Suspended
+		cronJob.Suspended = isSuspended
 		if p.Earlier == nil {
 			cronJob.CheckSchedule(p.Field, *cronSpec.Schedule)
 		}
@@ -124,17 +130,30 @@ func heldChild(
 	if p.Workload != nil && choice.RollbackTo == 0 && choice.Migrated(app, snap) {
 		c.NotReady = guard.CannotStart(app, snap, p)
 	}
-	switch {
+	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Earlier == nil:
 		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
 	case choice.AwaitsMigrationOfNewData(app, snap): // neither new credentials nor the end of a stop may start pods
 		c.SkipApply = cmp.Or(guard.MissingData(app, snap), choice.Held)
-	case choice.IsRolledBack() && snap.PodsOf(app, p.Ref).CronJob != nil && guard.MissingData(app, snap) == nil:
+	case existing.Deployment == nil && existing.Draining != "":
+		c.SkipApply = spec.Progressing("pod %s to end, because %s never has two pods", existing.Draining, p.Ref)
+		c.SkipApply.After = live.PollInterval
+	case choice.IsRolledBack() && existing.CronJob != nil && guard.MissingData(app, snap) == nil:
 		// It leaves the bad revision even if it lacks a value.
 	case p.Kind == kinds.Deployment || !p.Earlier.IsLive:
-		if problem := cmp.Or(guard.MissingData(app, snap), guard.CheckUses(app, snap, p.Earlier.Uses)); problem != nil {
+		if problem := cmp.Or(guard.MissingData(app, snap), checkEarlierUses(app, snap, choice, p)); problem != nil {
 			c.SkipApply = cmp.Or(c.NotReady, problem)
 		}
 	}
 	return c
+}
+
+// checkEarlierUses returns why an earlier revision must not get new pods, or nil. It names that revision if the spec has all
+// that it needs, because the message then is about a field that the spec may no longer have.
+func checkEarlierUses(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) *status.Error {
+	problem := guard.CheckUses(app, snap, p.Earlier.Uses)
+	if problem != nil && (p.Workload == nil || guard.CheckUses(app, snap, p.Uses()) == nil) {
+		problem.Message += fmt.Sprintf(". That is needed by revision %d, which still runs", choice.Run.Number)
+	}
+	return problem
 }

@@ -1,8 +1,10 @@
 package process
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
@@ -19,6 +21,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// measuringTime is how long an autoscaler may lack its metrics without a warning. New pods have none at first.
+const measuringTime = 5 * time.Minute
 
 // Size is the number of pods of a Deployment, and how they are replaced.
 type Size struct {
@@ -156,6 +161,8 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	case p.Scaling != nil && ptr.Deref(p.Workload.Replicas, 1) == 0:
 		return []string{fmt.Sprintf("spec.%s.replicas: 0 has no effect beside spec.%s: remove that to stop the pods",
 			p.Field, scalingField(p))}
+	case overruledWarning(app, snap, p) != "":
+		return []string{overruledWarning(app, snap, p)}
 	case !HasOwnAutoscaler(app, snap, choice, p), !existing.IsScaledToZero(), !existing.ScaledByOthers():
 		return nil
 	case p.IsWorkload():
@@ -164,6 +171,34 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	return []string{fmt.Sprintf(
 		"Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
 		p.Name, scalingField(p))}
+}
+
+// overruledWarning returns a warning if the spec stops a process that an external autoscaler wants to scale, or "".
+func overruledWarning(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) string {
+	existing := snap.PodsOf(app, p.Ref)
+	if existing.Autoscaler == "" || app.Spec.Suspended || p.Workload == nil || SizeInSpec(app, snap, p).Replicas > 0 {
+		return ""
+	}
+	return fmt.Sprintf("spec.%s.replicas: 0 takes back each pod that %s starts: remove it to let that scale from zero",
+		p.Field, existing.Scaler())
+}
+
+// measuringWarnings returns a warning if the autoscaler of a Deployment has lacked its metrics for some time. It leaves out
+// the autoscaler's own message, which names another pod after each rollout.
+func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []string {
+	existing := snap.PodsOf(app, p.Ref)
+	fault := existing.ScalingFault
+	isWanted := !app.Spec.Suspended && MayScale(app, snap, p)
+	if fault == nil || !isWanted || snap.Now.Sub(fault.LastTransitionTime.Time) < measuringTime {
+		return nil
+	}
+	var hint string
+	if existing.Autoscaler == "" {
+		hint = ". It needs metrics-server, and requests in every container, including injected ones"
+	}
+	name := cmp.Or(existing.Autoscaler, p.Name)
+	return []string{fmt.Sprintf("the autoscaler of %s cannot measure its load (%s), and so adds no pods: "+
+		"see kubectl -n %s describe hpa %s", p.Ref, fault.Reason, app.Namespace, name) + hint}
 }
 
 // SinglePodWarning returns a warning if a rollback to a revision gives a process of the spec fewer pods than the spec

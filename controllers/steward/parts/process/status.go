@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // WorkloadStatus returns the message or the problem of the condition WorkloadReady.
@@ -25,7 +26,13 @@ func WorkloadStatus(
 	if app.Spec.Workload == nil {
 		return "", nil
 	}
-	return rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkloadReady, kinds.Deployment.Named(app.Name))
+	workload := spec.WorkloadOf(app)
+	message, err := rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkloadReady, workload.Ref)
+	warning := overruledWarning(app, snap, workload)
+	if problem, known := errors.AsType[*status.Error](err); known && warning != "" { // only a True condition lists warnings
+		problem.Message += status.WarningSeparator + warning
+	}
+	return message, err
 }
 
 // WorkersStatus returns the message or the problem of the condition WorkersReady. A stopped or idle worker does not
@@ -51,43 +58,59 @@ func WorkersStatus(
 	return strings.Join(states, "; "), nil
 }
 
-// JobsStatus returns the message or the problem of the condition JobsReady.
+// JobsStatus returns the message or the problem of the condition JobsReady. The failure of a suspended job is no problem:
+// no run could end it, and it would hide the failures of other jobs.
 func JobsStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
-	var names []string
+	var scheduled, suspended []string
 	for _, ref := range rep.Results.Of(v1alpha1.ConditionJobsReady, kinds.CronJob) {
-		if problem := snap.Processes[ref].Run.Problem; problem != nil {
+		existing := snap.Processes[ref]
+		isSuspended := rep.Results.Find(ref).Suspended
+		if problem := cmp.Or(existing.Run.Problem, suspensionProblem(app, existing.CronJob, isSuspended)); problem != nil {
 			return "", problem
 		}
-		if err := lastRunProblem(app, snap.Processes[ref].CronJob); err != nil {
-			return "", err
+		switch hasFailed := lastRunFailed(existing.CronJob) && !app.Spec.Suspended; {
+		case isSuspended && hasFailed:
+			suspended = append(suspended, ref.Name+" (its last run has not succeeded)")
+		case isSuspended:
+			suspended = append(suspended, ref.Name)
+		case hasFailed:
+			return "", status.Waiting("", v1alpha1.ReasonJobFailed,
+				"the last run of CronJob %s has not succeeded: see kubectl -n %s logs -l %s=%s",
+				ref.Name, app.Namespace, v1alpha1.LabelApplication, existing.CronJob.Labels[v1alpha1.LabelApplication])
+		default:
+			scheduled = append(scheduled, ref.Name)
 		}
-		names = append(names, ref.Name)
 	}
 	switch {
-	case len(names) == 0:
+	case len(scheduled)+len(suspended) == 0:
 		return "", nil
 	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "no job is started")
+	case len(scheduled) == 0:
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "suspended: %s", strings.Join(suspended, ", "))
+	case len(suspended) == 0:
+		return "scheduled: " + strings.Join(scheduled, ", "), nil
 	}
-	return "scheduled: " + strings.Join(names, ", "), nil
+	return "scheduled: " + strings.Join(scheduled, ", ") + "; suspended: " + strings.Join(suspended, ", "), nil
 }
 
-// lastRunProblem returns a problem if the last run of a CronJob has failed, or goes on despite a suspension. The
-// CronJob may be nil.
-func lastRunProblem(app *v1alpha1.Application, cronJob *batchv1.CronJob) error {
-	if cronJob == nil {
-		return nil
-	}
-	lastSuccess := cmp.Or(cronJob.Status.LastSuccessfulTime, &metav1.Time{})
-	switch suspended := app.Spec.Suspended; {
-	case suspended && !live.IsStopped(cronJob):
+// suspensionProblem returns a problem if a CronJob goes on despite a suspension of its job or of the Application, or nil.
+// The CronJob may be nil.
+func suspensionProblem(app *v1alpha1.Application, cronJob *batchv1.CronJob, isSuspendedJob bool) *status.Error {
+	switch {
+	case cronJob == nil:
+	case (app.Spec.Suspended || isSuspendedJob) && !live.IsStopped(cronJob):
 		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps resuming CronJob %s", cronJob.Name)
-	case suspended && len(cronJob.Status.Active) > 0:
+	case app.Spec.Suspended && len(cronJob.Status.Active) > 0:
 		return status.Waiting("", v1alpha1.ReasonProgressing, "the run of CronJob %s is being stopped", cronJob.Name)
-	case !suspended && len(cronJob.Status.Active) == 0 && lastSuccess.Before(cronJob.Status.LastScheduleTime):
-		return status.Waiting("", v1alpha1.ReasonJobFailed,
-			"the last run of CronJob %s has not succeeded: see kubectl -n %s logs -l %s=%s",
-			cronJob.Name, cronJob.Namespace, v1alpha1.LabelApplication, cronJob.Labels[v1alpha1.LabelApplication])
 	}
 	return nil
+}
+
+// lastRunFailed reports whether the last run of a CronJob has ended without success. The CronJob may be nil.
+func lastRunFailed(cronJob *batchv1.CronJob) bool {
+	if cronJob == nil || len(cronJob.Status.Active) > 0 {
+		return false
+	}
+	return cmp.Or(cronJob.Status.LastSuccessfulTime, &metav1.Time{}).Before(cronJob.Status.LastScheduleTime)
 }

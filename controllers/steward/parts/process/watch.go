@@ -17,9 +17,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// configMapDelay is how long a changed ConfigMap waits for a change of the Application in the same commit. Tools apply
+// ConfigMapDelay is how long a changed ConfigMap waits for a change of the Application in the same commit. Tools apply
 // ConfigMaps first, and the old image would restart with values that are meant for the new one.
-const configMapDelay = 5 * time.Second
+const ConfigMapDelay = 5 * time.Second
 
 // ConfigMapChanges returns the source that reconciles the users of a ConfigMap: at once if it is created or deleted, and
 // after a short delay if it changes.
@@ -27,7 +27,7 @@ func ConfigMapChanges(metadata cache.Cache, users handler.MapFunc) source.Source
 	atOnce := handler.EnqueueRequestsFromMapFunc(users)
 	delayed := func(ctx context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		for _, request := range users(ctx, e.ObjectNew) {
-			queue.AddAfter(request, configMapDelay)
+			queue.AddAfter(request, ConfigMapDelay)
 		}
 	}
 	events := handler.Funcs{CreateFunc: atOnce.Create, UpdateFunc: delayed, DeleteFunc: atOnce.Delete}

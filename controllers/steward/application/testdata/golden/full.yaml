@@ -378,6 +378,7 @@ metadata:
   name: shop
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 4
   selector:
     matchLabels:

@@ -156,6 +156,7 @@ metadata:
   name: shop
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 3
   selector:
     matchLabels:

@@ -416,6 +416,7 @@ metadata:
   name: shop
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 1
   selector:
     matchLabels:
@@ -595,7 +596,7 @@ metadata:
   annotations:
     platform.steward.sh/migration: 2d3d449b29da172a
     platform.steward.sh/revision: "1"
-    platform.steward.sh/revision-id: c521edf8913e1b27
+    platform.steward.sh/revision-id: 6075ecac9f811f78
   labels:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: terdut-operator
@@ -925,6 +926,7 @@ metadata:
   name: shop-stream
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 1
   selector:
     matchLabels:
@@ -1253,6 +1255,169 @@ spec:
             name: files
   schedule: 0 3 * * 0
   suspend: false
+  timeZone: Etc/UTC
+--- # JobsReady, needs [], after []
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  annotations:
+    platform.steward.sh/job-suspended: "true"
+    platform.steward.sh/revision: "0"
+  labels:
+    app.kubernetes.io/instance: shop
+    app.kubernetes.io/managed-by: terdut-operator
+    app.kubernetes.io/name: shop
+    platform.steward.sh/application: shop.report
+    platform.steward.sh/owner: payments_example.com
+    platform.steward.sh/team: payments
+    platform.steward.sh/tier: standard
+  name: shop-report
+  namespace: prod
+spec:
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    metadata:
+      labels:
+        platform.steward.sh/application: shop.report
+    spec:
+      activeDeadlineSeconds: 3600
+      backoffLimit: 0
+      podFailurePolicy:
+        rules:
+        - action: Ignore
+          onPodConditions:
+          - status: "True"
+            type: DisruptionTarget
+      template:
+        metadata:
+          annotations:
+            platform.steward.sh/defaults: "3"
+            platform.steward.sh/files-hash: 35a080380003d983
+          labels:
+            app.kubernetes.io/instance: shop
+            app.kubernetes.io/managed-by: terdut-operator
+            app.kubernetes.io/name: shop
+            platform.steward.sh/application: shop.report
+            platform.steward.sh/process-of: shop
+            platform.steward.sh/volume: shop-data
+        spec:
+          affinity:
+            podAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+              - labelSelector:
+                  matchLabels:
+                    platform.steward.sh/volume: shop-data
+                topologyKey: kubernetes.io/hostname
+          automountServiceAccountToken: false
+          containers:
+          - args:
+            - rake
+            - report
+            command:
+            - bundle
+            - exec
+            env:
+            - name: DATABASE_URL
+              valueFrom:
+                secretKeyRef:
+                  key: uri
+                  name: shop-db-app
+            - name: PGHOST
+              valueFrom:
+                secretKeyRef:
+                  key: host
+                  name: shop-db-app
+            - name: PGPORT
+              valueFrom:
+                secretKeyRef:
+                  key: port
+                  name: shop-db-app
+            - name: PGUSER
+              valueFrom:
+                secretKeyRef:
+                  key: username
+                  name: shop-db-app
+            - name: PGPASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: shop-db-app
+            - name: PGDATABASE
+              valueFrom:
+                secretKeyRef:
+                  key: dbname
+                  name: shop-db-app
+            - name: REDIS_URL
+              valueFrom:
+                secretKeyRef:
+                  key: uri
+                  name: shop-cache
+            - name: REDIS_HOST
+              valueFrom:
+                secretKeyRef:
+                  key: host
+                  name: shop-cache
+            - name: REDIS_PORT
+              valueFrom:
+                secretKeyRef:
+                  key: port
+                  name: shop-cache
+            - name: REDIS_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: shop-cache
+            - name: THREADS
+              value: "5"
+            - name: POOL
+              value: $(THREADS)
+            envFrom:
+            - secretRef:
+                name: shop.secret-key
+            - configMapRef:
+                name: shop
+            - secretRef:
+                name: shop
+                optional: false
+            image: example.com/shop:1
+            name: shop-report
+            resources:
+              requests:
+                cpu: 100m
+                memory: 128Mi
+            volumeMounts:
+            - mountPath: /app/media
+              name: data
+              subPath: media
+            - mountPath: /etc/tls
+              name: secret-e26f0c8a522d8f2e
+              readOnly: true
+            - mountPath: /etc/shop.yaml
+              name: files
+              readOnly: true
+              subPath: 8a3d525da45e8763
+          enableServiceLinks: false
+          restartPolicy: Never
+          securityContext:
+            fsGroup: 991
+            fsGroupChangePolicy: OnRootMismatch
+            runAsUser: 991
+            seccompProfile:
+              type: RuntimeDefault
+          serviceAccountName: shop
+          terminationGracePeriodSeconds: 60
+          volumes:
+          - name: data
+            persistentVolumeClaim:
+              claimName: shop-data
+          - name: secret-e26f0c8a522d8f2e
+            secret:
+              secretName: shop-tls
+          - configMap:
+              name: shop-files-35a080380003d983
+            name: files
+  schedule: 0 0 * * *
+  suspend: true
   timeZone: Etc/UTC
 --- # RouteReady, needs [], after [Service shop]
 apiVersion: gateway.networking.k8s.io/v1

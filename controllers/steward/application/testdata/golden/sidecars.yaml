@@ -107,6 +107,7 @@ metadata:
   name: shop
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 1
   selector:
     matchLabels:
@@ -315,6 +316,7 @@ metadata:
   name: shop-mail
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 2
   selector:
     matchLabels:

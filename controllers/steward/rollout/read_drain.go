@@ -1,0 +1,63 @@
+package rollout
+
+import (
+	"context"
+	"slices"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// ReadDrains notes the old pods that Deployments wait for. It sends a request only during such a wait.
+func ReadDrains(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	for _, ref := range snap.ExistingProcesses(app) {
+		d := snap.PodsOf(app, ref).Deployment
+		if d == nil || d.Generation == 1 || !pods.AwaitsOldPods(d) {
+			continue
+		}
+		if err := readDrain(ctx, reader, app, snap, ref); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readRemovedDrains notes the last pod of each removed worker that a rollback brings back, and that has to run alone.
+// Kubernetes does not wait for the pods of a deleted Deployment.
+func (choice *Choice) readRemovedDrains(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
+) error {
+	if !choice.IsRolledBack() {
+		return nil
+	}
+	alone := snap.Revisions.History.Find(choice.RollbackTo).Alone
+	for _, ref := range snap.Revisions.Processes() {
+		if snap.PodsOf(app, ref).Deployment != nil || !slices.Contains(alone, ref.Name) || ref.Name == app.Name {
+			continue
+		}
+		if err := readDrain(ctx, reader, app, snap, ref); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func readDrain(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) error {
+	label := app.Name
+	if ref.Name != app.Name {
+		label = spec.ProcessLabel(app, ref.Name)
+	}
+	members, err := live.ListPods(ctx, app, reader.API, spec.Selector(label))
+	if err != nil {
+		return err
+	}
+	if last := pods.LastToEnd(members); last != nil && last.DeletionTimestamp.After(snap.Now) {
+		existing := snap.PodsOf(app, ref)
+		existing.Draining = last.Name
+		snap.SetPods(app, ref, existing)
+	}
+	return nil
+}
