@@ -79,6 +79,7 @@ func watchedParts(
 		case p.Kind == kinds.Deployment:
 			parts.Workers = append(parts.Workers, name)
 			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, name))
+		case process.IsSuspendedJob(app, snap, p): // no run would end an alert
 		default:
 			parts.Jobs = append(parts.Jobs, name)
 			if problem := snap.PodsOf(app, p.Ref).Run.Problem; problem != nil && problem.Reason == v1alpha1.ReasonJobNotStarted {
