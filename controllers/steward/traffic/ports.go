@@ -53,14 +53,6 @@ func RoutedPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process)
 	})
 }
 
-// DropsPort reports whether a process behind the route is giving up a port. Its old pods then have to outlive the move
-// of the route.
-func DropsPort(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
-	wanted := spec.PortsOf(p)
-	isDropped := func(port corev1.ServicePort) bool { return !spec.HasPortNumber(wanted, port.Port) }
-	return len(RoutedPorts(app, snap, p)) > 0 && slices.ContainsFunc(KeptPorts(app, snap, p), isDropped)
-}
-
 func isRouted(snap *live.Snapshot, service string, port int32) bool {
 	return slices.ContainsFunc(slices.Concat(snap.Routes...), func(path route.Path) bool {
 		return path.Service == service && path.Port == port
