@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -12,12 +13,20 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // Interval is the time between two reads while waiting or watching.
 const Interval = time.Second
+
+// restartReads is the number of reads within which the status shows the restart for a ConfigMap that has just changed.
+const restartReads = int((process.ConfigMapDelay + 3*time.Second) / Interval)
 
 // Waiter reads resources again and again. All fields are required.
 type Waiter struct {
@@ -31,13 +40,22 @@ type Waiter struct {
 // It returns the last report, also with an error; nil if there was none.
 func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 	var last *Report
+	readsLeft := restartReads
+	if w.Timeout <= time.Duration(restartReads+2)*w.Interval { // a short timeout must not fail what is ready
+		readsLeft = 0
+	}
 	err := w.poll(ctx, func(ctx context.Context) (string, error) {
 		report, err := Load(ctx, w.Client, s)
 		if err != nil {
 			return "", err
 		}
 		last = report
-		return report.awaited()
+		awaited, err := report.awaited()
+		if awaited == "" && err == nil && readsLeft > 0 {
+			awaited = report.awaitedRestart()
+		}
+		readsLeft--
+		return awaited, err
 	})
 	return last, err
 }
@@ -125,6 +143,21 @@ func (r *Report) awaited() (string, error) {
 		return fmt.Sprintf("%d of %d are ready; %s", ready, len(all), first), nil
 	}
 	return first, nil
+}
+
+// awaitedRestart names an Application that a changed ConfigMap would restart, or returns "". Its status does not show such
+// a change until the restart begins.
+func (r *Report) awaitedRestart() string {
+	for _, o := range resource.Flatten(r.Roots) {
+		app := &steward.Application{}
+		if !o.Is(resource.Application) || decode.Into(o.Object, app) != nil || app.Spec.Suspended {
+			continue
+		}
+		if slices.ContainsFunc(spec.Sources(app), func(source kinds.Ref) bool { return source.Kind == kinds.ConfigMap }) {
+			return o.Key() + ": ready, unless a changed ConfigMap is about to restart it"
+		}
+	}
+	return ""
 }
 
 func why(r *resource.Resource) string { return r.Ready().Reason + ": " + oneLine(r.Ready().Message) }
