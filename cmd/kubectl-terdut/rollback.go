@@ -68,11 +68,15 @@ func (p *plugin) rollback() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			target, err := contentOf(cmd.Context(), c, app, to)
+			if err != nil {
+				return err
+			}
 			if err = requestRollback(cmd.Context(), c, app, to, isSwitch, timeout); err != nil {
 				return err
 			}
 			result := rollbackResult{Resource: resource.Key("Application", app.Namespace, app.Name), Revision: to}
-			return p.print(result, false, func() { p.describeRollback(app, history, to, isSwitch) })
+			return p.print(result, false, func() { p.describeRollback(app, history, to, target, isSwitch) })
 		},
 	}
 	cmd.Flags().Int64Var(&to, "to", 0, "number of the revision")
@@ -168,19 +172,21 @@ func setRollback(ctx context.Context, c client.Client, app *steward.Application,
 	return err
 }
 
-// describeRollback says what a rollback does, and what it does not.
-func (p *plugin) describeRollback(app *steward.Application, history revision.History, to int64, isSwitch bool) {
+// describeRollback says what a rollback does, and what it does not. target has the processes of its revision.
+func (p *plugin) describeRollback(
+	app *steward.Application, history revision.History, to int64, target []revision.Process, isSwitch bool,
+) {
 	p.say("%s returns to revision %d, %s", resource.Key("Application", app.Namespace, app.Name), to, history.Find(to).Image)
 	if app.Spec.Suspended {
 		p.say("It is suspended: the pods start when it is resumed.")
 	}
-	for _, line := range rollbackEffects(app, history, to) {
+	for _, line := range rollbackEffects(app, history, to, target) {
 		p.say("%s", line)
 	}
 	if isSwitch {
-		p.say("The pods move to the database of that revision, and no rows are copied. No migration starts.")
+		p.say("The pods move to the database of that revision, and no rows are copied.")
 	} else {
-		p.say("Data is not rolled back. No migration starts, and one that runs ends first.")
+		p.say("Data is not rolled back.")
 	}
 	for _, record := range history.MigratedSince(to) {
 		outcome := "has succeeded"
@@ -189,31 +195,36 @@ func (p *plugin) describeRollback(app *steward.Application, history revision.His
 		}
 		p.say("  Since then, the migration of revision %d, %s, %s.", record.Number, record.Image, outcome)
 	}
-	p.say("The spec is unchanged, so the Application is not Ready, and what waits for its health goes on waiting.")
-	p.say("The rollback ends with the next change of its processes, or with kubectl terdut rollback --cancel -n %s application/%s",
-		app.Namespace, app.Name)
+	p.say("Argo CD, Flux and status --wait report a failure until you correct the manifest. Any new revision ends the rollback.")
 }
 
 // rollbackEffects returns a sentence for each effect of a rollback that its user may not expect.
-func rollbackEffects(app *steward.Application, history revision.History, to int64) (lines []string) {
+func rollbackEffects(app *steward.Application, history revision.History, to int64, target []revision.Process) (lines []string) {
 	for _, record := range history.Before(app.Status.Revision.Wanted) {
 		if record.Number > to && record.RolledOut {
 			lines = append(lines, fmt.Sprintf("This skips revision %d, %s, which never had all its pods ready: --to %[1]d returns to it.",
 				record.Number, record.Image))
 		}
 	}
+	migration := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionMigrationReady)
+	if migration != nil && migration.Reason == steward.ReasonMigrationInProgress {
+		lines = append(lines, "The migration that is running ends first.")
+	}
 	for _, p := range spec.Processes(app) {
 		if warning := process.SinglePodWarning(app, p, history.Find(to)); warning != "" {
 			lines = append(lines, warning+".")
 		}
+		isInTarget := slices.ContainsFunc(target, func(earlier revision.Process) bool { return spec.RefOf(&earlier) == p.Ref })
+		if p.Kind != kinds.Job && !p.IsWorkload() && !isInTarget {
+			lines = append(lines, fmt.Sprintf("%s does not run: revision %d did not have it.", p.Ref, to))
+		}
 	}
-	if len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) > 0 {
-		lines = append(lines, fmt.Sprintf("Workers and jobs that revision %d did not have are removed.", to))
-	}
-	for _, source := range spec.Sources(app) {
-		line := source.String() + " keeps today's values: revert it too if it changed with the release."
-		if source.Kind == kinds.ConfigMap && !slices.Contains(lines, line) {
-			lines = append(lines, line)
+	for i := range target {
+		for _, value := range target[i].Hashed {
+			line := value.Kind + " " + value.Name + " keeps today's values: revert it too if it changed with the release."
+			if value.Kind == kinds.ConfigMap.Kind && !slices.Contains(lines, line) {
+				lines = append(lines, line)
+			}
 		}
 	}
 	return lines

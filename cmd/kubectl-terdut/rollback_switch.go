@@ -61,21 +61,30 @@ func databaseOfPods(ctx context.Context, c client.Reader, app *steward.Applicati
 	return cmp.Or(spec.DatabaseSecretOf(&workload.Spec.Template.Spec), spec.WorkloadOf(app).DatabaseSecret()), nil
 }
 
-// databaseOfRevision returns the Secret of the database that the workload of a revision has, or "". It lists the records,
-// which needs no other right than history does.
-func databaseOfRevision(ctx context.Context, c client.Reader, app *steward.Application, number int64) (string, error) {
+// contentOf returns the processes of a revision, or none if its record cannot be read, which the operator refuses. It lists
+// the records, which needs no other right than history does.
+func contentOf(ctx context.Context, c client.Reader, app *steward.Application, number int64) ([]revision.Process, error) {
 	list := &appsv1.ControllerRevisionList{}
 	if err := c.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels{steward.LabelApplication: app.Name}); err != nil {
-		return "", err
+		return nil, err
 	}
 	for i := range list.Items {
 		if record := &list.Items[i]; record.Name == revision.Name(app.Name, number) {
-			if content, err := revision.Decode(app.Name, record.Data.Raw); err == nil { // else the operator refuses it
-				return spec.RecordedDatabaseSecret(&content.Processes[0]), nil
+			if content, err := revision.Decode(app.Name, record.Data.Raw); err == nil {
+				return content.Processes, nil
 			}
 		}
 	}
-	return "", nil
+	return nil, nil
+}
+
+// databaseOfRevision returns the Secret of the database that the workload of a revision has, or "".
+func databaseOfRevision(ctx context.Context, c client.Reader, app *steward.Application, number int64) (string, error) {
+	processes, err := contentOf(ctx, c, app, number)
+	if len(processes) == 0 {
+		return "", err
+	}
+	return spec.RecordedDatabaseSecret(&processes[0]), nil
 }
 
 // checkAwake returns an error if a Secret leads to the hibernated database of another Application. The operator wakes only the
