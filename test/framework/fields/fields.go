@@ -189,6 +189,7 @@ var (
 		{"jobs[].priorityClassName", "[{name: tidy, schedule: '@daily', priorityClassName: high}]", cronJob, "{..priorityClassName}", "high"},
 		{"jobs[].timeZone", "[{name: tidy, schedule: '@daily', timeZone: Europe/Stockholm}]", cronJob, "{.spec.timeZone}", "Europe/Stockholm"},
 		{"jobs[].timeout", "[{name: tidy, schedule: '@daily', timeout: 5m}]", cronJob, "{..activeDeadlineSeconds}", "300"},
+		{"jobs[].suspend", "[{name: tidy, schedule: '@daily', timeout: 5m, suspend: true}]", cronJob, "{.spec.suspend}", "true"},
 		{"volume.storage", "2Gi", volume, "{.spec.resources.requests.storage}", "2Gi"},
 		{"volume.paths", "{media: /files}", workload, "{..mountPath}", "/files"},
 		{"volume.deletionPolicy", "Retain", volume, policy, "Retain"},
