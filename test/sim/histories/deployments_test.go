@@ -163,6 +163,9 @@ func (d *deployment) stopOld() bool {
 		if s != d.current {
 			d.resize(s, 0)
 			stopped = stopped && len(s.pods) == 0
+			for _, p := range s.pods {
+				p.replaced = true
+			}
 		}
 	}
 	return stopped

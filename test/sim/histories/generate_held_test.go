@@ -14,6 +14,7 @@ var heldEdits = []string{
 	"workers: [{name: mail}]", "workers: [{name: mail, env: [{name: A, valueFrom: {secretKeyRef: {name: late, key: uri}}}]}]",
 	"workload.sidecars: [{name: proxy, image: 'proxy:1', secretFiles: {/tls: late}}]",
 	"rollout: {timeout: 2m, onFailure: Rollback}", "suspended: true", "suspended: false", "workload.replicas: 3",
+	withJob, withSuspendedJob,
 }
 
 // generateHeld returns a history in which an earlier revision runs in place of the wanted one while its data, objects and

@@ -60,7 +60,7 @@ func parse(text string) (h history, err error) {
 // blocks are what a new Application may have, and what an edit adds.
 var blocks = []string{
 	"database: {}", "database: {version: '17'}", "cache: {}", "queue: {}", "migration: {args: [migrate]}",
-	"volume: {storage: 1Gi, paths: {media: /media}}", "workers: [{name: mail}]", "jobs: [{name: tidy, schedule: '@daily'}]",
+	"volume: {storage: 1Gi, paths: {media: /media}}", "workers: [{name: mail}]", withJob,
 	"workload.generate: [{name: SECRET_KEY}]", "workload.files: {/etc/shop: '1'}", "tier: development",
 	withConfig,
 }
@@ -74,6 +74,12 @@ var removals = []string{
 	"database.backup: null",
 }
 
+// These edits set the job tidy.
+const (
+	withJob          = "jobs: [{name: tidy, schedule: '@daily'}]"
+	withSuspendedJob = "jobs: [{name: tidy, schedule: '@daily', suspend: true}]"
+)
+
 // variations are values that matter for the rules, beside the one that package fields has for each field.
 var variations = []string{
 	"workload.envFrom: [{secretRef: {name: late}}]", "cache: {secretRef: {name: late}}", "database: {secretRef: {name: own}}",
@@ -84,7 +90,7 @@ var variations = []string{
 	"workers: [{name: mail, replicas: 2}]", "scaling: {minReplicas: 2, maxReplicas: 4}", "workload.strategy: Recreate",
 	"workers: [{name: mail, scaling: {minReplicas: 2, maxReplicas: 4}}]",
 	"workload.sidecars: [{name: proxy, image: 'proxy:1', secretFiles: {/tls: late}, files: {/etc/proxy: '1'}}]",
-	"database.backup.drill: {}",
+	"database.backup.drill: {}", withSuspendedJob,
 	"rollout: {onFailure: Rollback}", "rollout: {timeout: 2m, onFailure: Rollback}",
 }
 

@@ -23,7 +23,7 @@ import (
 // oracle checks the invariants. The name of a rule begins with the number of its invariant:
 //
 //  1. The operator deletes or empties nothing that a pod uses, or a template that can still start pods.
-//  2. A revision that ran alone never has two pods.
+//  2. A revision that ran alone never has two pods, and its pod does not start beside the pod that a release is ending.
 //  3. No pod gets an image before its migration has succeeded on this data. Migrations neither overlap nor repeat unasked.
 //  4. Data keeps its key, a database is not empty in place of data or a restore, and an archive has one writer.
 //     A restore never overwrites files, no pod starts on a volume before its restore has ended, and a repository has one claim.
@@ -36,6 +36,7 @@ import (
 //  11. No image, and no smaller number of pods, reaches a process unless the spec, the plan or a command has named it.
 //  12. Only a person moves a service to another database, or starts a stopped process on one that the spec no longer names.
 //  13. The interruption of a switch ends. It does not begin beside a person's pod, which is neither deleted nor awaited.
+//  14. After each reconcile, the CronJob of a suspended job is suspended, whichever revision it has.
 type oracle struct {
 	*run
 	// broken has the first violation of each rule.
@@ -156,8 +157,34 @@ func (o *oracle) podStarts(p *pod) {
 	if p.isMigration() {
 		o.checkNoOverlap(p)
 	}
+	o.checkStartsAlone(p)
 	o.checkKey(p)
 	o.checkFiles(p)
+}
+
+// checkStartsAlone checks that a Deployment with the strategy Recreate starts no pod beside a pod that it has replaced.
+func (o *oracle) checkStartsAlone(p *pod) {
+	if p.set == nil || p.owner.Name == "shop-cache" {
+		return
+	}
+	d := o.deployment(p.owner.Name)
+	if d != nil && d.recreates() && slices.ContainsFunc(p.set.pods, func(other *pod) bool { return other.replaced && other.runs() }) {
+		o.breaks("2 starts beside a pod that is ending", "%s starts with %s", p.id.Name, p.image())
+	}
+}
+
+// checkSuspendedJobs checks the CronJobs of the Application after a reconcile.
+func (o *oracle) checkSuspendedJobs() {
+	app := o.app()
+	if app == nil || o.deleted || o.condition("Ready").Reason == "" {
+		return
+	}
+	for _, j := range app.Spec.GetJobs() {
+		cronJob := o.find("CronJob shop-" + string(j.Name))
+		if j.Suspend && cronJob != nil && !field[bool](cronJob, "spec", "suspend") {
+			o.breaks("14 a suspended job stays scheduled", "%s is not suspended", cronJob.GetName())
+		}
+	}
 }
 
 // templateOf returns the pod of a Deployment, Job or CronJob, and whether that can start pods.

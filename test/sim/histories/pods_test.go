@@ -32,6 +32,10 @@ const (
 	migrationIsSlow = "-slow"
 	// workerDies crashes the pods without a probe, seconds after each start.
 	workerDies = "-dies"
+	// everyPodDies also crashes the pods with a probe.
+	everyPodDies = "-crashes"
+	// drainsSlowly keeps a deleted pod running for drainTime, whatever its grace period.
+	drainsSlowly = "-drains"
 )
 
 // The conditions that a cluster can be in.
@@ -48,6 +52,9 @@ const (
 
 // terminationTime is how long the containers of a deleted pod run on.
 const terminationTime = 6 * time.Second
+
+// drainTime takes the place of terminationTime for an image that drains slowly. It is more than the default timeout of a rollout.
+const drainTime = 25 * time.Minute
 
 // cluster is everybody who works beside the operator: the controllers of Kubernetes, a kubelet, storage and other operators.
 type cluster struct {
@@ -133,6 +140,8 @@ type pod struct {
 	// set is nil for a pod of a Job.
 	set     *replicaSet
 	sidecar bool
+	// replaced is true if it ends because its Deployment has got another template.
+	replaced bool
 	// created is always set, started once its container runs, and deleted once it terminates.
 	created, started, deleted time.Time
 	// env has the values that its container has started with.
@@ -151,6 +160,13 @@ func (p *pod) image() string { return p.spec.Containers[0].Image }
 func (p *pod) runs() bool { return !p.started.IsZero() && p.exit == nil && !p.gone }
 
 func (p *pod) terminates() bool { return !p.deleted.IsZero() }
+
+func (p *pod) timeToEnd() time.Duration {
+	if strings.HasSuffix(p.image(), drainsSlowly) {
+		return drainTime
+	}
+	return terminationTime
+}
 
 // finished reports whether all its containers have ended.
 func (p *pod) finished() bool { return p.exit != nil && !p.sidecar }
@@ -206,7 +222,7 @@ func (c *cluster) runPod(p *pod) {
 		p.deleted = time.Now()
 	}
 	switch {
-	case o == nil, p.terminates() && (!p.runs() || c.elapsed(terminationTime, p.deleted)):
+	case o == nil, p.terminates() && (!p.runs() || c.elapsed(p.timeToEnd(), p.deleted)):
 		c.log("gone: %s", p.id.Name)
 		c.world.Erase(p.id)
 		p.gone = true
@@ -229,7 +245,8 @@ func (c *cluster) setReady(p *pod) {
 }
 
 func (p *pod) diesLate() bool {
-	return strings.HasSuffix(p.image(), workerDies) && p.spec.Containers[0].ReadinessProbe == nil
+	lacksProbe := p.spec.Containers[0].ReadinessProbe == nil
+	return strings.HasSuffix(p.image(), everyPodDies) || strings.HasSuffix(p.image(), workerDies) && lacksProbe
 }
 
 // crashLoop ends a container after four seconds, and restarts it after the kubelet's longest backoff. To save time, the

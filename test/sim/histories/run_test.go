@@ -263,6 +263,7 @@ func (o *operator) work() {
 		o.run.oracle.checkHostnames()
 		o.run.oracle.checkCutIsReported()
 		o.run.oracle.checkInterruption()
+		o.run.oracle.checkSuspendedJobs()
 		o.failures = 0
 		o.due = earliest(o.due, withoutJitter(result.RequeueAfter))
 	}

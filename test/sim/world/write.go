@@ -8,6 +8,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -147,8 +148,8 @@ func (w *write) remove(o *client.DeleteOptions) error {
 	case len(next.GetFinalizers()) == 0 && w.Kind != "Namespace": // that one goes when it is empty
 		w.put(w.id, nil)
 	case live.GetDeletionTimestamp() == nil:
-		now := metav1.Now()
-		next.SetDeletionTimestamp(&now)
+		grace, _, _ := unstructured.NestedInt64(live.Object, "spec", "terminationGracePeriodSeconds") // of a pod
+		next.SetDeletionTimestamp(new(metav1.NewTime(time.Now().Add(time.Duration(grace) * time.Second))))
 		if live.GetGeneration() > 0 {
 			next.SetGeneration(live.GetGeneration() + 1)
 		}
