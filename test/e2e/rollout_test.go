@@ -42,6 +42,7 @@ func rollOutUnderLoad(ctx context.Context) {
 		kubectl(ctx, "patch", application, `--type=merge -p {"spec":{"workload":`+workload+"}}")
 		kubectl(ctx, "wait --for=delete --timeout=3m -n", payments, old)
 		serves(ctx)
+		shortenRollouts(ctx)
 	}
 	stopLoad()
 	clients.Wait()
@@ -49,6 +50,11 @@ func rollOutUnderLoad(ctx context.Context) {
 	Expect(figures.Value("e2e", "rollout-failed-requests", failed.Load(), "")).To(Succeed())
 	Expect(sent.Load()).To(BeNumerically(">", 100))
 	Expect(failed.Load()).To(BeZero())
+}
+
+// shortenRollouts spares the later rollouts the ten seconds for each pod. The operator keeps a value that others have set.
+func shortenRollouts(ctx context.Context) {
+	kubectl(ctx, "patch deployment payments-api -n", payments, `--type=merge -p {"spec":{"minReadySeconds":1}}`)
 }
 
 // fetch returns an error unless a GET has a whole and successful response.

@@ -14,10 +14,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 )
 
+// AnnotationBusy, with the value true, keeps a pod as it is, even if it is deleted.
+const AnnotationBusy = "example.com/busy"
+
 // Pods is the scheduler and the kubelet. It starts each pod once, so a test may write the status afterwards. The hook gets the
 // pod as healthy and on its node. It may change the status, clear the node, or return false to leave the pod alone.
 func Pods(mgr ctrl.Manager, hook func(*corev1.Pod) bool) error {
 	return watch(mgr, &corev1.Pod{}, func(ctx context.Context, c client.Client, pod *corev1.Pod) error {
+		if pod.Annotations[AnnotationBusy] == "true" {
+			return nil
+		}
 		if pod.DeletionTimestamp != nil {
 			return Remove(ctx, c, pod)
 		}

@@ -1,0 +1,64 @@
+//go:build integration
+
+package steward_test
+
+import (
+	"fmt"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
+)
+
+func TestMinReadySecondsOfOthersStay(t *testing.T) {
+	w := newWorld(t, web).start()
+	w.Expect(w.deployment().Spec.MinReadySeconds).To(BeEquivalentTo(10))
+	shorter := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"minReadySeconds":1}}`))
+	w.Expect(env.Admin.Patch(t.Context(), w.deployment(), shorter, client.FieldOwner("kubectl-patch"))).To(Succeed())
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:2" })
+	w.Ready(w.app)
+	w.Expect(w.deployment().Spec.MinReadySeconds).To(BeEquivalentTo(1))
+	w.Expect(w.Events(w.app)).NotTo(ContainElement(ContainSubstring("Drift")))
+}
+
+func TestAutoscalerThatCannotMeasure(t *testing.T) {
+	w := newWorld(t, web+"\nscaling: {minReplicas: 2, maxReplicas: 3}").start()
+	hpa := w.object("autoscaling/v2", "HorizontalPodAutoscaler", "shop")
+	const state = "{desiredReplicas: 2, conditions: " +
+		"[{type: ScalingActive, status: '%s', reason: A, lastTransitionTime: '2020-01-01T00:00:00Z'}]}"
+	w.patchStatus(hpa, fmt.Sprintf(state, "False"))
+	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: the autoscaler of Deployment shop cannot measure")
+	w.Ready(w.app)
+	w.patchStatus(hpa, fmt.Sprintf(state, "True"))
+	w.Eventually(func() string { return w.Condition(w.app, "WorkloadReady") }).ShouldNot(ContainSubstring("warning"))
+}
+
+// The controller of Deployments waits only for the pods of other templates.
+func TestReturnWhileASingleWorkerDrains(t *testing.T) {
+	const waits = "False Progressing: shop-mail: new pods start when pod "
+	w := newWorld(t, web+"\nworkers: [{name: mail, terminationGracePeriodSeconds: 1800}]").start()
+	workers := func() []corev1.Pod {
+		list := &corev1.PodList{}
+		ofWorker := client.MatchingLabels{v1alpha1.LabelApplication: "shop.mail"}
+		w.Expect(env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant), ofWorker)).To(Succeed())
+		return list.Items
+	}
+	busy := &workers()[0]
+	w.Annotate(busy, neighbours.AnnotationBusy, "true")
+
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:2" })
+	w.Is(w.app, "WorkersReady", waits+busy.Name)
+
+	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:1" })
+	w.Is(w.app, "WorkersReady", waits+busy.Name)
+	w.Expect(workers()).To(HaveLen(1))
+
+	w.Annotate(busy, neighbours.AnnotationBusy, "false")
+	w.Ready(w.app)
+	w.Expect(workers()).To(ConsistOf(HaveField("Name", Not(Equal(busy.Name)))))
+}
