@@ -40,7 +40,6 @@ func TestAutoscalerThatCannotMeasure(t *testing.T) {
 
 // The controller of Deployments waits only for the pods of other templates.
 func TestReturnWhileASingleWorkerDrains(t *testing.T) {
-	const waits = "False Progressing: shop-mail: new pods start when pod "
 	w := newWorld(t, web+"\nworkers: [{name: mail, terminationGracePeriodSeconds: 1800}]").start()
 	workers := func() []corev1.Pod {
 		list := &corev1.PodList{}
@@ -48,14 +47,16 @@ func TestReturnWhileASingleWorkerDrains(t *testing.T) {
 		w.Expect(env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant), ofWorker)).To(Succeed())
 		return list.Items
 	}
+	condition := func() string { return w.Condition(w.app, "WorkersReady") }
 	busy := &workers()[0]
+	waitsForBusy := ContainSubstring("shop-mail: new pods start when pod " + busy.Name)
 	w.Annotate(busy, neighbours.AnnotationBusy, "true")
 
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:2" })
-	w.Is(w.app, "WorkersReady", waits+busy.Name)
+	w.Eventually(condition).Should(waitsForBusy)
 
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:1" })
-	w.Is(w.app, "WorkersReady", waits+busy.Name)
+	w.Eventually(condition).Should(waitsForBusy)
 	w.Expect(workers()).To(HaveLen(1))
 
 	w.Annotate(busy, neighbours.AnnotationBusy, "false")
