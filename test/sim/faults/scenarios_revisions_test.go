@@ -93,6 +93,7 @@ func released() steps {
 func rollouts() []scenario {
 	running, simple := released(), steps{apply(namespaces), application("shop", web+", tier: development, database: {}, cache: {}")}
 	automatic := patch(theShop, "spec: {rollout: {onFailure: Rollback}}")
+	patient := patch(theShop, "spec: {rollout: {timeout: 24h}}") // a step lasts longer than the default
 	onVolume := steps{apply(namespaces), application("shop", web+", migration: {args: [migrate]}, "+withVolume)}
 	proxied := steps{apply(namespaces), application("shop", "workload: {image: 'example.com/shop:1', scratch: [{name: a, path: /a}], "+
 		"sidecars: [{name: nginx, image: nginx, files: {/b: c}, ports: [{name: http, containerPort: 81, appProtocol: kubernetes.io/h2c}]}]}")}
@@ -103,7 +104,7 @@ func rollouts() []scenario {
 	})
 	scaling := "{.spec.replicas} {.spec.strategy.type}"
 	return []scenario{
-		{name: "rollout-fails", before: running, steps: steps{
+		{name: "rollout-fails", before: running.and(patient), steps: steps{
 			release("starting"), says(theShop, "Ready", "False RolloutInProgress"), mentions("Ready", "0 of 1 new pods are ready, beside 1 old"),
 			revisionsAre(2, 1, "1", 1, 1),
 			release("broken"), rolloutFailed, isObserved, allRun("broken"), revisionsAre(3, 1, "1", 1, 1),
