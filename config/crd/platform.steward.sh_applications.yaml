@@ -163,8 +163,9 @@ spec:
                       additionalDatabases are created beside the database app, with the same owner and extensions,
                       before a migration starts. Removing one from the list drops nothing.
                     items:
-                      description: 'LogicalDatabaseName is the name of a database
-                        within PostgreSQL: lower-case letters, digits and underscores.'
+                      description: |-
+                        LogicalDatabaseName is the name of a database within PostgreSQL, such as job_queue: lower-case letters, digits
+                        and underscores.
                       maxLength: 40
                       pattern: ^[a-z]([a-z0-9_]*[a-z0-9])?$
                       type: string
@@ -306,15 +307,16 @@ spec:
                       nothing in one that exists.
                     properties:
                       archive:
-                        description: archive is a folder of the store, as status.database.archive
-                          names it.
+                        description: |-
+                          archive is a folder of the store, as status.database.archive names it, such as
+                          payments.shop-db-20261203t091200-17.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
                       backup:
                         description: |-
-                          backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
-                          Unlike a time, it needs no later transaction in the archive.
+                          backup is the ID of a full backup, as kubectl terdut backup prints it, such as 20261220T100000. The restore ends
+                          where that has ended. Unlike a time, it needs no later transaction in the archive.
                         maxLength: 15
                         pattern: ^[0-9]{8}T[0-9]{6}$
                         type: string
@@ -583,12 +585,12 @@ spec:
                       x-kubernetes-list-type: map
                     image:
                       description: image replaces the image of the workload, and with
-                        it the command.
+                        it the command. It is a name such as ghcr.io/org/app:v1.0.0.
                       maxLength: 512
                       pattern: ^\S+$
                       type: string
                     name:
-                      description: name of the job.
+                      description: name of the job, such as clean-up.
                       maxLength: 22
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
@@ -631,7 +633,8 @@ spec:
                           in self || ''platform.steward.sh/process-of'' in self ||
                           ''platform.steward.sh/volume'' in self)'
                     priorityClassName:
-                      description: priorityClassName replaces that of the workload.
+                      description: priorityClassName replaces that of the workload
+                        with a class such as low-priority.
                       maxLength: 253
                       pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                       type: string
@@ -754,7 +757,7 @@ spec:
                               description: Variable is an environment variable.
                               properties:
                                 name:
-                                  description: name of the variable.
+                                  description: name of the variable, such as LOG_LEVEL.
                                   maxLength: 253
                                   pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                   type: string
@@ -870,7 +873,7 @@ spec:
                                 type: boolean
                               host:
                                 description: |-
-                                  host is the Host header, for a server that answers only to its own names. Default: the
+                                  host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
                                   address of the pod.
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -887,7 +890,7 @@ spec:
                                   fails the check. It gets ten minutes to start.
                                 type: boolean
                               path:
-                                description: path of an HTTP request.
+                                description: path of an HTTP request, such as /healthz.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
@@ -920,12 +923,12 @@ spec:
                                 ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
                                 1'
                           image:
-                            description: image of the container.
+                            description: image of the container, such as nginx:1.29.
                             maxLength: 512
                             pattern: ^\S+$
                             type: string
                           name:
-                            description: name of the container.
+                            description: name of the container, such as proxy.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -944,13 +947,14 @@ spec:
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                   type: string
                                 containerPort:
-                                  description: containerPort is its number.
+                                  description: containerPort is its number, such as
+                                    8080.
                                   format: int32
                                   maximum: 65535
                                   minimum: 1
                                   type: integer
                                 name:
-                                  description: name of the port.
+                                  description: name of the port, such as http.
                                   maxLength: 15
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
@@ -1280,7 +1284,7 @@ spec:
                     x-kubernetes-list-type: map
                   image:
                     description: image replaces the image of the workload, and with
-                      it the command.
+                      it the command. It is a name such as ghcr.io/org/app:v1.0.0.
                     maxLength: 512
                     pattern: ^\S+$
                     type: string
@@ -1317,7 +1321,8 @@ spec:
                         in self || ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
                         in self)'
                   priorityClassName:
-                    description: priorityClassName replaces that of the workload.
+                    description: priorityClassName replaces that of the workload with
+                      a class such as low-priority.
                     maxLength: 253
                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                     type: string
@@ -1424,7 +1429,7 @@ spec:
                             description: Variable is an environment variable.
                             properties:
                               name:
-                                description: name of the variable.
+                                description: name of the variable, such as LOG_LEVEL.
                                 maxLength: 253
                                 pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                 type: string
@@ -1539,7 +1544,7 @@ spec:
                               type: boolean
                             host:
                               description: |-
-                                host is the Host header, for a server that answers only to its own names. Default: the
+                                host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
                                 address of the pod.
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -1556,7 +1561,7 @@ spec:
                                 fails the check. It gets ten minutes to start.
                               type: boolean
                             path:
-                              description: path of an HTTP request.
+                              description: path of an HTTP request, such as /healthz.
                               maxLength: 1024
                               pattern: ^/
                               type: string
@@ -1587,12 +1592,12 @@ spec:
                             rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
                               1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
                         image:
-                          description: image of the container.
+                          description: image of the container, such as nginx:1.29.
                           maxLength: 512
                           pattern: ^\S+$
                           type: string
                         name:
-                          description: name of the container.
+                          description: name of the container, such as proxy.
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
@@ -1611,13 +1616,14 @@ spec:
                                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                 type: string
                               containerPort:
-                                description: containerPort is its number.
+                                description: containerPort is its number, such as
+                                  8080.
                                 format: int32
                                 maximum: 65535
                                 minimum: 1
                                 type: integer
                               name:
-                                description: name of the port.
+                                description: name of the port, such as http.
                                 maxLength: 15
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                 type: string
@@ -1759,13 +1765,14 @@ spec:
                       description: NetworkPeer is an Application with all its processes.
                       properties:
                         application:
-                          description: application is its name. It need not exist.
+                          description: application is its name, such as checkout.
+                            It need not exist.
                           maxLength: 40
                           pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         namespace:
-                          description: 'namespace that it is in. Default: that of
-                            this Application.'
+                          description: 'namespace that it is in, such as payments.
+                            Default: that of this Application.'
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
@@ -1784,37 +1791,39 @@ spec:
                     properties:
                       durationHistogram:
                         description: |-
-                          durationHistogram is the histogram of the durations of requests, in seconds. Default: those
-                          of common libraries.
+                          durationHistogram is the histogram of the durations of requests, in seconds, such as
+                          http_request_duration_seconds. Default: those of common libraries.
                         maxLength: 200
                         pattern: ^[a-zA-Z_:][a-zA-Z0-9_:.]*$
                         type: string
                       enabled:
                         default: true
                         description: |-
-                          enabled turns on the scraping of the workload, and the alerts on its requests. Those on
-                          pods and data do not depend on it. Default true.
+                          enabled turns on the scraping of the workload and of each worker with a port named metrics, and the alerts on
+                          the workload's requests. Those on pods and data do not depend on it. Default true.
                         type: boolean
                       path:
-                        description: path of the metrics. Default /metrics.
+                        description: path of the metrics, such as /actuator/prometheus.
+                          Default /metrics.
                         maxLength: 1024
                         pattern: ^/
                         type: string
                       port:
-                        description: 'port by name or number. Default: "metrics",
-                          else the first port.'
+                        description: 'port of the workload, by name or number. Default:
+                          "metrics", else the first port.'
                         maxLength: 15
                         x-kubernetes-int-or-string: true
                       requestCounter:
                         description: |-
-                          requestCounter is the metric that counts requests. Default: those of common libraries. Here and in
-                          the next two fields, a name with dots also matches its spelling with underscores.
+                          requestCounter is the metric that counts requests, such as http_requests_total. Default: those of common
+                          libraries. Here and in the next two fields, a name with dots also matches its spelling with underscores.
                         maxLength: 200
                         pattern: ^[a-zA-Z_:][a-zA-Z0-9_:.]*$
                         type: string
                       statusLabel:
-                        description: statusLabel is the label of requestCounter with
-                          the HTTP status, such as 503 or 5xx. Default code.
+                        description: |-
+                          statusLabel is the label of requestCounter, such as status, whose value is the HTTP status: 503 or 5xx. Default
+                          code.
                         maxLength: 100
                         pattern: ^[a-zA-Z_][a-zA-Z0-9_.]*$
                         type: string
@@ -1956,8 +1965,8 @@ spec:
                     type: object
                   certificateIssuer:
                     description: |-
-                      certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, or none.
-                      Default: the one that the operator is configured with. A Gateway has certificates of its own.
+                      certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, such as letsencrypt, or
+                      none. Default: the one that the operator is configured with. A Gateway has certificates of its own.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
@@ -2010,7 +2019,8 @@ spec:
                     - name
                     type: object
                   hostnames:
-                    description: hostnames that are routed.
+                    description: hostnames that are routed, such as shop.example.com
+                      or *.example.com.
                     items:
                       maxLength: 253
                       pattern: ^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -2021,8 +2031,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   ingressClass:
                     description: |-
-                      ingressClass makes the route an Ingress of this class, in place of an HTTPRoute. Default: the one that the
-                      operator is configured with, if it has no Gateway.
+                      ingressClass makes the route an Ingress of this class, such as traefik, in place of an HTTPRoute. Default: the
+                      one that the operator is configured with, if it has no Gateway.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
@@ -2166,8 +2176,9 @@ spec:
                       maxLength: 256
                       minLength: 2
                       type: string
-                    description: paths says where directories of the volume are mounted.
-                      A path can change; the key names the data.
+                    description: |-
+                      paths says where directories of the volume are mounted, such as {uploads: /app/uploads}. A path can change; the
+                      key names the data.
                     maxProperties: 16
                     minProperties: 1
                     type: object
@@ -2182,8 +2193,9 @@ spec:
                       pod starts. It changes nothing in one that has had files.
                     properties:
                       repository:
-                        description: repository is a folder of the store, as status.volume.repository
-                          names it.
+                        description: |-
+                          repository is a folder of the store, as status.volume.repository names it, such as
+                          restic_payments.shop-data-20261203t091200-3fa9c1.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
@@ -2428,7 +2440,7 @@ spec:
                           type: boolean
                         host:
                           description: |-
-                            host is the Host header, for a server that answers only to its own names. Default: the
+                            host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
                             address of the pod.
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -2445,7 +2457,7 @@ spec:
                             the check. It gets ten minutes to start.
                           type: boolean
                         path:
-                          description: path of an HTTP request.
+                          description: path of an HTTP request, such as /healthz.
                           maxLength: 1024
                           pattern: ^/
                           type: string
@@ -2476,12 +2488,12 @@ spec:
                           0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
                     image:
                       description: image replaces the image of the workload, and with
-                        it the command.
+                        it the command. It is a name such as ghcr.io/org/app:v1.0.0.
                       maxLength: 512
                       pattern: ^\S+$
                       type: string
                     name:
-                      description: name of the worker.
+                      description: name of the worker, such as mail.
                       maxLength: 22
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
@@ -2541,13 +2553,13 @@ spec:
                             pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                             type: string
                           containerPort:
-                            description: containerPort is its number.
+                            description: containerPort is its number, such as 8080.
                             format: int32
                             maximum: 65535
                             minimum: 1
                             type: integer
                           name:
-                            description: name of the port.
+                            description: name of the port, such as http.
                             maxLength: 15
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -2575,7 +2587,8 @@ spec:
                       - message: 'two ports have the same containerPort: remove one'
                         rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
                     priorityClassName:
-                      description: priorityClassName replaces that of the workload.
+                      description: priorityClassName replaces that of the workload
+                        with a class such as low-priority.
                       maxLength: 253
                       pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                       type: string
@@ -2740,7 +2753,7 @@ spec:
                               description: Variable is an environment variable.
                               properties:
                                 name:
-                                  description: name of the variable.
+                                  description: name of the variable, such as LOG_LEVEL.
                                   maxLength: 253
                                   pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                   type: string
@@ -2856,7 +2869,7 @@ spec:
                                 type: boolean
                               host:
                                 description: |-
-                                  host is the Host header, for a server that answers only to its own names. Default: the
+                                  host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
                                   address of the pod.
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -2873,7 +2886,7 @@ spec:
                                   fails the check. It gets ten minutes to start.
                                 type: boolean
                               path:
-                                description: path of an HTTP request.
+                                description: path of an HTTP request, such as /healthz.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
@@ -2906,12 +2919,12 @@ spec:
                                 ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
                                 1'
                           image:
-                            description: image of the container.
+                            description: image of the container, such as nginx:1.29.
                             maxLength: 512
                             pattern: ^\S+$
                             type: string
                           name:
-                            description: name of the container.
+                            description: name of the container, such as proxy.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -2930,13 +2943,14 @@ spec:
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                   type: string
                                 containerPort:
-                                  description: containerPort is its number.
+                                  description: containerPort is its number, such as
+                                    8080.
                                   format: int32
                                   maximum: 65535
                                   minimum: 1
                                   type: integer
                                 name:
-                                  description: name of the port.
+                                  description: name of the port, such as http.
                                   maxLength: 15
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
@@ -3081,7 +3095,8 @@ spec:
                   its data services.
                 properties:
                   args:
-                    description: args are the arguments of the command.
+                    description: args are the arguments of the command, such as [serve,
+                      --verbose].
                     items:
                       maxLength: 32768
                       type: string
@@ -3089,7 +3104,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   command:
-                    description: command replaces the entrypoint of the image.
+                    description: command replaces the entrypoint of the image, such
+                      as [bundle, exec, puma].
                     items:
                       maxLength: 32768
                       type: string
@@ -3341,7 +3357,7 @@ spec:
                           minimum: 16
                           type: integer
                         name:
-                          description: name of the variable.
+                          description: name of the variable, such as SECRET_KEY.
                           maxLength: 63
                           pattern: ^[A-Za-z]([A-Za-z0-9_]*[A-Za-z0-9])?$
                           type: string
@@ -3384,7 +3400,7 @@ spec:
                         type: boolean
                       host:
                         description: |-
-                          host is the Host header, for a server that answers only to its own names. Default: the
+                          host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
                           address of the pod.
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -3401,7 +3417,7 @@ spec:
                           the check. It gets ten minutes to start.
                         type: boolean
                       path:
-                        description: path of an HTTP request.
+                        description: path of an HTTP request, such as /healthz.
                         maxLength: 1024
                         pattern: ^/
                         type: string
@@ -3507,13 +3523,13 @@ spec:
                           pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                           type: string
                         containerPort:
-                          description: containerPort is its number.
+                          description: containerPort is its number, such as 8080.
                           format: int32
                           maximum: 65535
                           minimum: 1
                           type: integer
                         name:
-                          description: name of the port.
+                          description: name of the port, such as http.
                           maxLength: 15
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
@@ -3543,8 +3559,8 @@ spec:
                       rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
                         || oldSelf.hasValue() && oldSelf.value() == self
                   priorityClassName:
-                    description: 'priorityClassName of the pods. Default: that of
-                      the cluster.'
+                    description: 'priorityClassName of the pods, such as high-priority.
+                      Default: that of the cluster.'
                     maxLength: 253
                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                     type: string
@@ -3644,13 +3660,13 @@ spec:
                             the disk of the node.'
                           type: boolean
                         name:
-                          description: name of the directory.
+                          description: name of the directory, such as tmp.
                           maxLength: 40
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         path:
                           description: path at which all containers of the pod have
-                            it.
+                            it, such as /tmp.
                           maxLength: 1024
                           pattern: ^/[^:]+$
                           type: string
@@ -3731,7 +3747,7 @@ spec:
                             description: Variable is an environment variable.
                             properties:
                               name:
-                                description: name of the variable.
+                                description: name of the variable, such as LOG_LEVEL.
                                 maxLength: 253
                                 pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                 type: string
@@ -3846,7 +3862,7 @@ spec:
                               type: boolean
                             host:
                               description: |-
-                                host is the Host header, for a server that answers only to its own names. Default: the
+                                host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
                                 address of the pod.
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -3863,7 +3879,7 @@ spec:
                                 fails the check. It gets ten minutes to start.
                               type: boolean
                             path:
-                              description: path of an HTTP request.
+                              description: path of an HTTP request, such as /healthz.
                               maxLength: 1024
                               pattern: ^/
                               type: string
@@ -3894,12 +3910,12 @@ spec:
                             rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
                               1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
                         image:
-                          description: image of the container.
+                          description: image of the container, such as nginx:1.29.
                           maxLength: 512
                           pattern: ^\S+$
                           type: string
                         name:
-                          description: name of the container.
+                          description: name of the container, such as proxy.
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
@@ -3918,13 +3934,14 @@ spec:
                                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                 type: string
                               containerPort:
-                                description: containerPort is its number.
+                                description: containerPort is its number, such as
+                                  8080.
                                 format: int32
                                 maximum: 65535
                                 minimum: 1
                                 type: integer
                               name:
-                                description: name of the port.
+                                description: name of the port, such as http.
                                 maxLength: 15
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                 type: string
@@ -4319,15 +4336,16 @@ spec:
                       It is not used a second time.
                     properties:
                       archive:
-                        description: archive is a folder of the store, as status.database.archive
-                          names it.
+                        description: |-
+                          archive is a folder of the store, as status.database.archive names it, such as
+                          payments.shop-db-20261203t091200-17.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
                       backup:
                         description: |-
-                          backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
-                          Unlike a time, it needs no later transaction in the archive.
+                          backup is the ID of a full backup, as kubectl terdut backup prints it, such as 20261220T100000. The restore ends
+                          where that has ended. Unlike a time, it needs no later transaction in the archive.
                         maxLength: 15
                         pattern: ^[0-9]{8}T[0-9]{6}$
                         type: string
@@ -4603,8 +4621,9 @@ spec:
                       It is not used a second time.
                     properties:
                       repository:
-                        description: repository is a folder of the store, as status.volume.repository
-                          names it.
+                        description: |-
+                          repository is a folder of the store, as status.volume.repository names it, such as
+                          restic_payments.shop-data-20261203t091200-3fa9c1.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string

@@ -180,8 +180,8 @@ spec:
                 type: object
               domain:
                 description: |-
-                  domain under which sandboxes route, in which __APP__ stands for the name of the App. An admission
-                  policy of the chart refuses other host names. Default: any host name.
+                  domain under which sandboxes route, such as __APP__.apps.example.com, in which __APP__ stands for the name of the
+                  App. An admission policy of the chart refuses other host names. Default: any host name.
                 maxLength: 200
                 pattern: ^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                 type: string
@@ -196,7 +196,7 @@ spec:
                     rule: '!string(self).startsWith(''-'')'
                 description: |-
                   extraCaps are further limits of each sandbox, by their names in a ResourceQuota, such as
-                  count/deployments.apps, limits.ephemeral-storage or requests.nvidia.com/gpu.
+                  {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}.
                 maxProperties: 24
                 type: object
               git:
@@ -239,8 +239,8 @@ spec:
                     - GitLab
                     type: string
                   repository:
-                    description: repository as owner/name, or group/subgroup/name
-                      on GitLab.
+                    description: repository as owner/name, such as platform/apps,
+                      or group/subgroup/name on GitLab.
                     maxLength: 200
                     pattern: ^[^/]+(/[^/]+)+$
                     type: string
@@ -313,8 +313,8 @@ spec:
                 x-kubernetes-list-type: map
               priorityClasses:
                 description: |-
-                  priorityClasses that pods may have; with an empty list, none. If the cluster has a default class,
-                  list it. Default: all.
+                  priorityClasses that pods may have, such as low-priority; with an empty list, none. If the cluster has a default
+                  class, list it. Default: all.
                 items:
                   maxLength: 63
                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -327,8 +327,8 @@ spec:
                 properties:
                   registries:
                     description: |-
-                      registries from which an App may declare an image, each a host or a path below one. __APP__ stands
-                      for the name of the App. Default: only builds are promoted.
+                      registries from which an App may declare an image, each a host or a path below one, such as ghcr.io/org. __APP__
+                      stands for the name of the App. Default: only builds are promoted.
                     items:
                       maxLength: 253
                       pattern: ^[a-z0-9][-a-z0-9.]*(:[0-9]+)?(/[-a-zA-Z0-9._]+)*$

@@ -88,7 +88,7 @@ spec:
                   without it. It may be removed after the adoption.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name of the object, such as payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -103,8 +103,8 @@ spec:
                 - alertmanager
                 type: string
               name:
-                description: name of the integration, unique in its team. A change
-                  keeps the key.
+                description: name of the integration, such as alertmanager, unique
+                  in its team. A change keeps the key.
                 maxLength: 200
                 minLength: 1
                 type: string
@@ -130,7 +130,7 @@ spec:
                   new key, and the old key works for rotationGrace after that.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name of the object, such as payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -140,7 +140,7 @@ spec:
                 type: object
               webhookSecretName:
                 description: |-
-                  webhookSecretName is the Secret that url, key and internalURL are written to;
+                  webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;
                   <name>-terdut-webhook when empty. A change moves them there and keeps the key.
                 maxLength: 253
                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
@@ -446,7 +446,7 @@ spec:
                 description: webhookURLSecretRef is the Secret with url, key and internalURL.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name of the object, such as payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$

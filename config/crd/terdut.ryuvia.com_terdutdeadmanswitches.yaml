@@ -100,7 +100,8 @@ spec:
                     ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value() ==
                     self'
               name:
-                description: name of the switch, unique in its team.
+                description: name of the switch, such as prod-watchdog, unique in
+                  its team.
                 maxLength: 200
                 minLength: 1
                 type: string
@@ -111,7 +112,7 @@ spec:
                   rule: '!self.matches(''^(new-[0-9a-f]{8}|retired-[0-9]+)$'') ||
                     (oldSelf.hasValue() && oldSelf.value() == self)'
               severity:
-                description: severity of that incident.
+                description: severity of that incident, such as critical.
                 maxLength: 63
                 minLength: 1
                 pattern: ^[a-zA-Z0-9_-]+$
@@ -122,7 +123,7 @@ spec:
                   A change creates the switch in the new team, and then deletes the old one.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name of the object, such as payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$

@@ -76,8 +76,8 @@ spec:
                 - Orphan
                 type: string
               fallbackTopic:
-                description: fallbackTopic is the ntfy topic that is paged when nobody
-                  else can be reached.
+                description: fallbackTopic is the ntfy topic, such as payments-fallback,
+                  that is paged when nobody else can be reached.
                 maxLength: 64
                 pattern: ^[-_A-Za-z0-9]*$
                 type: string
@@ -151,7 +151,7 @@ spec:
                   new team, and then clears that of the old one.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name of the object, such as payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$

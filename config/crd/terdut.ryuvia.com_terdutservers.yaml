@@ -1021,7 +1021,7 @@ spec:
                           type: array
                           x-kubernetes-list-type: set
                         namespace:
-                          description: namespace of the TerdutTeams.
+                          description: namespace of the TerdutTeams, such as payments.
                           maxLength: 63
                           minLength: 1
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -1123,14 +1123,14 @@ spec:
                       already, such as one with an existing database. Its key is "key" when empty.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -1400,14 +1400,14 @@ spec:
                       default is the authority of that Cluster.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -1423,7 +1423,8 @@ spec:
                         maxLength: 63
                         type: string
                       name:
-                        description: name of the Cluster or postgresql object.
+                        description: name of the Cluster or postgresql object, such
+                          as terdut-db.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -1448,14 +1449,14 @@ spec:
                       empty.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -1471,7 +1472,8 @@ spec:
                         maxLength: 63
                         type: string
                       name:
-                        description: name of the Cluster or postgresql object.
+                        description: name of the Cluster or postgresql object, such
+                          as terdut-db.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -1574,7 +1576,7 @@ spec:
                         ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value()
                         == self'
                   severity:
-                    description: severity of that incident.
+                    description: severity of that incident, such as critical.
                     maxLength: 63
                     pattern: ^[a-zA-Z0-9_-]*$
                     type: string
@@ -1599,14 +1601,14 @@ spec:
                       Its key is "key" when empty.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -1617,14 +1619,14 @@ spec:
                       system's when not set. Its key is "ca.crt" when empty.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -1655,7 +1657,7 @@ spec:
                     environment.
                   properties:
                     name:
-                      description: name of the variable.
+                      description: name of the variable, such as HTTPS_PROXY.
                       maxLength: 253
                       minLength: 1
                       pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
@@ -1821,7 +1823,8 @@ spec:
                     container.
                   properties:
                     mountPath:
-                      description: mountPath in the container. /tmp is writable already.
+                      description: mountPath in the container, such as /etc/certificates.
+                        /tmp is writable already.
                       maxLength: 1024
                       pattern: ^/[^:]*[^:/]$
                       type: string
@@ -1829,7 +1832,7 @@ spec:
                       - message: '/tmp is writable already: use another path'
                         rule: self != '/tmp'
                     name:
-                      description: name of the volume.
+                      description: name of the volume, such as certificates.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -2037,7 +2040,7 @@ spec:
                           x-kubernetes-int-or-string: true
                       type: object
                     name:
-                      description: name of the volume.
+                      description: name of the volume, such as certificates.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -2691,8 +2694,8 @@ spec:
                 properties:
                   digest:
                     description: |-
-                      digest of the image: sha256: and 64 hexadecimal digits. It takes precedence over
-                      the tag.
+                      digest of the image: sha256: and 64 hexadecimal digits, such as
+                      sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef. It takes precedence over the tag.
                     maxLength: 71
                     pattern: ^(sha256:[a-f0-9]{64})?$
                     type: string
@@ -2706,13 +2709,14 @@ spec:
                     - Never
                     type: string
                   repository:
-                    description: repository of the image, without tag; git.ryuvia.com/niklas/terdut-server
-                      when empty.
+                    description: |-
+                      repository of the image, without tag, such as registry.example.com/terdut-server;
+                      git.ryuvia.com/niklas/terdut-server when empty.
                     maxLength: 255
                     pattern: ^([a-z0-9]+([._:/-]+[a-zA-Z0-9]+)*)?$
                     type: string
                   tag:
-                    description: tag of the image; v0.10.2 when empty.
+                    description: tag of the image, such as v0.10.2; v0.10.2 when empty.
                     maxLength: 128
                     pattern: ^([A-Za-z0-9_][A-Za-z0-9._-]*)?$
                     type: string
@@ -2730,7 +2734,7 @@ spec:
                   description: LocalRef names an object in the namespace of the resource.
                   properties:
                     name:
-                      description: name of the object.
+                      description: name of the object, such as payments.
                       maxLength: 253
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -2787,7 +2791,7 @@ spec:
                     || (has(self.hostname) && self.hostname != "")'
               nodeSelector:
                 additionalProperties:
-                  description: LabelValue is the value of a label.
+                  description: LabelValue is the value of a label, such as eu-west.
                   maxLength: 63
                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                   type: string
@@ -2798,7 +2802,8 @@ spec:
                 description: notify says where pages are sent.
                 properties:
                   fallbackTopic:
-                    description: fallbackTopic is paged when nobody else can be reached.
+                    description: fallbackTopic is the ntfy topic, such as oncall-fallback,
+                      that is paged when nobody else can be reached.
                     maxLength: 64
                     pattern: ^[-_A-Za-z0-9]*$
                     type: string
@@ -2822,14 +2827,14 @@ spec:
                       empty.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -2855,7 +2860,8 @@ spec:
                     maxLength: 200
                     type: string
                   allowedGroups:
-                    description: 'allowedGroups may sign in. Empty: everybody may.'
+                    description: 'allowedGroups may sign in, such as engineering.
+                      Empty: everybody may.'
                     items:
                       maxLength: 200
                       pattern: ^[^,]+$
@@ -2872,14 +2878,14 @@ spec:
                       "client-secret" when empty.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -2944,7 +2950,7 @@ spec:
                   rule: self.all(k, !k.startsWith('terdut.ryuvia.com/'))
               podLabels:
                 additionalProperties:
-                  description: LabelValue is the value of a label.
+                  description: LabelValue is the value of a label, such as eu-west.
                   maxLength: 63
                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                   type: string
@@ -3188,8 +3194,8 @@ spec:
                     type: object
                 type: object
               priorityClassName:
-                description: priorityClassName of the pod; the cluster's default when
-                  empty.
+                description: priorityClassName of the pod, such as high-priority;
+                  the cluster's default when empty.
                 maxLength: 253
                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                 type: string
@@ -3800,14 +3806,14 @@ spec:
                       from.
                     properties:
                       key:
-                        description: key inside the Secret. The field that has the
-                          reference documents the default.
+                        description: key inside the Secret, such as password. The
+                          field that has the reference documents the default.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret. Empty: the reference is
-                          not set.'
+                        description: 'name of the Secret, such as terdut-credentials.
+                          Empty: the reference is not set.'
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -3831,7 +3837,7 @@ spec:
                   API key.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name of the object, such as payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$

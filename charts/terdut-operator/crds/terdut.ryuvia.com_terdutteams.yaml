@@ -90,8 +90,8 @@ spec:
                 - Orphan
                 type: string
               displayName:
-                description: displayName is the team's name on the server, unique
-                  there. A change renames it.
+                description: displayName is the team's name on the server, such as
+                  Payments, unique there. A change renames it.
                 maxLength: 200
                 minLength: 1
                 type: string
@@ -119,14 +119,14 @@ spec:
                 description: serverRef names the TerdutServer of the team.
                 properties:
                   name:
-                    description: name of the TerdutServer.
+                    description: name of the TerdutServer, such as terdut.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   namespace:
                     description: |-
-                      namespace of the TerdutServer; the team's own when empty. Another one must be
+                      namespace of the TerdutServer, such as oncall; the team's own when empty. Another one must be
                       permitted by allowedTeams of that server.
                     maxLength: 63
                     pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$

@@ -11,7 +11,7 @@ import (
 //
 // GeneratedKey is an environment variable with random letters and digits.
 type GeneratedKeyApplyConfiguration struct {
-	// name of the variable.
+	// name of the variable, such as SECRET_KEY.
 	Name *string `json:"name,omitempty"`
 	// length of a new value. Default 64.
 	Length *int32 `json:"length,omitempty"`

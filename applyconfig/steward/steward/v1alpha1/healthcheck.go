@@ -7,7 +7,7 @@ package v1alpha1
 //
 // HealthCheck is an HTTP request, a command or a gRPC call that succeeds in a ready pod.
 type HealthCheckApplyConfiguration struct {
-	// path of an HTTP request.
+	// path of an HTTP request, such as /healthz.
 	Path *string `json:"path,omitempty"`
 	// command runs in the container, without a shell, and ends with 0.
 	Command *[]string `json:"command,omitempty"`
@@ -15,7 +15,7 @@ type HealthCheckApplyConfiguration struct {
 	GRPC *bool `json:"grpc,omitempty"`
 	// port of the request. Default: the first port.
 	Port *int32 `json:"port,omitempty"`
-	// host is the Host header, for a server that answers only to its own names. Default: the
+	// host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
 	// address of the pod.
 	Host *string `json:"host,omitempty"`
 	// timeoutSeconds is how long an answer may take. Default 1; for a command, 10.

@@ -12,7 +12,7 @@ import (
 //
 // Job is a command that runs on a schedule, never twice at the same time.
 type JobApplyConfiguration struct {
-	// name of the job.
+	// name of the job, such as clean-up.
 	Name *stewardv1alpha1.ProcessName `json:"name,omitempty"`
 	// Process is what runs.
 	ProcessApplyConfiguration `json:""`

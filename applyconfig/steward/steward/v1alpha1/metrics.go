@@ -7,20 +7,21 @@ package v1alpha1
 //
 // Metrics says where Prometheus finds metrics.
 type MetricsApplyConfiguration struct {
-	// enabled turns on the scraping of the workload, and the alerts on its requests. Those on
-	// pods and data do not depend on it. Default true.
+	// enabled turns on the scraping of the workload and of each worker with a port named metrics, and the alerts on
+	// the workload's requests. Those on pods and data do not depend on it. Default true.
 	Enabled *bool `json:"enabled,omitempty"`
-	// port by name or number. Default: "metrics", else the first port.
+	// port of the workload, by name or number. Default: "metrics", else the first port.
 	Port *string `json:"port,omitempty"`
-	// path of the metrics. Default /metrics.
+	// path of the metrics, such as /actuator/prometheus. Default /metrics.
 	Path *string `json:"path,omitempty"`
-	// requestCounter is the metric that counts requests. Default: those of common libraries. Here and in
-	// the next two fields, a name with dots also matches its spelling with underscores.
+	// requestCounter is the metric that counts requests, such as http_requests_total. Default: those of common
+	// libraries. Here and in the next two fields, a name with dots also matches its spelling with underscores.
 	RequestCounter *string `json:"requestCounter,omitempty"`
-	// statusLabel is the label of requestCounter with the HTTP status, such as 503 or 5xx. Default code.
+	// statusLabel is the label of requestCounter, such as status, whose value is the HTTP status: 503 or 5xx. Default
+	// code.
 	StatusLabel *string `json:"statusLabel,omitempty"`
-	// durationHistogram is the histogram of the durations of requests, in seconds. Default: those
-	// of common libraries.
+	// durationHistogram is the histogram of the durations of requests, in seconds, such as
+	// http_request_duration_seconds. Default: those of common libraries.
 	DurationHistogram *string `json:"durationHistogram,omitempty"`
 }
 

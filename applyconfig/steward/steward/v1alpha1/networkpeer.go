@@ -7,9 +7,9 @@ package v1alpha1
 //
 // NetworkPeer is an Application with all its processes.
 type NetworkPeerApplyConfiguration struct {
-	// application is its name. It need not exist.
+	// application is its name, such as checkout. It need not exist.
 	Application *string `json:"application,omitempty"`
-	// namespace that it is in. Default: that of this Application.
+	// namespace that it is in, such as payments. Default: that of this Application.
 	Namespace *string `json:"namespace,omitempty"`
 }
 

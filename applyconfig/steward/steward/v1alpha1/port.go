@@ -7,9 +7,9 @@ package v1alpha1
 //
 // Port is a port of the container and of the Service.
 type PortApplyConfiguration struct {
-	// name of the port.
+	// name of the port, such as http.
 	Name *string `json:"name,omitempty"`
-	// containerPort is its number.
+	// containerPort is its number, such as 8080.
 	ContainerPort *int32 `json:"containerPort,omitempty"`
 	// protocol is always TCP.
 	Protocol *string `json:"protocol,omitempty"`

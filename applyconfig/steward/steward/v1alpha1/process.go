@@ -12,7 +12,7 @@ import (
 // Process says how a migration, worker or job differs from the workload. It inherits everything
 // else but args, ports, healthCheck and sidecars.
 type ProcessApplyConfiguration struct {
-	// image replaces the image of the workload, and with it the command.
+	// image replaces the image of the workload, and with it the command. It is a name such as ghcr.io/org/app:v1.0.0.
 	Image *string `json:"image,omitempty"`
 	// command replaces the entrypoint of the image.
 	Command []string `json:"command,omitempty"`
@@ -34,7 +34,7 @@ type ProcessApplyConfiguration struct {
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
 	// tolerations replace those of the workload.
 	Tolerations []v1.Toleration `json:"tolerations,omitempty"`
-	// priorityClassName replaces that of the workload.
+	// priorityClassName replaces that of the workload with a class such as low-priority.
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
 }
 

@@ -7,12 +7,13 @@ package v1alpha1
 //
 // Restore names a state of a database in the backup store.
 type RestoreApplyConfiguration struct {
-	// archive is a folder of the store, as status.database.archive names it.
+	// archive is a folder of the store, as status.database.archive names it, such as
+	// payments.shop-db-20261203t091200-17.
 	Archive *string `json:"archive,omitempty"`
 	// time up to which changes are restored, such as "2026-12-20T10:00:00Z". Default: all that were archived.
 	Time *string `json:"time,omitempty"`
-	// backup is the ID of a full backup, as kubectl terdut backup prints it. The restore ends where that has ended.
-	// Unlike a time, it needs no later transaction in the archive.
+	// backup is the ID of a full backup, as kubectl terdut backup prints it, such as 20261220T100000. The restore ends
+	// where that has ended. Unlike a time, it needs no later transaction in the archive.
 	Backup *string `json:"backup,omitempty"`
 }
 

@@ -8,7 +8,7 @@ package v1alpha1
 // Route is an HTTPRoute or an Ingress to the first port of the workload. Without gateway, listener and
 // ingressClass, the operator's configuration chooses the kind of a new route.
 type RouteApplyConfiguration struct {
-	// hostnames that are routed.
+	// hostnames that are routed, such as shop.example.com or *.example.com.
 	Hostnames []string `json:"hostnames,omitempty"`
 	// path is the prefix of the requests that go to the workload, such as /api. It is not stripped. Applications with
 	// different paths can share a hostname. Default /.
@@ -24,11 +24,11 @@ type RouteApplyConfiguration struct {
 	// listener of the Gateway that the route joins, such as https. Default: the one that the
 	// operator is configured with for its Gateway, else all.
 	Listener *string `json:"listener,omitempty"`
-	// ingressClass makes the route an Ingress of this class, in place of an HTTPRoute. Default: the one that the
-	// operator is configured with, if it has no Gateway.
+	// ingressClass makes the route an Ingress of this class, such as traefik, in place of an HTTPRoute. Default: the
+	// one that the operator is configured with, if it has no Gateway.
 	IngressClass *string `json:"ingressClass,omitempty"`
-	// certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, or none.
-	// Default: the one that the operator is configured with. A Gateway has certificates of its own.
+	// certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, such as letsencrypt, or
+	// none. Default: the one that the operator is configured with. A Gateway has certificates of its own.
 	CertificateIssuer *string `json:"certificateIssuer,omitempty"`
 	// timeout is the time within which a request through a Gateway must be answered, such as 10m or 1m30s,
 	// or 0s for no limit. Default: that of the Gateway. An Ingress has no such field.

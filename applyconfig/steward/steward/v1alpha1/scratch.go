@@ -7,9 +7,9 @@ package v1alpha1
 //
 // Scratch is a directory that is empty in each new pod.
 type ScratchApplyConfiguration struct {
-	// name of the directory.
+	// name of the directory, such as tmp.
 	Name *string `json:"name,omitempty"`
-	// path at which all containers of the pod have it.
+	// path at which all containers of the pod have it, such as /tmp.
 	Path *string `json:"path,omitempty"`
 	// memory keeps it in memory, where it counts for the limit of the container that writes. Default: on the disk of the node.
 	Memory *bool `json:"memory,omitempty"`

@@ -10,9 +10,9 @@ package v1alpha1
 // Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
 // and scratch.
 type SidecarApplyConfiguration struct {
-	// name of the container.
+	// name of the container, such as proxy.
 	Name *string `json:"name,omitempty"`
-	// image of the container.
+	// image of the container, such as nginx:1.29.
 	Image *string `json:"image,omitempty"`
 	// command replaces the entrypoint of the image.
 	Command []string `json:"command,omitempty"`

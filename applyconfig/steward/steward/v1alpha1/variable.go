@@ -7,7 +7,7 @@ package v1alpha1
 //
 // Variable is an environment variable.
 type VariableApplyConfiguration struct {
-	// name of the variable.
+	// name of the variable, such as LOG_LEVEL.
 	Name *string `json:"name,omitempty"`
 	// value of the variable. $(NAME) stands for an earlier variable or a credential.
 	Value *string `json:"value,omitempty"`

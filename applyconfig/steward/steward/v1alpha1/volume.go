@@ -13,7 +13,8 @@ import (
 type VolumeApplyConfiguration struct {
 	// storage is its size. It can grow if the storage class permits that.
 	Storage *string `json:"storage,omitempty"`
-	// paths says where directories of the volume are mounted. A path can change; the key names the data.
+	// paths says where directories of the volume are mounted, such as {uploads: /app/uploads}. A path can change; the
+	// key names the data.
 	Paths map[string]stewardv1alpha1.MountPath `json:"paths,omitempty"`
 	// shared makes a new claim ReadWriteMany, so that the workload can have several pods, on any node.
 	// The storage class must offer that. An existing claim cannot become shared.

@@ -7,7 +7,8 @@ package v1alpha1
 //
 // VolumeRestore names a snapshot of a volume in the backup store.
 type VolumeRestoreApplyConfiguration struct {
-	// repository is a folder of the store, as status.volume.repository names it.
+	// repository is a folder of the store, as status.volume.repository names it, such as
+	// restic_payments.shop-data-20261203t091200-3fa9c1.
 	Repository *string `json:"repository,omitempty"`
 	// time chooses the last snapshot that was begun by then, such as "2026-12-20T10:00:00Z". Default: the latest.
 	Time *string `json:"time,omitempty"`

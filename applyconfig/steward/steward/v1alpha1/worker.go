@@ -12,7 +12,7 @@ import (
 //
 // Worker is a Deployment beside the workload.
 type WorkerApplyConfiguration struct {
-	// name of the worker.
+	// name of the worker, such as mail.
 	Name *stewardv1alpha1.ProcessName `json:"name,omitempty"`
 	// Process is what runs.
 	ProcessApplyConfiguration `json:""`

@@ -18,9 +18,9 @@ type WorkloadApplyConfiguration struct {
 	// strategy is how pods are replaced. Recreate stops the old ones first, for a program that
 	// must not run twice. Default RollingUpdate; with a volume, Recreate.
 	Strategy *string `json:"strategy,omitempty"`
-	// command replaces the entrypoint of the image.
+	// command replaces the entrypoint of the image, such as [bundle, exec, puma].
 	Command []string `json:"command,omitempty"`
-	// args are the arguments of the command.
+	// args are the arguments of the command, such as [serve, --verbose].
 	Args []string `json:"args,omitempty"`
 	// env are environment variables. They win over injected credentials of the same name.
 	Env []v1.EnvVar `json:"env,omitempty"`
@@ -63,7 +63,7 @@ type WorkloadApplyConfiguration struct {
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
 	// tolerations of the pods.
 	Tolerations []v1.Toleration `json:"tolerations,omitempty"`
-	// priorityClassName of the pods. Default: that of the cluster.
+	// priorityClassName of the pods, such as high-priority. Default: that of the cluster.
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
 	// serviceAccountAnnotations are added to the ServiceAccount, such as for a cloud identity.
 	ServiceAccountAnnotations map[string]string `json:"serviceAccountAnnotations,omitempty"`

@@ -16,16 +16,16 @@ type AppClassSpecApplyConfiguration struct {
 	// caps are the limits of a sandbox, and the highest that an App may ask for.
 	Caps *ClassCapsApplyConfiguration `json:"caps,omitempty"`
 	// extraCaps are further limits of each sandbox, by their names in a ResourceQuota, such as
-	// count/deployments.apps, limits.ephemeral-storage or requests.nvidia.com/gpu.
+	// {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}.
 	ExtraCaps map[string]tendv1alpha1.Limit `json:"extraCaps,omitempty"`
-	// priorityClasses that pods may have; with an empty list, none. If the cluster has a default class,
-	// list it. Default: all.
+	// priorityClasses that pods may have, such as low-priority; with an empty list, none. If the cluster has a default
+	// class, list it. Default: all.
 	PriorityClasses *[]string `json:"priorityClasses,omitempty"`
 	// quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
 	// With Limits, a container that requests more than 500m or 512Mi must have a limit.
 	QuotaOn *string `json:"quotaOn,omitempty"`
-	// domain under which sandboxes route, in which __APP__ stands for the name of the App. An admission
-	// policy of the chart refuses other host names. Default: any host name.
+	// domain under which sandboxes route, such as __APP__.apps.example.com, in which __APP__ stands for the name of the
+	// App. An admission policy of the chart refuses other host names. Default: any host name.
 	Domain *string `json:"domain,omitempty"`
 	// data is where the pods of a sandbox find their data.
 	Data *DataGatewayApplyConfiguration `json:"data,omitempty"`

@@ -7,7 +7,7 @@ package v1alpha1
 //
 // DataScope is a set of data, as the data gateway names it.
 type DataScopeApplyConfiguration struct {
-	// name of the data.
+	// name of the data, such as invoices.
 	Name *string `json:"name,omitempty"`
 	// access to the data.
 	Access *string `json:"access,omitempty"`

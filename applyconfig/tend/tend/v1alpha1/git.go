@@ -11,7 +11,7 @@ type GitApplyConfiguration struct {
 	Provider *string `json:"provider,omitempty"`
 	// url of the server, such as https://github.com.
 	URL *string `json:"url,omitempty"`
-	// repository as owner/name, or group/subgroup/name on GitLab.
+	// repository as owner/name, such as platform/apps, or group/subgroup/name on GitLab.
 	Repository *string `json:"repository,omitempty"`
 	// baseBranch that pull requests are for.
 	BaseBranch *string `json:"baseBranch,omitempty"`

@@ -7,8 +7,8 @@ package v1alpha1
 //
 // ProductionRules are the rules for what is promoted.
 type ProductionRulesApplyConfiguration struct {
-	// registries from which an App may declare an image, each a host or a path below one. __APP__ stands
-	// for the name of the App. Default: only builds are promoted.
+	// registries from which an App may declare an image, each a host or a path below one, such as ghcr.io/org. __APP__
+	// stands for the name of the App. Default: only builds are promoted.
 	Registries []string `json:"registries,omitempty"`
 	// replacements turn the values of a sandbox's Application into those of production, in this order.
 	Replacements []ReplacementApplyConfiguration `json:"replacements,omitempty"`

@@ -10,7 +10,7 @@ package v1alpha1
 // Deprecated: use AdoptionGrant.
 // AdoptionGrant permits one namespace to take over existing teams.
 type AdoptionGrantApplyConfiguration struct {
-	// namespace of the TerdutTeams.
+	// namespace of the TerdutTeams, such as payments.
 	Namespace *string `json:"namespace,omitempty"`
 	// names of the teams. Empty: every team that no TerdutTeam has.
 	Names []string `json:"names,omitempty"`

@@ -8,7 +8,7 @@ package v1alpha1
 // DatabaseClusterRef names a database in a cluster of CloudNativePG or of the Zalando
 // postgres-operator.
 type DatabaseClusterRefApplyConfiguration struct {
-	// name of the Cluster or postgresql object.
+	// name of the Cluster or postgresql object, such as terdut-db.
 	Name *string `json:"name,omitempty"`
 	// database in it; may be empty when the object declares exactly one.
 	Database *string `json:"database,omitempty"`

@@ -7,7 +7,7 @@ package v1alpha1
 //
 // LocalRef names an object in the namespace of the resource.
 type LocalRefApplyConfiguration struct {
-	// name of the object.
+	// name of the object, such as payments.
 	Name *string `json:"name,omitempty"`
 }
 

@@ -7,9 +7,9 @@ package v1alpha1
 //
 // SecretKeyRef names one key of a Secret in the namespace of the resource.
 type SecretKeyRefApplyConfiguration struct {
-	// name of the Secret. Empty: the reference is not set.
+	// name of the Secret, such as terdut-credentials. Empty: the reference is not set.
 	Name *string `json:"name,omitempty"`
-	// key inside the Secret. The field that has the reference documents the default.
+	// key inside the Secret, such as password. The field that has the reference documents the default.
 	Key *string `json:"key,omitempty"`
 }
 

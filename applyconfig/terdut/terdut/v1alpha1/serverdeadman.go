@@ -16,7 +16,7 @@ type ServerDeadmanApplyConfiguration struct {
 	Matchers *string `json:"matchers,omitempty"`
 	// timeout is the time without a matching alert after which an incident opens.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`
-	// severity of that incident.
+	// severity of that incident, such as critical.
 	Severity *string `json:"severity,omitempty"`
 }
 

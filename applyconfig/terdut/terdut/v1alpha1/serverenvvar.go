@@ -11,7 +11,7 @@ import (
 //
 // ServerEnvVar is one more variable of the container's environment.
 type ServerEnvVarApplyConfiguration struct {
-	// name of the variable.
+	// name of the variable, such as HTTPS_PROXY.
 	Name *string `json:"name,omitempty"`
 	// value of the variable; $(NAME) is replaced by the variable of that name.
 	Value *string `json:"value,omitempty"`

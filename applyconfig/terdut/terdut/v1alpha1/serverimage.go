@@ -11,12 +11,13 @@ import (
 //
 // ServerImage is the image of terdut-server.
 type ServerImageApplyConfiguration struct {
-	// repository of the image, without tag; git.ryuvia.com/niklas/terdut-server when empty.
+	// repository of the image, without tag, such as registry.example.com/terdut-server;
+	// git.ryuvia.com/niklas/terdut-server when empty.
 	Repository *string `json:"repository,omitempty"`
-	// tag of the image; v0.10.2 when empty.
+	// tag of the image, such as v0.10.2; v0.10.2 when empty.
 	Tag *string `json:"tag,omitempty"`
-	// digest of the image: sha256: and 64 hexadecimal digits. It takes precedence over
-	// the tag.
+	// digest of the image: sha256: and 64 hexadecimal digits, such as
+	// sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef. It takes precedence over the tag.
 	Digest *string `json:"digest,omitempty"`
 	// pullPolicy is Always, IfNotPresent or Never. When not set, Kubernetes decides:
 	// Always for the tag latest, otherwise IfNotPresent.

@@ -14,7 +14,7 @@ import (
 type ServerNotifyApplyConfiguration struct {
 	// ntfyURL is the base URL of the ntfy server.
 	NtfyURL *string `json:"ntfyURL,omitempty"`
-	// fallbackTopic is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic, such as oncall-fallback, that is paged when nobody else can be reached.
 	FallbackTopic *string `json:"fallbackTopic,omitempty"`
 	// repeatEvery is the time between two pages for one open incident.
 	RepeatEvery *terdutv1alpha1.Duration `json:"repeatEvery,omitempty"`

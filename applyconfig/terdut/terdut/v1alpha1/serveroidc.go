@@ -23,7 +23,7 @@ type ServerOIDCApplyConfiguration struct {
 	Name *string `json:"name,omitempty"`
 	// scopes to request, separated by spaces. Default "openid profile email".
 	Scopes *string `json:"scopes,omitempty"`
-	// allowedGroups may sign in. Empty: everybody may.
+	// allowedGroups may sign in, such as engineering. Empty: everybody may.
 	AllowedGroups []string `json:"allowedGroups,omitempty"`
 	// adminGroup is the group of the administrators of the server.
 	AdminGroup *string `json:"adminGroup,omitempty"`

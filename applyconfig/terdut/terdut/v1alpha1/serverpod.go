@@ -27,7 +27,7 @@ type ServerPodApplyConfiguration struct {
 	// topologySpreadConstraints of the pod. One without a labelSelector counts
 	// no pods.
 	TopologySpreadConstraints []v1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
-	// priorityClassName of the pod; the cluster's default when empty.
+	// priorityClassName of the pod, such as high-priority; the cluster's default when empty.
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
 	// podLabels are added to the pod.
 	PodLabels map[string]terdutv1alpha1.LabelValue `json:"podLabels,omitempty"`

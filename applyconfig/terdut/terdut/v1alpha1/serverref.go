@@ -7,9 +7,9 @@ package v1alpha1
 //
 // ServerRef names a TerdutServer.
 type ServerRefApplyConfiguration struct {
-	// name of the TerdutServer.
+	// name of the TerdutServer, such as terdut.
 	Name *string `json:"name,omitempty"`
-	// namespace of the TerdutServer; the team's own when empty. Another one must be
+	// namespace of the TerdutServer, such as oncall; the team's own when empty. Another one must be
 	// permitted by allowedTeams of that server.
 	Namespace *string `json:"namespace,omitempty"`
 }

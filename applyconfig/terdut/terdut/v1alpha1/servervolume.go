@@ -11,7 +11,7 @@ import (
 //
 // ServerVolume is one more volume of the pod.
 type ServerVolumeApplyConfiguration struct {
-	// name of the volume.
+	// name of the volume, such as certificates.
 	Name *string `json:"name,omitempty"`
 	// configMap in the server's namespace.
 	ConfigMap *v1.ConfigMapVolumeSource `json:"configMap,omitempty"`

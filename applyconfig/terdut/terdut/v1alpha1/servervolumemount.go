@@ -7,9 +7,9 @@ package v1alpha1
 //
 // ServerVolumeMount mounts one of extraVolumes into the container.
 type ServerVolumeMountApplyConfiguration struct {
-	// name of the volume.
+	// name of the volume, such as certificates.
 	Name *string `json:"name,omitempty"`
-	// mountPath in the container. /tmp is writable already.
+	// mountPath in the container, such as /etc/certificates. /tmp is writable already.
 	MountPath *string `json:"mountPath,omitempty"`
 	// subPath inside of the volume.
 	SubPath *string `json:"subPath,omitempty"`

@@ -16,7 +16,7 @@ type TerdutAlertSourceSpecApplyConfiguration struct {
 	TeamRef *LocalRefApplyConfiguration `json:"teamRef,omitempty"`
 	// kind of software that sends the alerts. A change creates a new key.
 	Kind *terdutv1alpha1.AlertSourceKind `json:"kind,omitempty"`
-	// name of the integration, unique in its team. A change keeps the key.
+	// name of the integration, such as alertmanager, unique in its team. A change keeps the key.
 	Name *string `json:"name,omitempty"`
 	// deletionPolicy is what happens to the integration and its Secret when this
 	// TerdutAlertSource is deleted: Delete (default) deletes both, Orphan keeps both.
@@ -25,7 +25,7 @@ type TerdutAlertSourceSpecApplyConfiguration struct {
 	// name. The server shows a key only once, so an existing integration cannot be adopted
 	// without it. It may be removed after the adoption.
 	ExistingKeySecretRef *LocalRefApplyConfiguration `json:"existingKeySecretRef,omitempty"`
-	// webhookSecretName is the Secret that url, key and internalURL are written to;
+	// webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;
 	// <name>-terdut-webhook when empty. A change moves them there and keeps the key.
 	WebhookSecretName *string `json:"webhookSecretName,omitempty"`
 	// rotationGrace is how long the previous key works after a rotation; 1h when not set.

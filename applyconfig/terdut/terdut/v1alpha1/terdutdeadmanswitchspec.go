@@ -14,14 +14,14 @@ type TerdutDeadmanSwitchSpecApplyConfiguration struct {
 	// teamRef names the TerdutTeam that is paged.
 	// A change creates the switch in the new team, and then deletes the old one.
 	TeamRef *LocalRefApplyConfiguration `json:"teamRef,omitempty"`
-	// name of the switch, unique in its team.
+	// name of the switch, such as prod-watchdog, unique in its team.
 	Name *string `json:"name,omitempty"`
 	// matcher of the alert that must keep arriving: label=value pairs separated by commas,
 	// such as alertname=Watchdog,cluster=prod.
 	Matcher *string `json:"matcher,omitempty"`
 	// timeout is the time without a matching alert after which an incident opens.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`
-	// severity of that incident.
+	// severity of that incident, such as critical.
 	Severity *string `json:"severity,omitempty"`
 	// deletionPolicy is what happens to the switch on the server when this
 	// TerdutDeadmanSwitch is deleted: Delete (default) deletes it, Orphan keeps it.

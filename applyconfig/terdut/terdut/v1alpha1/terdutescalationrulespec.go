@@ -16,7 +16,7 @@ type TerdutEscalationRuleSpecApplyConfiguration struct {
 	TeamRef *LocalRefApplyConfiguration `json:"teamRef,omitempty"`
 	// repeatCount is how often the levels are repeated after the last one. Default 0.
 	RepeatCount *int32 `json:"repeatCount,omitempty"`
-	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic, such as payments-fallback, that is paged when nobody else can be reached.
 	FallbackTopic *string `json:"fallbackTopic,omitempty"`
 	// levels are paged in this order.
 	Levels []EscalationLevelApplyConfiguration `json:"levels,omitempty"`

@@ -13,7 +13,7 @@ import (
 type TerdutTeamSpecApplyConfiguration struct {
 	// serverRef names the TerdutServer of the team.
 	ServerRef *ServerRefApplyConfiguration `json:"serverRef,omitempty"`
-	// displayName is the team's name on the server, unique there. A change renames it.
+	// displayName is the team's name on the server, such as Payments, unique there. A change renames it.
 	DisplayName *string `json:"displayName,omitempty"`
 	// oidc maps groups of the identity provider to the team. A group that is not set here
 	// is removed from the team on the server.

@@ -98,7 +98,7 @@ spec:
                       - ReadWrite
                       type: string
                     name:
-                      description: name of the data.
+                      description: name of the data, such as invoices.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                       type: string
@@ -455,7 +455,7 @@ spec:
                               - ReadWrite
                               type: string
                             name:
-                              description: name of the data.
+                              description: name of the data, such as invoices.
                               maxLength: 63
                               pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                               type: string
