@@ -30,8 +30,10 @@ func TestWaitCoversTheRestartForAConfigMap(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			// The operator restarts the pods after five seconds, which is after the sixth read.
-			states := append(slices.Repeat([]string{fmt.Sprintf(application, c.source, ready)}, 6), fmt.Sprintf(application, c.source, failed))
-			w := Waiter{Client: &history{clustertest.New(t), states}, Interval: time.Millisecond, Timeout: c.timeout, Progress: func(string) {}}
+			states := slices.Repeat([]string{fmt.Sprintf(application, c.source, ready)}, 6)
+			states = append(states, fmt.Sprintf(application, c.source, failed))
+			w := Waiter{Interval: time.Millisecond, Timeout: c.timeout, Progress: func(string) {}}
+			w.Client = &history{clustertest.New(t), states}
 			var shop Selection
 			shop.Objects = append(shop.Objects, resource.Application.Object("payments", "shop"))
 			_, err := w.UntilReady(t.Context(), shop)
