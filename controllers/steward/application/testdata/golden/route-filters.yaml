@@ -65,6 +65,7 @@ metadata:
   name: shop
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 1
   selector:
     matchLabels:

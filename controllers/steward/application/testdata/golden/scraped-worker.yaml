@@ -254,6 +254,7 @@ metadata:
   name: shop-tiles
   namespace: prod
 spec:
+  minReadySeconds: 10
   replicas: 1
   selector:
     matchLabels:
