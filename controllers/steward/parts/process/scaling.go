@@ -192,13 +192,12 @@ func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 	if fault == nil || !isWanted || snap.Now.Sub(fault.LastTransitionTime.Time) < measuringTime {
 		return nil
 	}
-	var hint string
+	warning := fmt.Sprintf("the autoscaler of %s cannot measure its load (%s), and so adds no pods: see kubectl -n %s describe hpa %s",
+		p.Ref, fault.Reason, app.Namespace, cmp.Or(existing.Autoscaler, p.Name))
 	if existing.Autoscaler == "" {
-		hint = ". It needs metrics-server, and requests in every container, including injected ones"
+		warning += ". It needs metrics-server, and requests in every container, including injected ones"
 	}
-	name := cmp.Or(existing.Autoscaler, p.Name)
-	return []string{fmt.Sprintf("the autoscaler of %s cannot measure its load (%s), and so adds no pods: "+
-		"see kubectl -n %s describe hpa %s", p.Ref, fault.Reason, app.Namespace, name) + hint}
+	return []string{warning}
 }
 
 // SinglePodWarning returns a warning if a rollback to a revision gives a process of the spec fewer pods than the spec

@@ -50,3 +50,8 @@ spec:
 {apiVersion: v1, kind: ResourceQuota, metadata: {namespace: TENANT, name: shop}, spec: {hard: {replicationcontrollers: 9}}}
 ---
 {apiVersion: v1, kind: Node, metadata: {name: shop}}
+---
+apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: {namespace: TENANT, name: shop}
+spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: other}, maxReplicas: 2}
