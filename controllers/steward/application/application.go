@@ -88,8 +88,11 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 
 	// These two writes come first, because their results change the snapshot.
 	errs := history.Write(ctx, r.reader, w, batch, app, snap, facts.Records)
-	if child.IsStale(errs) {
+	switch {
+	case child.IsStale(errs):
 		return status.Findings{Err: status.ErrStale}
+	case errors.Is(errs, history.ErrResultUnrecorded):
+		return status.Findings{Err: errs}
 	}
 	errs = errors.Join(errs, guard.RewriteRestoredHosts(ctx, r.reader, w, app, snap))
 

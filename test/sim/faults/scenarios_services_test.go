@@ -117,7 +117,9 @@ func migrations() []scenario {
 		{name: "migration-rolled-back", before: hanging, steps: steps{
 			release("1"), says(theShop, "Ready", "False MigrationInProgress"), succeeds, ready(theShop), allRun("1"), created(theMigration, 0),
 		}},
-		{name: "migration-removed", before: hanging, steps: steps{patch(theShop, "spec: {migration: null}"), allRun("1"), succeeds, ready(theShop), absent(theMigration)}},
+		{name: "migration-removed", before: hanging, steps: steps{
+			patch(theShop, "spec: {migration: null}"), allRun("1"), succeeds, ready(theShop), absent(theMigration),
+		}, found: []string{"refused @ K8S patch ControllerRevision platform/shop.2 #1"}},
 		{name: "migration-suspended", before: hanging, steps: steps{
 			suspend, shows(thePods, "{.spec.replicas}", "0"), shows(theMailer, "{.spec.replicas}", "0"), shows(theDatabase, hibernated, "off"),
 			succeeds, isSuspended(theShop), shows(theDatabase, hibernated, "on"),

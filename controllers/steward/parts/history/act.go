@@ -25,6 +25,9 @@ import (
 // maxRecordBytes is the size of the largest record. The API server stores little more.
 const maxRecordBytes = 1 << 20
 
+// ErrResultUnrecorded is the error of a write that has to succeed before any child changes: only the Job has that result.
+var ErrResultUnrecorded = errors.New("record the result of an earlier migration")
+
 // Write writes the records before the children change. A refusal is a warning, and holds back nothing.
 func Write(
 	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application,
@@ -40,6 +43,8 @@ func Write(
 		switch {
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsRequestEntityTooLargeError(err):
 			warnNotRecorded(snap, "the API server refuses it: "+status.Shorten(err.Error()))
+		case err != nil && records[i].Overtaken:
+			errs = errors.Join(errs, fmt.Errorf("%w: %w", ErrResultUnrecorded, err))
 		case err != nil:
 			errs = errors.Join(errs, err)
 		}

@@ -26,6 +26,8 @@ type Record struct {
 	Labels map[string]string
 	// Content is nil if the ControllerRevision exists, and only its facts change.
 	Content *revision.Content
+	// Overtaken is true if the record has the result of a migration whose Job this reconcile deletes or replaces.
+	Overtaken bool
 }
 
 // Pending returns the records that are missing, or whose facts have changed.
@@ -67,7 +69,7 @@ func overtakenRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	}
 	key := revision.KeyOf(attempt.Job.Annotations)
 	isOvertaken := choice.Applied.Number < key.Number && key.Number < choice.Wanted.Number
-	record := &Record{Record: *snap.Revisions.History.Find(key.Number)}
+	record := &Record{Record: *snap.Revisions.History.Find(key.Number), Overtaken: true}
 	if !isOvertaken || record.Key != key || attempt.Is(rollout.MigrationID(app, snap)) || record.Migration.Job == attempt.Job.UID {
 		return nil
 	}
