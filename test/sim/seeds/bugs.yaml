@@ -227,7 +227,7 @@
   foundBy: Scenarios/shop-foreign-deployment
 - name: failed-migration-repeated
   what: A failed migration runs again, because an old cache lacks the record of its failure.
-  file: controllers/steward/parts/history/refresh.go
+  file: controllers/steward/parts/history/read_live.go
   old: 'range numbers {'
   new: 'range numbers[:0] {'
   foundBy: Scenarios/migration-failure-behind-the-cache
