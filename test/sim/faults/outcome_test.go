@@ -412,6 +412,11 @@ func (r *run) strays() (out []string) {
 // writesAtRest returns the writes and Events of three resyncs, an hour apart. What a terdut-server refuses does not count: a lost
 // bootstrap is tried again and again.
 func (r *run) writesAtRest() []string {
+	// A fault whose request the steps have not sent counts as not injected. With it, the operator would not be at rest.
+	pending := r.fault
+	r.fault = nil
+	defer func() { r.fault = pending }()
+
 	changes, writes, events := r.changes, len(r.writes), len(r.events)
 	for range 3 {
 		sleep(time.Hour)
