@@ -67,8 +67,7 @@ func (p *previewer) assumeAnnotations(app *v1alpha1.Application, snap *live.Snap
 	if p.siteKnown || app.Spec.Route == nil || len(app.Spec.Route.Annotations) == 0 {
 		return
 	}
-	snap.Site.Gateway = ""
-	snap.Site.IngressClass = "unknown"
+	assumeIngress(snap)
 	snap.Site.RouteAnnotationKeys = slices.Collect(maps.Keys(app.Spec.Route.Annotations))
 }
 
