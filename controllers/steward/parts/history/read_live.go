@@ -40,8 +40,9 @@ func refreshRecords(
 func decidingNumbers(cached revision.History, choice *rollout.Choice) []int64 {
 	wanted := choice.Wanted.Number
 	numbers := sets.New(wanted, choice.Applied.Number, choice.RollbackTo)
+	lastServed := cached.LastServed().Number
 	for _, record := range cached {
-		if record.Number >= cached.LastServed().Number {
+		if record.Number >= lastServed {
 			numbers.Insert(record.Number)
 		}
 	}
