@@ -131,7 +131,8 @@ func withoutContentOfWrongTypes(errs field.ErrorList) field.ErrorList {
 // field still has the best advice, such as that a version is 16 and not 16.4.
 func withRuleErrors(errs, broken field.ErrorList) field.ErrorList {
 	for _, err := range broken {
-		if _, message, unread := strings.Cut(err.Detail, " evaluating rule: "); unread && err.BadValue != "object" && err.BadValue != "array" {
+		_, message, unread := strings.Cut(err.Detail, " evaluating rule: ")
+		if unread && err.BadValue != "object" && err.BadValue != "array" {
 			if i := slices.IndexFunc(errs, func(e *field.Error) bool { return e.Field == err.Field }); i >= 0 {
 				errs[i].Detail = withRuleMessage(errs[i].Detail, message)
 				continue

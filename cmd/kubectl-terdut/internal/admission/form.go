@@ -142,19 +142,20 @@ func stray(pattern, text string) string {
 	if err != nil || !strings.HasSuffix(pattern, "$") {
 		return ""
 	}
+	isPermitted := func(r rune) bool { return permits(parsed, r) }
 	for i, r := range text {
 		switch {
-		case permits(parsed, r):
+		case isPermitted(r):
 		case unicode.IsSpace(r):
 			return "spaces"
 		case r > unicode.MaxASCII:
 			return "characters outside of ASCII"
-		case unicode.IsUpper(r) && !strings.ContainsFunc("ABCDEFGHIJKLMNOPQRSTUVWXYZ", func(c rune) bool { return permits(parsed, c) }):
+		case unicode.IsUpper(r) && !strings.ContainsFunc("ABCDEFGHIJKLMNOPQRSTUVWXYZ", isPermitted):
 			return "capital letters"
 		case unicode.IsUpper(r):
 			return fmt.Sprintf("%q", string(r))
 		case punctuation.MatchString(text[i:]):
-			return fmt.Sprintf("%q", strings.TrimRightFunc(punctuation.FindString(text[i:]), func(c rune) bool { return permits(parsed, c) }))
+			return fmt.Sprintf("%q", strings.TrimRightFunc(punctuation.FindString(text[i:]), isPermitted))
 		}
 	}
 	return ""
