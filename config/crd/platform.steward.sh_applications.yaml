@@ -1941,9 +1941,9 @@ spec:
                     - Rollback
                     type: string
                   timeout:
-                    description: timeout is the time without progress after which
-                      a rollout has failed. It starts after the migration. Default
-                      10m.
+                    description: |-
+                      timeout is the time without progress after which a rollout has failed. It starts after the migration, and after an old
+                      pod that has to end first. Default 10m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:

@@ -14,7 +14,8 @@ const (
 
 // Rollout says when a new revision has failed, and what happens then.
 type Rollout struct {
-	// timeout is the time without progress after which a rollout has failed. It starts after the migration. Default 10m.
+	// timeout is the time without progress after which a rollout has failed. It starts after the migration, and after an old
+	// pod that has to end first. Default 10m.
 	// +optional
 	Timeout Timeout `json:"timeout,omitempty"`
 	// onFailure is Wait or Rollback. Rollback returns to the revision that served last, if the new one never has. It does

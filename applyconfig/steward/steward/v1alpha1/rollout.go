@@ -11,7 +11,8 @@ import (
 //
 // Rollout says when a new revision has failed, and what happens then.
 type RolloutApplyConfiguration struct {
-	// timeout is the time without progress after which a rollout has failed. It starts after the migration. Default 10m.
+	// timeout is the time without progress after which a rollout has failed. It starts after the migration, and after an old
+	// pod that has to end first. Default 10m.
 	Timeout *stewardv1alpha1.Timeout `json:"timeout,omitempty"`
 	// onFailure is Wait or Rollback. Rollback returns to the revision that served last, if the new one never has. It does
 	// not suit a program that changes its data when it starts. Default Wait.
