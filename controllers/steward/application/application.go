@@ -95,6 +95,9 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 		return status.Findings{Err: errs}
 	}
 	errs = errors.Join(errs, guard.RewriteRestoredHosts(ctx, r.reader, w, app, snap))
+	if errors.Is(errs, guard.ErrUnreadCredentials) {
+		return status.Findings{Err: errs}
+	}
 
 	choice := rollout.Choose(app, snap)
 	children := Render(app, snap, choice, facts)

@@ -18,6 +18,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// ErrUnreadCredentials is the error of a failed read. It ends the reconcile, because the Secret would count as missing.
+var ErrUnreadCredentials = errors.New("read the credentials")
+
 // RewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services
 // there. Neither we nor the operators of databases and queues would write them again. No pod gets them in this
 // reconcile.
@@ -53,7 +56,7 @@ func rewriteHostsOnce(
 ) error {
 	source, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, service.ManagedSecret))
 	if err != nil {
-		return fmt.Errorf("read Secret %s: %w", service.ManagedSecret, err)
+		return fmt.Errorf("%w: Secret %s: %w", ErrUnreadCredentials, service.ManagedSecret, err)
 	}
 	inputs := fmt.Appendf(nil, "addresses of %s in %s %s", service.Host(), source.UID, source.ResourceVersion)
 	_, err = reader.Sources.Derive(inputs, func() (string, error) {
@@ -70,7 +73,7 @@ func rewriteHosts(
 ) error {
 	values, err := reader.Sources.Values(ctx, source)
 	if err != nil {
-		return fmt.Errorf("read Secret %s: %w", service.ManagedSecret, err)
+		return fmt.Errorf("%w: Secret %s: %w", ErrUnreadCredentials, service.ManagedSecret, err)
 	}
 	corrected := withNamespace(values, service.Host(), app.Namespace)
 	if len(corrected) == 0 {

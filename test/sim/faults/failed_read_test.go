@@ -1,0 +1,40 @@
+package faults
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+)
+
+// A new operator reads the credentials of each database again. One failure of that read says nothing about the Application.
+func TestOneFailedReadOfCredentialsWritesNothing(t *testing.T) {
+	const data = "Application platform/data"
+	var revision int64
+	hasFailed := false
+	restart := does(func(r *run) error {
+		revision = r.world.Revision
+		r.start()
+		r.operator.live.Send = func(ctx context.Context, request string, do func() error) error {
+			if !hasFailed && strings.HasSuffix(request, "get Secret platform/data-db-app") {
+				hasFailed = true
+				return apierrors.NewInternalError(errors.New("etcd has no leader"))
+			}
+			return r.operator.kubernetes(ctx, request, do)
+		}
+		return nil
+	})
+	isUnchanged := checks(func(r *run) error {
+		if !hasFailed || r.world.Revision != revision {
+			return fmt.Errorf("the read has failed: %t; changes since then: %d", hasFailed, r.world.Revision-revision)
+		}
+		return nil
+	})
+	playOnce(t,
+		apply(namespaces), application("data", "tier: development, database: {}"), passes(time.Minute), ready(data),
+		restart, passes(time.Minute), isUnchanged)
+}
