@@ -119,7 +119,9 @@ func migrations() []scenario {
 		}},
 		{name: "migration-removed", before: hanging, steps: steps{
 			patch(theShop, "spec: {migration: null}"), allRun("1"), succeeds, ready(theShop), absent(theMigration),
-		}, found: []string{"refused @ K8S patch ControllerRevision platform/shop.2 #1"}},
+		}, found: []string{
+			"refused @ K8S patch ControllerRevision platform/shop.2 #1", "422 @ K8S patch ControllerRevision platform/shop.2 #1",
+		}},
 		{name: "migration-suspended", before: hanging, steps: steps{
 			suspend, shows(thePods, "{.spec.replicas}", "0"), shows(theMailer, "{.spec.replicas}", "0"), shows(theDatabase, hibernated, "off"),
 			succeeds, isSuspended(theShop), shows(theDatabase, hibernated, "on"),

@@ -26,9 +26,10 @@ import (
 const maxRecordBytes = 1 << 20
 
 // ErrResultUnrecorded is the error of a write that has to succeed before any child changes: only the Job has that result.
-var ErrResultUnrecorded = errors.New("record the result of an earlier migration")
+var ErrResultUnrecorded = errors.New("record the result of an earlier migration, or delete its Job to go on without it")
 
-// Write writes the records before the children change. A refusal is a warning, and holds back nothing.
+// Write writes the records before the children change. A refusal is a warning, and holds back nothing, unless the record has
+// the result of an overtaken migration. A missing right never holds back a release.
 func Write(
 	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application,
 	snap *live.Snapshot, records []Record,
@@ -41,10 +42,10 @@ func Write(
 			err = patchRecord(ctx, w, app, snap.Children[rollout.RecordRef(app, record.Number)], record.Annotations())
 		}
 		switch {
+		case err != nil && records[i].Overtaken && !apierrors.IsForbidden(err):
+			errs = errors.Join(errs, fmt.Errorf("%w: %w", ErrResultUnrecorded, err))
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsRequestEntityTooLargeError(err):
 			warnNotRecorded(snap, "the API server refuses it: "+status.Shorten(err.Error()))
-		case err != nil && records[i].Overtaken:
-			errs = errors.Join(errs, fmt.Errorf("%w: %w", ErrResultUnrecorded, err))
 		case err != nil:
 			errs = errors.Join(errs, err)
 		}
