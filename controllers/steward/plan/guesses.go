@@ -2,9 +2,11 @@ package plan
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
@@ -24,6 +26,7 @@ const (
 	hasBackupStore guess = "the site backs up databases"
 	hasVolumeStore guess = "the site backs up volumes"
 	hasGateway     guess = "the site's routes use a Gateway, not an Ingress"
+	permitsKeys    guess = "the site uses Ingresses, and permits the route's annotations"
 	namesPeers     guess = "the site names the peers of isolated pods"
 	lacksPeers     guess = "the site still lacks peers of isolated pods"
 	probesNewHosts guess = "the site probes the new hostnames"
@@ -62,6 +65,9 @@ func (p *previewer) guesses(desired *v1alpha1.Application) (guesses []guess) {
 		if !p.hasDefaultRoute(kinds.HTTPRoute) {
 			guesses = append(guesses, hasGateway)
 		}
+		if len(desired.Spec.Route.Annotations) > 0 {
+			guesses = append(guesses, permitsKeys)
+		}
 	}
 	switch {
 	case desired.Spec.Network == nil:
@@ -73,14 +79,19 @@ func (p *previewer) guesses(desired *v1alpha1.Application) (guesses []guess) {
 	return guesses
 }
 
-// assumeRouteAndPeers takes from the status which kind of route the site chooses, and whether it lacks peers.
+// assumeRouteAndPeers takes from the status which kind of route the site chooses, and whether it lacks peers. It assumes
+// that the site permits the annotations of a route.
 func (p *previewer) assumeRouteAndPeers(app *v1alpha1.Application, snap *live.Snapshot) {
 	if p.siteKnown {
 		return
 	}
-	// A listener asks for the default Gateway, about which an Ingress says nothing.
-	if app.Spec.Route != nil && app.Spec.Route.Listener == "" && p.hasDefaultRoute(kinds.Ingress) {
-		assumeIngress(snap)
+	if route := app.Spec.Route; route != nil {
+		snap.Site.RouteAnnotationKeys = slices.Collect(maps.Keys(route.Annotations))
+		needsIngress := len(route.Annotations) > 0 && !p.hasDefaultRoute(kinds.HTTPRoute)
+		// A listener asks for the default Gateway, about which an Ingress says nothing.
+		if route.Listener == "" && (needsIngress || p.hasDefaultRoute(kinds.Ingress)) {
+			assumeIngress(snap)
+		}
 	}
 	if p.hasReason(v1alpha1.ConditionNetworkReady, v1alpha1.ReasonPeersUnknown) {
 		snap.Site.Peers = p.confirmedPeers()
@@ -96,6 +107,8 @@ func (p *previewer) assumeOpposite(snap *live.Snapshot) {
 		snap.Site.VolumeBackupSecret = ""
 	case hasGateway:
 		assumeIngress(snap)
+	case permitsKeys:
+		snap.Site.RouteAnnotationKeys = p.confirmedKeys()
 	case namesPeers:
 		snap.Site.Peers = p.confirmedPeers()
 	case lacksPeers:
@@ -118,6 +131,15 @@ func (p *previewer) hasDefaultRoute(kind *kinds.Kind) bool {
 	route := p.stored.Spec.Route
 	leavesItToSite := route != nil && route.Gateway == nil && route.IngressClass == ""
 	return leavesItToSite && slices.Contains(p.stored.Status.Children, kind.Named(p.stored.Name).String())
+}
+
+// confirmedKeys returns the annotations that the site must permit, because the stored route is ready with them.
+func (p *previewer) confirmedKeys() []string {
+	ready := meta.FindStatusCondition(p.stored.Status.Conditions, v1alpha1.ConditionRouteReady)
+	if p.stored.Spec.Route == nil || ready == nil || ready.Status != metav1.ConditionTrue || ready.ObservedGeneration != p.stored.Generation {
+		return nil
+	}
+	return slices.Collect(maps.Keys(p.stored.Spec.Route.Annotations))
 }
 
 // confirmedPeers returns the peers that the site must have named, because the stored Application is isolated and needs them.

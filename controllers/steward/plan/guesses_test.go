@@ -24,6 +24,9 @@ func TestGuesses(t *testing.T) {
 		volume     = "volume: {storage: 1Gi, paths: {a: /a}}"
 		backups    = ", if the site backs up databases"
 		gateway    = ", if the site's routes use a Gateway, not an Ingress"
+		annotated  = web + "route: {hostnames: [a.example.com], annotations: {login: staff}}"
+		permits    = ", if the site uses Ingresses, and permits the route's annotations"
+		hasIngress = "{children: [Ingress shop], conditions: [{type: RouteReady, status: 'True', observedGeneration: 1}]}"
 		peers      = ", if the site names the peers of isolated pods"
 		backsUp    = "conditions: [{type: BackupReady, status: 'True', reason: Ready}]"
 		lacksStore = "conditions: [{type: BackupReady, status: 'False', reason: NoBackupStore}]"
@@ -73,6 +76,22 @@ func TestGuesses(t *testing.T) {
 		"the spec names the kind of route": {
 			edit: web + "route: {hostnames: [a.example.com], gateway: {name: own}}",
 			want: rows{"HTTPRoute shop": "created"},
+		},
+		"a new route with annotations": {
+			edit: annotated,
+			want: rows{"Ingress shop": "created" + permits},
+		},
+		"the status shows that the key is permitted": {
+			stored: annotated, status: hasIngress, edit: "route: {annotations: {login: all}}",
+			want: rows{"Ingress shop": "changed"},
+		},
+		"another key": {
+			stored: annotated, status: hasIngress, edit: "route: {annotations: {allow: office}}",
+			want: rows{"Ingress shop": "changed" + permits},
+		},
+		"the status shows that annotations have no Ingress": {
+			stored: routed, status: "children: [HTTPRoute shop]", edit: "route: {annotations: {login: staff}}",
+			want: rows{"HTTPRoute shop": "stalled", "Ingress shop": ""},
 		},
 		"isolation": {
 			stored: web, edit: "network: {}",

@@ -98,7 +98,6 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 		return nil, err
 	}
 	p.assumeSite(ctx, snap)
-	p.assumeAnnotations(app, snap)
 	p.assumeMigration(ctx, snap)
 	p.assumeVolumeStore(ctx, app, snap)
 	p.assumeRouteAndPeers(app, snap)

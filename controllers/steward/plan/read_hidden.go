@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -60,15 +59,6 @@ func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
 	if !p.siteKnown && slices.Contains(p.stored.Status.Children, monitoring.ProbeRef(p.stored).String()) {
 		snap.Site.Prober = site.AssumedProber()
 	}
-}
-
-// assumeAnnotations assumes that a site whose flags are hidden has Ingresses, and permits the annotations of a route.
-func (p *previewer) assumeAnnotations(app *v1alpha1.Application, snap *live.Snapshot) {
-	if p.siteKnown || app.Spec.Route == nil || len(app.Spec.Route.Annotations) == 0 {
-		return
-	}
-	assumeIngress(snap)
-	snap.Site.RouteAnnotationKeys = slices.Collect(maps.Keys(app.Spec.Route.Annotations))
 }
 
 // assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
