@@ -154,6 +154,7 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	if warning := SinglePodWarning(app, p, snap.Revisions.History.Find(choice.RollbackTo)); warning != "" && choice.IsRolledBack() {
 		return []string{warning}
 	}
+	overruled := overruledWarning(app, snap, p)
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Scaling != nil && existing.Autoscaler != "":
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
@@ -161,8 +162,8 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	case p.Scaling != nil && ptr.Deref(p.Workload.Replicas, 1) == 0:
 		return []string{fmt.Sprintf("spec.%s.replicas: 0 has no effect beside spec.%s: remove that to stop the pods",
 			p.Field, scalingField(p))}
-	case overruledWarning(app, snap, p) != "":
-		return []string{overruledWarning(app, snap, p)}
+	case overruled != "":
+		return []string{overruled}
 	case !HasOwnAutoscaler(app, snap, choice, p), !existing.IsScaledToZero(), !existing.ScaledByOthers():
 		return nil
 	case p.IsWorkload():

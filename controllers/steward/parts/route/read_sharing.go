@@ -56,7 +56,7 @@ func readSharing(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 // serves reports whether the route of another Application has a prefix, and has been ready for long enough.
 func serves(other *v1alpha1.Application, prefix string, routes []client.Object, snap *live.Snapshot) bool {
 	return slices.ContainsFunc(routes, func(r client.Object) bool {
-		hasPath := r.GetName() == other.Name && hasPrefix(route.PathsOf(r), prefix)
+		hasPath := r.GetName() == other.Name && hasSamePrefix(route.PathsOf(r), prefix)
 		return hasPath && hasBeenReady(other, r.GetCreationTimestamp().Time, snap.Now)
 	})
 }

@@ -26,7 +26,7 @@ func pathsNow(
 ) (paths []route.Path, waits []string) {
 	paths, waits = traffic.Paths(app, snap, choice, running)
 	for _, h := range facts.Handovers {
-		if !hasPrefix(paths, h.Prefix) && slices.Contains(traffic.Backends(app, snap), h.Service) {
+		if !hasSamePrefix(paths, h.Prefix) && slices.Contains(traffic.Backends(app, snap), h.Service) {
 			paths = append(paths, h.Path)
 			waits = append(waits, fmt.Sprintf("%s stays on %s:%d until Application %s serves it", h.Prefix, h.Service, h.Port, h.Successor))
 		}
@@ -74,6 +74,7 @@ func maySucceed(app, other *v1alpha1.Application, prefix string) bool {
 	return other.Name != app.Name && !other.Spec.Suspended && other.DeletionTimestamp == nil && claims(other, prefix)
 }
 
-func hasPrefix(paths []route.Path, prefix string) bool {
+// hasSamePrefix reports whether one of the paths has a prefix, with or without a final slash.
+func hasSamePrefix(paths []route.Path, prefix string) bool {
 	return slices.ContainsFunc(paths, func(path route.Path) bool { return route.SamePrefix(path.Prefix, prefix) })
 }

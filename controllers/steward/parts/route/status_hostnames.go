@@ -70,7 +70,7 @@ func hostnameWarning(
 // rivalOf says whose another route is. It returns "" for the route of this Application, for routes that its team has
 // written, and for an Application of the namespace that has only other paths.
 func rivalOf(app *v1alpha1.Application, ours, other client.Object) string {
-	isOurPath := func(path route.Path) bool { return hasPrefix(route.PathsOf(ours), path.Prefix) }
+	isOurPath := func(path route.Path) bool { return hasSamePrefix(route.PathsOf(ours), path.Prefix) }
 	switch {
 	case other.GetNamespace() != app.Namespace:
 		return "another namespace"
