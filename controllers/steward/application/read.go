@@ -57,6 +57,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		return nil, nil, err
 	}
 	choice := rollout.Choose(app, snap)
+	if err = process.ReadLastPods(ctx, reader, app, snap, choice); err != nil {
+		return nil, nil, err
+	}
 	if err = cutover.Read(ctx, reader, app, snap, choice, &facts.Cutover); err != nil {
 		return nil, nil, err
 	}

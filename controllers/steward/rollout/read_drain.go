@@ -18,7 +18,7 @@ func ReadDrains(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 		if d == nil || d.Generation == 1 || !pods.AwaitsOldPods(d) {
 			continue
 		}
-		if err := readDrain(ctx, reader, app, snap, ref); err != nil {
+		if err := ReadDrain(ctx, reader, app, snap, ref); err != nil {
 			return err
 		}
 	}
@@ -38,14 +38,15 @@ func (choice *Choice) readRemovedDrains(
 		if snap.PodsOf(app, ref).Deployment != nil || !slices.Contains(alone, ref.Name) || ref.Name == app.Name {
 			continue
 		}
-		if err := readDrain(ctx, reader, app, snap, ref); err != nil {
+		if err := ReadDrain(ctx, reader, app, snap, ref); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func readDrain(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) error {
+// ReadDrain notes the pod of a Deployment whose grace period ends last. It lists the pods.
+func ReadDrain(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) error {
 	label := app.Name
 	if ref.Name != app.Name {
 		label = spec.ProcessLabel(app, ref.Name)

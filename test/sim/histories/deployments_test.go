@@ -88,6 +88,9 @@ func (d *deployment) active() (sets []*replicaSet, total int32) {
 func (d *deployment) resize(s *replicaSet, replicas int32) {
 	s.replicas = replicas
 	s.sizedFor = d.replicas()
+	for _, p := range s.pods {
+		p.stopped = p.stopped || replicas == 0
+	}
 }
 
 // syncDeployment takes one step, as Kubernetes does: a new number of pods goes first, to the sets that have pods.
@@ -163,9 +166,6 @@ func (d *deployment) stopOld() bool {
 		if s != d.current {
 			d.resize(s, 0)
 			stopped = stopped && len(s.pods) == 0
-			for _, p := range s.pods {
-				p.replaced = true
-			}
 		}
 	}
 	return stopped

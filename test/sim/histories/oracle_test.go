@@ -23,7 +23,7 @@ import (
 // oracle checks the invariants. The name of a rule begins with the number of its invariant:
 //
 //  1. The operator deletes or empties nothing that a pod uses, or a template that can still start pods.
-//  2. A revision that ran alone never has two pods, and its pod does not start beside the pod that a release is ending.
+//  2. A revision that ran alone never has two pods, and its pod does not start beside the pod that a release or a stop is ending.
 //  3. No pod gets an image before its migration has succeeded on this data. Migrations neither overlap nor repeat unasked.
 //  4. Data keeps its key, a database is not empty in place of data or a restore, and an archive has one writer.
 //     A restore never overwrites files, no pod starts on a volume before its restore has ended, and a repository has one claim.
@@ -162,13 +162,13 @@ func (o *oracle) podStarts(p *pod) {
 	o.checkFiles(p)
 }
 
-// checkStartsAlone checks that a Deployment with the strategy Recreate starts no pod beside a pod that it has replaced.
+// checkStartsAlone checks that a Deployment with the strategy Recreate starts no pod beside a pod that it has stopped.
 func (o *oracle) checkStartsAlone(p *pod) {
 	if p.set == nil || p.owner.Name == "shop-cache" {
 		return
 	}
 	d := o.deployment(p.owner.Name)
-	if d != nil && d.recreates() && slices.ContainsFunc(p.set.pods, func(other *pod) bool { return other.replaced && other.runs() }) {
+	if d != nil && d.recreates() && slices.ContainsFunc(p.set.pods, func(other *pod) bool { return other.stopped && other.runs() }) {
 		o.breaks("2 starts beside a pod that is ending", "%s starts with %s", p.id.Name, p.image())
 	}
 }

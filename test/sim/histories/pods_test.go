@@ -140,8 +140,8 @@ type pod struct {
 	// set is nil for a pod of a Job.
 	set     *replicaSet
 	sidecar bool
-	// replaced is true if it ends because its Deployment has got another template.
-	replaced bool
+	// stopped is true if it ends because its ReplicaSet was scaled to zero, by a new template or by a suspension.
+	stopped bool
 	// created is always set, started once its container runs, and deleted once it terminates.
 	created, started, deleted time.Time
 	// env has the values that its container has started with.

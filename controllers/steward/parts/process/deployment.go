@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
@@ -74,6 +75,9 @@ func renderDeployment(
 	deployment := runningChild(app, snap, choice, p, object)
 	deployment.Cause = cmp.Or(releaseCause(app, snap, choice, p, template), restartCause(app, snap, p, template))
 	deployment.Stopped = size.Replicas == 0
+	if !deployment.Stopped {
+		deployment.SkipApply = cmp.Or(deployment.SkipApply, waitForLastPod(existing, p))
+	}
 	deployment.Warnings = slices.Concat(deployment.Warnings, scalingWarnings(app, snap, choice, p), measuringWarnings(app, snap, p))
 	return slices.Concat(
 		[]child.Child{deployment},
@@ -104,6 +108,17 @@ func startAfterOldPods(existing *appsv1.Deployment, choice *rollout.Choice, temp
 	if mark != "" {
 		template.WithAnnotations(map[string]string{annotationAfterDrain: mark})
 	}
+}
+
+// waitForLastPod returns a problem while a stopped or deleted Deployment has a pod that is ending, or nil. Kubernetes would
+// start the next pod beside it.
+func waitForLastPod(existing live.Pods, p spec.Process) *status.Error {
+	if existing.Draining == "" || existing.Deployment != nil && !existing.IsScaledToZero() {
+		return nil
+	}
+	problem := spec.Progressing("pod %s to end, before %s starts another", existing.Draining, p.Ref)
+	problem.After = live.PollInterval
+	return problem
 }
 
 // WantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.

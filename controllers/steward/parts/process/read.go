@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -44,6 +45,22 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		return err
 	}
 	return readScaledObjects(ctx, reader, app, snap)
+}
+
+// ReadLastPods notes the pod that is ending in each stopped Deployment that starts again with the strategy Recreate.
+func ReadLastPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) error {
+	for _, p := range choice.RunningProcesses(app, snap) {
+		if !snap.PodsOf(app, p.Ref).IsScaledToZero() || isAutoscaled(app, snap, choice, p) {
+			continue
+		}
+		if size := currentSize(app, snap, choice, p); !size.Recreate || size.Replicas == 0 {
+			continue
+		}
+		if err := rollout.ReadDrain(ctx, reader, app, snap, p.Ref); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // readRuns adds the state of each CronJob's current run to the snapshot. It sends requests only during a run.

@@ -135,9 +135,6 @@ func heldChild(
 		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
 	case choice.AwaitsMigrationOfNewData(app, snap): // neither new credentials nor the end of a stop may start pods
 		c.SkipApply = cmp.Or(guard.MissingData(app, snap), choice.Held)
-	case existing.Deployment == nil && existing.Draining != "":
-		c.SkipApply = spec.Progressing("pod %s to end, because %s never has two pods", existing.Draining, p.Ref)
-		c.SkipApply.After = live.PollInterval
 	case choice.IsRolledBack() && existing.CronJob != nil && guard.MissingData(app, snap) == nil:
 		// It leaves the bad revision even if it lacks a value.
 	case p.Kind == kinds.Deployment || !p.Earlier.IsLive:
