@@ -55,7 +55,7 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 		existing.EarlierSecretsHash = secretsSum
 		snap.SetPods(app, ref, existing)
 	}
-	return choice.readRemovedDrains(ctx, reader, app, snap)
+	return nil
 }
 
 // readContent reads the record of the revision that may run in place of the wanted one. An unreadable record counts as

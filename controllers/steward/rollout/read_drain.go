@@ -2,7 +2,6 @@ package rollout
 
 import (
 	"context"
-	"slices"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
@@ -16,26 +15,6 @@ func ReadDrains(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 	for _, ref := range snap.ExistingProcesses(app) {
 		d := snap.PodsOf(app, ref).Deployment
 		if d == nil || d.Generation == 1 || !pods.AwaitsOldPods(d) {
-			continue
-		}
-		if err := ReadDrain(ctx, reader, app, snap, ref); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// readRemovedDrains notes the last pod of each removed worker that a rollback brings back, and that has to run alone.
-// Kubernetes does not wait for the pods of a deleted Deployment.
-func (choice *Choice) readRemovedDrains(
-	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
-) error {
-	if !choice.IsRolledBack() {
-		return nil
-	}
-	alone := snap.Revisions.History.Find(choice.RollbackTo).Alone
-	for _, ref := range snap.Revisions.Processes() {
-		if snap.PodsOf(app, ref).Deployment != nil || !slices.Contains(alone, ref.Name) || ref.Name == app.Name {
 			continue
 		}
 		if err := ReadDrain(ctx, reader, app, snap, ref); err != nil {

@@ -1,6 +1,7 @@
 package histories
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -78,9 +79,12 @@ func TestReturnDuringADrainStartsNoSecondPod(t *testing.T) {
 		release string
 		back    step
 	}{
-		"a rollback":          {withImage("2"), do("rollback", "1")},
-		"a reverted manifest": {withImage("2"), do("revert", "1")},
-		"a removed worker":    {"workers: null", do("rollback", "1")},
+		"a rollback":                    {withImage("2"), do("rollback", "1")},
+		"a reverted manifest":           {withImage("2"), do("revert", "1")},
+		"a rollback of a removal":       {"workers: null", do("rollback", "1")},
+		"a reverted removal":            {"workers: null", do("revert", "1")},
+		"the end of a suspension":       {"suspended: true", do("revert", "1")},
+		"a worker that had no replicas": {strings.Replace(patientWorker, "mail", "mail, replicas: 0", 1), do("revert", "1")},
 	} {
 		t.Run(name, func(t *testing.T) {
 			tell(t, func(s story) {

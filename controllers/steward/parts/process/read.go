@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -47,10 +48,11 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return readScaledObjects(ctx, reader, app, snap)
 }
 
-// ReadLastPods notes the pod that is ending in each stopped Deployment that starts again with the strategy Recreate.
+// ReadLastPods notes the pod that is ending in each stopped or removed Deployment that starts again with the strategy Recreate.
 func ReadLastPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) error {
 	for _, p := range choice.RunningProcesses(app, snap) {
-		if !snap.PodsOf(app, p.Ref).IsScaledToZero() || isAutoscaled(app, snap, choice, p) {
+		isStopped := snap.PodsOf(app, p.Ref).IsScaledToZero() && !isAutoscaled(app, snap, choice, p)
+		if !isStopped && !wasRemoved(app, snap, choice, p) {
 			continue
 		}
 		if size := currentSize(app, snap, choice, p); !size.Recreate || size.Replicas == 0 {
@@ -61,6 +63,16 @@ func ReadLastPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 		}
 	}
 	return nil
+}
+
+// wasRemoved reports whether a worker has no Deployment, and ran alone in an earlier revision.
+func wasRemoved(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
+	if p.Kind != kinds.Deployment || p.IsWorkload() || snap.PodsOf(app, p.Ref).Deployment != nil {
+		return false
+	}
+	return slices.ContainsFunc(snap.Revisions.History, func(record revision.Record) bool {
+		return record.Number != choice.Wanted.Number && slices.Contains(record.Alone, p.Name)
+	})
 }
 
 // readRuns adds the state of each CronJob's current run to the snapshot. It sends requests only during a run.
