@@ -26,8 +26,17 @@ spec:
       containers:
         - name: s3
           image: terdut-e2e.local/seaweedfs:1
-          # Each bucket takes up to 7 volumes, which start empty. There must be enough for the buckets of all parts.
-          args: [server, -s3, -dir=/tmp, -ip=127.0.0.1, -ip.bind=0.0.0.0, -master.telemetry=false, -master.volumeSizeLimitMB=256, -volume.max=256]
+          args:
+            - server
+            - -s3
+            - -dir=/tmp
+            - -ip=127.0.0.1
+            - -ip.bind=0.0.0.0
+            - -master.telemetry=false
+            - -master.peers=none # else 4.12 to 4.20 reconnect to their own master in a loop, which takes a whole core
+            # Each bucket takes up to 7 volumes, which start empty. There must be enough for the buckets of all parts.
+            - -master.volumeSizeLimitMB=256
+            - -volume.max=256
           env:
             - {name: AWS_ACCESS_KEY_ID, value: test}
             - {name: AWS_SECRET_ACCESS_KEY, value: only-for-this-test}
