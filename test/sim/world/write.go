@@ -11,6 +11,7 @@ import (
 	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -148,7 +149,10 @@ func (w *write) remove(o *client.DeleteOptions) error {
 	case len(next.GetFinalizers()) == 0 && w.Kind != "Namespace": // that one goes when it is empty
 		w.put(w.id, nil)
 	case live.GetDeletionTimestamp() == nil:
-		grace, _, _ := unstructured.NestedInt64(live.Object, "spec", "terminationGracePeriodSeconds") // of a pod
+		grace, isSet, _ := unstructured.NestedInt64(live.Object, "spec", "terminationGracePeriodSeconds")
+		if !isSet && live.GetKind() == "Pod" {
+			grace = corev1.DefaultTerminationGracePeriodSeconds
+		}
 		next.SetDeletionTimestamp(new(metav1.NewTime(time.Now().Add(time.Duration(grace) * time.Second))))
 		if live.GetGeneration() > 0 {
 			next.SetGeneration(live.GetGeneration() + 1)
