@@ -163,6 +163,9 @@ func isExpectedWait(app *v1alpha1.Application, snap *live.Snapshot, rep *report.
 	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
 		return problem.Reason == v1alpha1.ReasonProgressing
 	}
+	if known && problem.Reason == v1alpha1.ReasonProgressing && !app.Spec.Suspended {
+		return false // such as a switch of databases, which goes on without pods
+	}
 	processes := []string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}
 	return known && rep.IsSuspended(app, snap) && problem.Unwrap() == nil && !problem.Stalled &&
 		slices.Contains(processes, problem.Condition)
