@@ -194,7 +194,7 @@ var sharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before := e.ObjectOld.(*v1alpha1.Application)
 	after := e.ObjectNew.(*v1alpha1.Application)
 	return before.Generation != after.Generation || slices.ContainsFunc(spec.DataServices(after), func(s spec.DataService) bool {
-		return s.Managed && spec.IsObservedReady(before, s) != spec.IsObservedReady(after, s)
+		return s.Managed && spec.IsObservedReady(before, s.Condition) != spec.IsObservedReady(after, s.Condition)
 	})
 }}
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
@@ -135,8 +134,7 @@ func (p *previewer) hasDefaultRoute(kind *kinds.Kind) bool {
 
 // confirmedKeys returns the annotations that the site must permit, because the stored route is ready with them.
 func (p *previewer) confirmedKeys() []string {
-	ready := meta.FindStatusCondition(p.stored.Status.Conditions, v1alpha1.ConditionRouteReady)
-	if p.stored.Spec.Route == nil || ready == nil || ready.Status != metav1.ConditionTrue || ready.ObservedGeneration != p.stored.Generation {
+	if p.stored.Spec.Route == nil || !spec.IsObservedReady(p.stored, v1alpha1.ConditionRouteReady) {
 		return nil
 	}
 	return slices.Collect(maps.Keys(p.stored.Spec.Route.Annotations))

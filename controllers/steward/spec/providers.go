@@ -74,8 +74,8 @@ func (p Process) Secrets() sets.Set[string] {
 	return names
 }
 
-// IsObservedReady reports whether the status of an Application says that a service is ready with the present spec.
-func IsObservedReady(app *v1alpha1.Application, s DataService) bool {
-	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
+// IsObservedReady reports whether the status of an Application says that a condition is True for the present spec.
+func IsObservedReady(app *v1alpha1.Application, condition string) bool {
+	c := meta.FindStatusCondition(app.Status.Conditions, condition)
 	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation
 }

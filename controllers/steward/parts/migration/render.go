@@ -110,7 +110,7 @@ func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, service := range spec.DataServices(app) {
 		isReported := service.Managed || meta.FindStatusCondition(app.Status.Conditions, service.Condition) != nil
-		if isReported && !spec.IsObservedReady(app, service) {
+		if isReported && !spec.IsObservedReady(app, service.Condition) {
 			return spec.Progressing("the %s to be ready", service.Block)
 		}
 	}
@@ -128,7 +128,8 @@ func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 func awaitProviders(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, provider := range snap.Providers {
 		for _, service := range spec.DataServices(provider) {
-			if service.Managed && spec.MigrationSecrets(app).Has(service.Secret) && !spec.IsObservedReady(provider, service) {
+			isUsed := service.Managed && spec.MigrationSecrets(app).Has(service.Secret)
+			if isUsed && !spec.IsObservedReady(provider, service.Condition) {
 				return spec.Progressing("the %s of Application %s to be ready: see its condition %s",
 					service.Block, provider.Name, service.Condition)
 			}
