@@ -97,7 +97,7 @@ func instancesStatus(
 		shortage.State += fmt.Sprintf(" (a change of primary waits for the bucket of ObjectStore %s, "+
 			"so check that it answers if this lasts)", store)
 	}
-	if lacksNode(cause) && cluster.Spec.NeedsOwnNodes() {
+	if isBlockedByAntiAffinity(cause) && cluster.Spec.NeedsOwnNodes() {
 		shortage.Cause.Message = "each needs a node of its own: uncordon or add one, " +
 			"or set spec.database.antiAffinity to Preferred; " + cause.Message
 	}
@@ -113,10 +113,10 @@ func instancesStatus(
 	return message, nil
 }
 
-// lacksNode reports whether the scheduler finds no node for a pod, and does not merely wait for its claim. cause may be nil.
-func lacksNode(cause *status.Error) bool {
-	return cause != nil && cause.Reason == pods.Unschedulable &&
-		!strings.Contains(strings.ToLower(cause.Message), "persistentvolumeclaim")
+// isBlockedByAntiAffinity reports whether a node would take a pod but for its anti-affinity. The scheduler checks that rule
+// last, and names only the first that each node fails. cause may be nil.
+func isBlockedByAntiAffinity(cause *status.Error) bool {
+	return cause != nil && cause.Reason == pods.Unschedulable && strings.Contains(cause.Message, "anti-affinity")
 }
 
 // fullDiskStatus reports a Cluster with a full disk as down, or as degraded if its other instances accept writes.

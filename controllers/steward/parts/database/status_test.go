@@ -7,9 +7,11 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
@@ -20,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 )
 
 // TestInstances has a Cluster of three instances whose condition Ready is False.
@@ -110,5 +113,29 @@ func TestMissingStandbyIsNamed(t *testing.T) {
 		_, warning, _ := strings.Cut(message, "; warning: ")
 		f.Expect(warning).To(ContainSubstring(wayOut), settings)
 		f.Expect(warning == "").To(Equal(wayOut == ""), settings)
+	}
+}
+
+// The messages are those of the scheduler.
+func TestPreferredIsAdvisedOnlyWhereItHelps(t *testing.T) {
+	for reasons, helps := range map[string]bool{
+		"1 node(s) were unschedulable, 2 node(s) didn't match pod anti-affinity rules":          true,
+		"1 Insufficient cpu, 2 node(s) didn't satisfy existing pods anti-affinity rules":        true,
+		"1 node(s) were unschedulable, 2 node(s) didn't match PersistentVolume's node affinity": false,
+		"pod has unbound immediate PersistentVolumeClaims":                                      false,
+		"3 Insufficient cpu": false,
+	} {
+		f := stewardtest.New(t, "database: {}")
+		cluster := stewardtest.Parse[cnpg.Cluster](t, "{spec: {instances: 3}, status: {conditions: [{type: Ready}]}}")
+		cluster.Spec.Affinity.Type = cnpg.Required
+		standby := &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: f.App.Namespace, Name: "shop-db-3", Labels: spec.DatabasePods(f.App)},
+			Status:     workload.Unschedulable("0/3 nodes are available: " + reasons),
+		}
+		reader := &live.Reader{API: fake.NewClientBuilder().WithObjects(standby).Build()}
+
+		_, err := database.InstancesStatus(t.Context(), reader, f.App, f.Snap, &report.Report{}, cluster, "")
+		f.Expect(err).To(MatchError(ContainSubstring(reasons)))
+		f.Expect(strings.Contains(err.Error(), "set spec.database.antiAffinity to Preferred")).To(Equal(helps), reasons)
 	}
 }
