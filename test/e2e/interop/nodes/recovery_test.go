@@ -45,6 +45,18 @@ var _ = Describe("Recovery", Ordered, ContinueOnFailure, func() {
 	logs := &writerLogs{apps: []application{restoredByVelero}}
 	var teams []*team
 
+	// Each Application starts while the case before it plays, to save time. The nodes have no room for all at once.
+	deployed := 0
+	deployNext := func(ctx context.Context) {
+		if deployed == len(teams) {
+			return
+		}
+		next := teams[deployed]
+		deployed++
+		next.createNamespace(ctx)
+		next.deploy(ctx)
+	}
+
 	BeforeAll(func(ctx SpecContext) {
 		startClusterWithBackups(ctx)
 		DeferCleanup(repeat(time.Second, logs.open))
@@ -53,11 +65,7 @@ var _ = Describe("Recovery", Ordered, ContinueOnFailure, func() {
 		if slices.ContainsFunc(teams, func(t *team) bool { return t.app == withoutSlots }) {
 			cluster.Load(ctx, cluster.CondaPostgresImage(18))
 		}
-		// All databases start at once, to save time.
-		for _, t := range slices.Backward(teams) {
-			t.createNamespace(ctx)
-			t.deploy(ctx)
-		}
+		deployNext(ctx)
 	})
 
 	for _, c := range recoveryCases {
@@ -68,6 +76,7 @@ var _ = Describe("Recovery", Ordered, ContinueOnFailure, func() {
 		}
 		It(c.app.namespace(), c.labels(), func(ctx SpecContext) {
 			DeferCleanup(func(ctx SpecContext) { t.app.discard(ctx) })
+			deployNext(ctx)
 			t.startWriting(ctx)
 			c.play(ctx, t)
 		})
