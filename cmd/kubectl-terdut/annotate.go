@@ -2,14 +2,12 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
@@ -29,7 +27,7 @@ func (p *plugin) pause() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r, err := annotate(cmd.Context(), c, o, "paused", new("true"))
+			r, err := resource.Annotate(cmd.Context(), c, o, "paused", new("true"))
 			if err != nil {
 				return err
 			}
@@ -55,7 +53,7 @@ func (p *plugin) resume() *cobra.Command {
 			if before, unread := resource.Get(cmd.Context(), c, o); unread == nil && !resource.IsPaused(before.Object) {
 				message = "was not paused"
 			}
-			r, err := annotate(cmd.Context(), c, o, "paused", nil)
+			r, err := resource.Annotate(cmd.Context(), c, o, "paused", nil)
 			if err != nil {
 				return err
 			}
@@ -162,31 +160,13 @@ func (p *plugin) identify(args []string) (client.Client, *unstructured.Unstructu
 func (p *plugin) request(
 	ctx context.Context, c client.Client, o *unstructured.Unstructured, request resource.Request, patience *waitFlags,
 ) (*resource.Resource, error) {
-	r, err := annotate(ctx, c, o, string(request), new(time.Now().UTC().Format(time.RFC3339Nano)))
+	r, err := resource.Annotate(ctx, c, o, string(request), new(time.Now().UTC().Format(time.RFC3339Nano)))
 	if err != nil || !patience.wait {
 		return r, err
 	}
 	waiter, erase := p.waiter(c, patience.timeout)
 	defer erase()
 	return waiter.UntilHandled(ctx, r, request)
-}
-
-// annotate sets an annotation in the group of a resource, or removes it for nil. It returns the resource afterwards.
-func annotate(ctx context.Context, c client.Client, o *unstructured.Unstructured, name string, value *string) (*resource.Resource, error) {
-	var patch struct {
-		Metadata struct {
-			Annotations map[string]*string `json:"annotations"`
-		} `json:"metadata"`
-	}
-	patch.Metadata.Annotations = map[string]*string{o.GroupVersionKind().Group + "/" + name: value}
-	raw, err := json.Marshal(patch)
-	if err != nil {
-		return nil, err
-	}
-	if err = c.Patch(ctx, o, client.RawPatch(types.MergePatchType, raw)); err != nil {
-		return nil, err
-	}
-	return resource.New(o), nil
 }
 
 // tell prints a sentence about a resource, or for programs the resource as status has it.

@@ -57,11 +57,11 @@ func completeKubeconfig[T any](p *plugin, section func(*clientcmdapi.Config) map
 // completeRevision proposes the revisions that a rollback can return to, each with its image.
 func (p *plugin) completeRevision(cmd *cobra.Command, args []string, _ string) (out []string, _ cobra.ShellCompDirective) {
 	p.overrides.Timeout = typing
-	_, app, history, err := p.readRevisions(cmd.Context(), args)
+	_, found, err := p.readRevisions(cmd.Context(), args)
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	for _, row := range historyRows(app, history) {
+	for _, row := range found.Rows() {
 		if row.Served != nil && !row.Wanted {
 			out = append(out, cobra.CompletionWithDesc(strconv.FormatInt(row.Number, 10), row.Image))
 		}

@@ -1,4 +1,4 @@
-package main
+package revisions
 
 import (
 	"strings"
@@ -8,6 +8,7 @@ import (
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
@@ -21,13 +22,14 @@ workers: [{name: mail, replicas: 5}, {name: clock}]`)
 		{Key: revision.Key{Number: 1}, Facts: revision.Facts{Turn: 1, Alone: []string{"shop-mail", "shop-clock"}}},
 		{Key: revision.Key{Number: 2}, Facts: revision.Facts{Image: "shop:\x1b[2J", RolledOut: true}},
 	}
-	deployment := appsv1ac.DeploymentSpec()
+	deployment := stewardtest.Parse[appsv1ac.DeploymentSpecApplyConfiguration](t, deploymentSpec("own"))
 	read := []revision.Value{{Kind: "Secret", Name: "shop"}, {Kind: "ConfigMap", Name: "earlier-settings"}}
 	target := []revision.Process{
 		{Name: "shop", Deployment: deployment, Hashed: read},
 		{Name: "shop-mail", Deployment: deployment, Hashed: read},
 	}
-	f.Expect(rollbackEffects(f.App, history, 1, target)).To(HaveExactElements(
+	r := &Revisions{app: f.App, history: history, processes: map[int64][]revision.Process{1: target, 2: target}}
+	f.Expect(r.effects(1)).To(HaveExactElements(
 		HaveSuffix("--to 2 returns to it."),
 		HavePrefix("Deployment shop-mail is limited to 1 pod instead of 5"),
 		Equal("Deployment shop-clock does not run: revision 1 did not have it."),
@@ -35,9 +37,8 @@ workers: [{name: mail, replicas: 5}, {name: clock}]`)
 	))
 
 	out := &strings.Builder{}
-	p := &plugin{out: out}
-	p.describeRollback(f.App, history, 2, target, false)
-	p.showHistory(historyRows(f.App, history), f.Snap.Now)
+	terminal.New(out).Say("%s", r.Describe(Rollback{To: 2}))
+	out.WriteString(Table(r.Rows(), f.Snap.Now))
 	f.Expect(out.String()).To(MatchRegexp(`2 +shop:\\u001b\[2J .* never fully`))
 	f.Expect(out.String()).NotTo(ContainSubstring("\x1b"))
 }

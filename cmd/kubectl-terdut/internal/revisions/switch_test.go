@@ -1,22 +1,30 @@
-package main
+package revisions
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
+// deploymentSpec returns the spec of a Deployment whose pods read their database from a Secret.
+func deploymentSpec(secret string) string {
+	return fmt.Sprintf("{template: {metadata: {labels: {a: b}}, spec: {containers: [{name: shop, "+
+		"env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: %s, key: uri}}}]}]}}}", secret)
+}
+
+// firstRevisionOn returns the processes of a revision 1 whose workload reads its database from a Secret.
+func firstRevisionOn(t *testing.T, secret string) map[int64][]revision.Process {
+	workload := stewardtest.Parse[revision.Process](t, "{name: shop, deployment: "+deploymentSpec(secret)+"}")
+	return map[int64][]revision.Process{1: {*workload}}
+}
+
 func TestRollbackToAnotherDatabase(t *testing.T) {
-	template := func(secret string) string {
-		return fmt.Sprintf("{template: {metadata: {labels: {a: b}}, spec: {containers: [{name: shop, "+
-			"env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: %s, key: uri}}}]}]}}}", secret)
-	}
 	const hibernated = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, " +
 		"metadata: {namespace: prod, name: %s-db, annotations: {cnpg.io/hibernation: 'on'}}}"
 	for name, c := range map[string]struct {
@@ -38,21 +46,19 @@ func TestRollbackToAnotherDatabase(t *testing.T) {
 			cluster := clustertest.New(t)
 			cluster.Put(
 				fmt.Sprintf(hibernated, "shop"), fmt.Sprintf(hibernated, "copy"),
-				"{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: prod, name: shop}, spec: "+template(c.pods)+"}",
-				"{apiVersion: apps/v1, kind: ControllerRevision, metadata: {namespace: prod, name: shop.1, "+
-					"labels: {platform.steward.sh/application: shop}}, data: {processes: [{name: shop, deployment: "+template(c.target)+"}]}}",
+				"{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: prod, name: shop}, spec: "+deploymentSpec(c.pods)+"}",
 			)
-			out := &strings.Builder{}
-			_, err := (&plugin{errOut: out}).checkSwitch(t.Context(), cluster, f.App, 1, c.chosen)
+			r := &Revisions{app: f.App, processes: firstRevisionOn(t, c.target)}
+			rollback, err := r.planSwitch(t.Context(), cluster, 1, c.chosen)
 			if c.refusal != "" {
 				f.Expect(err).To(MatchError(HaveSuffix(c.refusal)))
 			} else {
 				f.Expect(err).NotTo(HaveOccurred())
 			}
 			if c.says != "" {
-				f.Expect(out.String()).To(ContainSubstring(c.says))
+				f.Expect(rollback.Warning + rollback.Switch).To(ContainSubstring(c.says))
 			} else {
-				f.Expect(out.String()).To(BeEmpty())
+				f.Expect(rollback.Warning + rollback.Switch).To(BeEmpty())
 			}
 		})
 	}

@@ -1,7 +1,6 @@
-package main
+package revisions
 
 import (
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -14,12 +13,10 @@ import (
 func TestHistoryNamesDatabasesAfterASwitch(t *testing.T) {
 	f := stewardtest.New(t, "{workload: {image: 'shop:1'}, database: {}}")
 	f.App.Status.Revision = &steward.RevisionStatus{Wanted: 2}
+	history := revision.History{{Key: revision.Key{Number: 1}, Facts: revision.Facts{Image: "shop:1"}}}
 	show := func() string {
-		rows := historyRows(f.App, revision.History{{Key: revision.Key{Number: 1}, Facts: revision.Facts{Image: "shop:1"}}})
-		nameDatabases(f.App, rows, map[int64]string{1: "shop-db-app"})
-		out := &strings.Builder{}
-		(&plugin{out: out}).showHistory(rows, f.Snap.Now)
-		return out.String()
+		r := &Revisions{app: f.App, history: history, processes: firstRevisionOn(t, "shop-db-app")}
+		return Table(r.Rows(), f.Snap.Now)
 	}
 	f.Expect(show()).NotTo(ContainSubstring("DATABASE"))
 	f.Edit("database: {secretRef: {name: copy-db-app}}")

@@ -1,0 +1,124 @@
+package revisions
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// Row is a line of the history.
+type Row struct {
+	Number int64  `json:"revision"`
+	Image  string `json:"image"`
+	// Created is nil for a revision that is not recorded yet, and Served for one that has never served.
+	Created *time.Time `json:"created,omitempty"`
+	Served  *time.Time `json:"served,omitempty"`
+	// Migration is Succeeded, Failed, Retried or "".
+	Migration string `json:"migration,omitempty"`
+	Failed    bool   `json:"failed"`
+	Wanted    bool   `json:"wanted"`
+	Running   bool   `json:"running"`
+	// Database is set only if a revision has another database than the Application's own.
+	Database string `json:"database,omitempty"`
+
+	// rolledOut is true if the workload has had the revision.
+	rolledOut bool
+}
+
+// Rows returns a row for each record, and one for the wanted revision if that has none.
+func (r *Revisions) Rows() (rows []Row) {
+	current := r.app.Status.Revision
+	for i := range r.history {
+		record := &r.history[i]
+		row := Row{
+			Number: record.Number, Image: record.Image, Created: &record.Created,
+			Migration: string(record.Migration.Result), Failed: record.Failed, rolledOut: record.WasRolledOut(),
+			Wanted: record.Number == current.Wanted, Running: record.Number == current.Running,
+		}
+		if record.HasServed() {
+			row.Served = &record.Served
+		}
+		rows = append(rows, row)
+	}
+	if !r.history.Has(current.Wanted) {
+		rows = append(rows, Row{
+			Number: current.Wanted, Image: r.app.Spec.Workload.Image, Wanted: true, Running: current.Running == current.Wanted,
+		})
+	}
+	r.nameDatabases(rows)
+	return rows
+}
+
+// nameDatabases sets the database of each row, unless all that have one have the Application's own.
+func (r *Revisions) nameDatabases(rows []Row) {
+	wanted := spec.Database(r.app)
+	secretOf := func(row Row) string {
+		if row.Created == nil {
+			return wanted.Secret
+		}
+		return r.databaseSecret(row.Number)
+	}
+	isOther := func(row Row) bool { return secretOf(row) != "" && secretOf(row) != wanted.ManagedSecret }
+	if !slices.ContainsFunc(rows, isOther) {
+		return
+	}
+	for i := range rows {
+		if secret := secretOf(rows[i]); secret != "" {
+			rows[i].Database = database.Name(secret)
+		}
+	}
+}
+
+// Table returns the rows for people.
+func Table(rows []Row, now time.Time) string {
+	ago := func(t *time.Time, otherwise string) string {
+		if t == nil {
+			return otherwise
+		}
+		return duration.HumanDuration(now.Sub(*t)) + " ago"
+	}
+	table := &strings.Builder{}
+	w := tabwriter.NewWriter(table, 0, 0, 3, ' ', 0)
+	hasDatabases := slices.ContainsFunc(rows, func(row Row) bool { return row.Database != "" })
+	databaseCell := func(text string) string {
+		if !hasDatabases {
+			return ""
+		}
+		return "\t" + terminal.New(w).Printable(cmp.Or(text, "-"))
+	}
+	_, _ = fmt.Fprintf(w, "REVISION\tIMAGE%s\tCREATED\tMIGRATION\tFIRST SERVED\tSTATE\n", databaseCell("DATABASE"))
+	for _, row := range rows {
+		never := "never"
+		if row.rolledOut || row.Running {
+			never = "never fully"
+		}
+		_, _ = fmt.Fprintf(w, "%d\t%s%s\t%s\t%s\t%s\t%s\n",
+			row.Number, terminal.New(w).Printable(row.Image), databaseCell(row.Database), ago(row.Created, "not recorded"),
+			cmp.Or(row.Migration, "-"), ago(row.Served, never), row.state())
+	}
+	_ = w.Flush() // a Builder does not fail
+	return table.String()
+}
+
+func (r *Row) state() string {
+	var words []string
+	if r.Running {
+		words = append(words, "running")
+	}
+	if r.Wanted {
+		words = append(words, "wanted")
+	}
+	if r.Failed {
+		words = append(words, "failed")
+	}
+	return cmp.Or(strings.Join(words, ", "), "-")
+}

@@ -1,0 +1,75 @@
+package revisions
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	appsv1 "k8s.io/api/apps/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// planSwitch returns a rollback with what it does to the rows. A rollback that moves the pods to another database is an error
+// unless the user has chosen the revision.
+func (r *Revisions) planSwitch(ctx context.Context, c client.Reader, to int64, chosen bool) (Rollback, error) {
+	current, err := databaseOfPods(ctx, c, r.app)
+	if err != nil {
+		return Rollback{}, err
+	}
+	target := r.databaseSecret(to)
+	named := spec.WorkloadOf(r.app).DatabaseSecret()
+	rollback := Rollback{To: to}
+	switch {
+	case spec.IsSwitch(current, target):
+		if !chosen && revision.RollbackOf(r.app) != r.requestFor(to) {
+			return Rollback{}, refusedRollback(to, rollout.SwitchRefusal(r.app, to, target, current))
+		}
+		if err = checkAwake(ctx, c, r.app, to, target); err != nil {
+			return Rollback{}, err
+		}
+		rollback.Switch = switchNotice(to, current, target)
+	case spec.IsSwitch(target, named):
+		rollback.Warning = fmt.Sprintf("revision %d runs on the database of Secret %s, and what it writes does not reach Secret %s, "+
+			"which the spec names", to, target, named)
+	}
+	return rollback, nil
+}
+
+// switchNotice says which rows stay behind when the pods move to the database of a revision.
+func switchNotice(number int64, current, target string) string {
+	return fmt.Sprintf("Revision %d has the database of Secret %s. All pods stop, and the rows written since the switch "+
+		"stay behind in the database of Secret %s.", number, target, current)
+}
+
+// databaseOfPods returns the Secret of the database that the workload has. If that cannot be seen, it is the spec's.
+func databaseOfPods(ctx context.Context, c client.Reader, app *steward.Application) (string, error) {
+	workload := &appsv1.Deployment{}
+	err := c.Get(ctx, client.ObjectKeyFromObject(app), workload)
+	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
+		return "", err
+	}
+	return cmp.Or(spec.DatabaseSecretOf(&workload.Spec.Template.Spec), spec.WorkloadOf(app).DatabaseSecret()), nil
+}
+
+// checkAwake returns an error if a Secret leads to the hibernated database of another Application. The operator wakes only the
+// Application's own. A Cluster that cannot be read is left to the status.
+func checkAwake(ctx context.Context, c client.Reader, app *steward.Application, to int64, secret string) error {
+	provider := spec.Provider(secret)
+	if provider == "" || provider == app.Name || app.Spec.Suspended {
+		return nil
+	}
+	cluster := live.MetadataOf(kinds.Cluster)
+	name := steward.DatabaseName(provider)
+	if c.Get(ctx, live.Key(app, name), cluster) == nil && live.IsStopped(cluster) {
+		return refusedRollback(to, fmt.Sprintf("its database, Cluster %s, is hibernated: resume Application %s first", name, provider))
+	}
+	return nil
+}
