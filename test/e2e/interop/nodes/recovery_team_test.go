@@ -47,6 +47,12 @@ func (t *team) createNamespace(ctx context.Context) {
 	cluster.Apply(ctx, "", cluster.Read("config/samples/platform/tenant.yaml",
 		"payments", namespace, sidecar, sidecar+"\n    resources: {requests: {cpu: 30m}}"))
 	cluster.Kubectl(ctx, "create secret generic s3 --from-literal=id=test --from-literal=key="+bucketKey, "-n", namespace)
+	t.openShell(ctx)
+}
+
+// openShell gives the team a new home directory, which is removed when the current case ends.
+func (t *team) openShell(ctx context.Context) {
+	namespace := t.app.namespace()
 	t.home, t.env = cluster.UserHome(ctx, cluster.UserConfig(namespace, namespace))
 }
 

@@ -77,6 +77,7 @@ var _ = Describe("Recovery", Ordered, ContinueOnFailure, func() {
 		It(c.app.namespace(), c.labels(), func(ctx SpecContext) {
 			DeferCleanup(func(ctx SpecContext) { t.app.discard(ctx) })
 			deployNext(ctx)
+			t.openShell(ctx)
 			t.startWriting(ctx)
 			c.play(ctx, t)
 		})
