@@ -113,7 +113,7 @@ func Summary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseS
 	summary := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	if cluster := snap.Database; cnpg.HasStarted(cluster) {
 		before := summary.Archive
-		setArchive(&summary, cluster, snap.Window)
+		setArchive(&summary, snap)
 		if summary.Archive != before {
 			summary.MaxConnections = 0
 		}
@@ -133,10 +133,15 @@ func Summary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseS
 	return &summary
 }
 
-// setArchive sets the archive that a Cluster writes to, and its recovery window. If the Cluster has moved on to a new
+// setArchive sets the archive that the Cluster writes to, and its recovery window. If the Cluster has moved on to a new
 // archive, the summary keeps the old archive until the new one has a backup.
-func setArchive(summary *v1alpha1.DatabaseStatus, cluster *cnpg.Cluster, window cnpg.RecoveryWindow) {
+func setArchive(summary *v1alpha1.DatabaseStatus, snap *live.Snapshot) {
+	cluster := snap.Database
+	window := snap.Window
 	_, archive := cnpg.Archive(cluster)
+	if archive == summary.Archive && window.LastBackup == nil && !snap.BackupStoreExists {
+		return // the backups that were seen outlast their ObjectStore
+	}
 	if archive != summary.Archive && summary.LastSuccessfulBackup != nil {
 		sameDatabase := !summary.LastSuccessfulBackup.Before(&cluster.CreationTimestamp)
 		if sameDatabase && archive != "" && window.LastBackup == nil {

@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
@@ -48,6 +49,35 @@ status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created,
 		got := fmt.Sprintf("%s, previous %s, data %d in %s, archive %d",
 			s.Archive, s.PreviousArchive, s.Version, s.Image, s.ArchiveVersion)
 		NewWithT(t).Expect(got).To(Equal(step.want), step.what)
+	}
+}
+
+// An ObjectStore only names the bucket, so the backups outlast it.
+func TestLostDatabaseNamesItsBackupAfterTheStoreIsGone(t *testing.T) {
+	const archive = "prod.shop-db-20261203t091200-17"
+	for name, c := range map[string]struct {
+		storeExists bool
+		want        string
+	}{
+		"the store is deleted":      {false, "To restore it, set spec.database.restore: {archive: " + archive + "}"},
+		"the store lists no backup": {true, "The last archive with a backup is older: spec.database.restore: {archive: older}"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, "database: {version: '17'}")
+			f.Applied()
+			f.ClusterReports("{currentPrimary: shop-db-1, pgDataImageInfo: {majorVersion: 17}}")
+			f.App.Status.Protected = []v1alpha1.ProtectedData{{Kind: "Cluster", UID: "lost"}}
+			f.App.Status.Database = &v1alpha1.DatabaseStatus{
+				Archive: archive, PreviousArchive: "older", LastSuccessfulBackup: &metav1.Time{Time: f.Snap.Now},
+			}
+
+			f.Snap.BackupStoreExists = c.storeExists
+			f.Snap.Window = cnpg.RecoveryWindow{}
+			f.App.Status.Database = database.Summary(f.App, f.Snap)
+
+			f.Snap.Database = nil
+			f.Expect(guard.LostDatabase(f.App, f.Snap)).To(MatchError(ContainSubstring(c.want)))
+		})
 	}
 }
 
