@@ -139,6 +139,7 @@ func describeSharedRoute(kind routeKind) {
 	// Traefik drops the route. The request goes to the owner of /, which does not know the path.
 	It("opens nothing when the Middleware is missing", func(ctx SpecContext) {
 		protect(ctx, "late")
+		Expect(api.await(ctx, "RouteReady", "Ready").Message).To(ContainSubstring("are not checked"))
 		Eventually(ctx, statusOfAPI).Should(Equal(http.StatusNotFound))
 		for range 50 {
 			Expect(statusOfAPI()).To(Equal(http.StatusNotFound))

@@ -65,6 +65,12 @@ func routes() []scenario {
 			shows(theRoute, paths, "/shop /"), mentions("RouteReady", "/ stays on shop:8080 until Application api serves it"),
 			routed("api", "ingressClass: traefik"), later(time.Minute), shows(theRoute, paths, "/shop"), ready(theShop, theAPI),
 		}},
+		{name: "protection-is-not-checked", before: start.and(routed("shop", byGateway)), steps: steps{
+			mentions("RouteReady", "has accepted the route for a.example.com"), omits("RouteReady", "not checked"),
+			change(filter("missing")), ready(theShop), mentions("RouteReady", "spec.route.filters are not checked"),
+			change("gateway: null, filters: null, ingressClass: traefik, annotations: {login: staff}"),
+			ready(theShop), mentions("RouteReady", "spec.route.annotations are not checked"), omits("RouteReady", "warning"),
+		}},
 		{name: "stalled-route-keeps-its-filters", before: start.and(routed("shop", byGateway+", "+filter("office"))), steps: steps{
 			change("hostnames: [a.example.com, b.example.com], ingressClass: traefik, " + filter("login")),
 			says(theShop, "Stalled", "True Invalid"), absent(theIngress),

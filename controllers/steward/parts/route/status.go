@@ -45,10 +45,11 @@ func Status(
 	message = strings.Join(append(waits, message), "; ") + formerRouteNote(app, snap, facts, kind)
 	conflict, err := hostnameWarning(ctx, reader, app, snap.Owned(kind.Named(app.Name)))
 	warnings := slices.DeleteFunc([]string{conflict, certificateWarning(app, facts)}, func(warning string) bool { return warning == "" })
+	unchecked := uncheckedNote(app.Spec.Route)
 	if err != nil || len(warnings) == 0 {
-		return message, err
+		return message + unchecked, err
 	}
-	message = status.Shorten(message) // many hostnames would leave no room for the warnings
+	message = status.Shorten(message) + unchecked // many hostnames would leave no room for the warnings
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
 	for _, warning := range warnings {
 		if reported == nil || !strings.Contains(reported.Message, warning) {
@@ -57,6 +58,19 @@ func Status(
 		message += status.WarningSeparator + warning
 	}
 	return message, nil
+}
+
+// uncheckedNote returns a suffix for the condition's message if the route has filters or annotations, or "". Traefik accepts
+// a route whose Middleware is missing and then drops it, and no Ingress controller reports on annotations in the status.
+func uncheckedNote(wanted *v1alpha1.Route) string {
+	const note = "; spec.route.%s are not checked, and a wrong name can leave the route open or unreachable: test with a request"
+	switch {
+	case len(wanted.Filters) > 0:
+		return fmt.Sprintf(note, "filters")
+	case len(wanted.Annotations) > 0:
+		return fmt.Sprintf(note, "annotations")
+	}
+	return ""
 }
 
 // formerRouteNote returns a suffix for the condition's message while a route of the other kind is kept, or "".
@@ -75,7 +89,7 @@ func httpRouteCondition(app *v1alpha1.Application, snap *live.Snapshot) (string,
 	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gateway, problem)
 	}
-	return fmt.Sprintf("Gateway %s routes %s", gateway, strings.Join(app.Spec.Route.Hostnames, ", ")), nil
+	return fmt.Sprintf("Gateway %s has accepted the route for %s", gateway, strings.Join(app.Spec.Route.Hostnames, ", ")), nil
 }
 
 func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, *status.Error) {
