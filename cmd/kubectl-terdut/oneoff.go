@@ -23,7 +23,7 @@ func (p *plugin) runCommand() *cobra.Command {
 		Use:   "run APPLICATION -- COMMAND [ARGUMENT...]",
 		Short: "Run a command or a console beside an Application",
 		Long: "Run a command in a pod of its own, with the image, variables, files and volume of the running revision.\n" +
-			"The pod gets no traffic, and is removed afterwards. The exit code is that of the command.",
+			"The pod gets no traffic, and is removed afterwards. The command's exit code is passed on.",
 		Example: `  kubectl terdut run shop -- bin/rails db:seed
   kubectl terdut run shop -it -- bin/rails console
   kubectl terdut run shop -i -- python manage.py shell <fix.py
@@ -54,7 +54,7 @@ func (p *plugin) psql() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "psql APPLICATION [-- OPTION...]",
 		Short: "Run psql in the database of an Application",
-		Long: "Run psql on the primary, as the user of the Application. Options after -- are those of psql.\n" +
+		Long: "Run psql on the primary, as the user of the Application. Options after -- are passed to psql.\n" +
 			"Without a terminal, the standard input is a script, which ends at its first error.",
 		Example: `  kubectl terdut psql shop
   kubectl terdut psql shop -- -c 'select count(*) from orders'
@@ -73,7 +73,7 @@ func (p *plugin) dump() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "dump APPLICATION [-- OPTION...]",
 		Short: "Write the database of an Application to the standard output",
-		Long:  "Run pg_dump on the primary, as the user of the Application. Options after -- are those of pg_dump.",
+		Long:  "Run pg_dump on the primary, as the user of the Application. Options after -- are passed to pg_dump.",
 		Example: `  kubectl terdut dump shop >shop.sql
   kubectl terdut dump shop -- --format=custom >shop.dump
   kubectl terdut dump shop | kubectl terdut psql staging -- --single-transaction --quiet`,
@@ -87,7 +87,7 @@ func (p *plugin) dump() *cobra.Command {
 }
 
 func databaseImageFlag(cmd *cobra.Command, options *oneoff.Database) {
-	cmd.Flags().StringVar(&options.Image, "image", "", "image with the programs of PostgreSQL; default: that of the database")
+	cmd.Flags().StringVar(&options.Image, "image", "", "image with the programs of PostgreSQL; default: the database's image")
 }
 
 func (p *plugin) hasTerminal() bool { return terminal.Is(os.Stdin) && terminal.Is(p.out) }

@@ -33,7 +33,7 @@ func (p *plugin) version() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "version", Args: noArguments("leave it out"),
 		Short: "Print the versions of this plugin and of the operator",
-		Long: "Print the version of this plugin, and then that of each operator in the cluster, if you may read it.\n" +
+		Long: "Print the version of this plugin, and of each operator in the cluster, if you may read it.\n" +
 			"plan needs them to be equal.",
 		Example: `  # After an upgrade
   kubectl terdut version

@@ -60,7 +60,7 @@ func ExplainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) 
 	case exitLocked:
 		return "somebody else has locked the repository: end that use of restic"
 	case ExitWrongPassword:
-		return fmt.Sprintf("the password in Secret %s is not that of the repository: put back the one that it was created with",
+		return fmt.Sprintf("the password in Secret %s does not open the repository: put back the repository's original password",
 			settings.VolumeBackupSecret)
 	case exitNoBucket:
 		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", settings.BackupStore)

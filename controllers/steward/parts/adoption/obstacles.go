@@ -123,7 +123,7 @@ func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv
 		return "has no name: give it one"
 	case same < 0 && spec.HasPort(ours, port.Name):
 		return fmt.Sprintf("has the name %q, as another port of the spec does: "+
-			"let it target a number, and rename that of the spec", port.Name)
+			"let it target a number, and rename the port in the spec", port.Name)
 	case same < 0:
 		return ""
 	case same != target:

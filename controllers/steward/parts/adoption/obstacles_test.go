@@ -29,7 +29,7 @@ service:
 		"a target by name":       {port("name: http, port: 80, targetPort: web"), ""},
 		"an unknown target":      {port("name: http, port: 80, targetPort: http"), "its port 80 targets http"},
 		"no name":                {port("port: 80, targetPort: 8080"), "has no name"},
-		"a name of the spec":     {port("name: web, port: 80, targetPort: 8080"), "rename that of the spec"},
+		"a name of the spec":     {port("name: web, port: 80, targetPort: 8080"), "rename the port in the spec"},
 		"another name":           {port("name: http, port: 8080, targetPort: 8080"), "use that in spec.workload.ports"},
 		"crossed ports":          {port("name: admin, port: 81, targetPort: 8080"), "another port of the pods"},
 		"unnamed in the old pod": {port("name: admin, port: 81, targetPort: 81"), "the old pods lack"},

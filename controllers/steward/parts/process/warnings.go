@@ -136,7 +136,7 @@ func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []st
 	}
 	if !maps.Equal(p.Workload.NodeSelector, app.Spec.Workload.NodeSelector) {
 		warnings = append(warnings, fmt.Sprintf(
-			"spec.%s.nodeSelector is not that of the workload, but both must run on the node of "+
+			"spec.%s.nodeSelector differs from the workload's, but both must run on the node of "+
 				"spec.volume: move it to the workload, or %s", p.Field, wayOut))
 	}
 	return warnings

@@ -75,7 +75,7 @@ func TestTraps(t *testing.T) {
 		},
 		{
 			"workload: {}\nworkers: [{name: a, nodeSelector: {gpu: a}}]" + volume,
-			"spec.workers[a].nodeSelector is not that of the workload",
+			"spec.workers[a].nodeSelector differs from the workload's",
 		},
 
 		{
