@@ -20,10 +20,14 @@ FIRST := ./test/integration/terdut ./test/integration/chart/install ./test/sim/h
 	./test/integration/plugin ./test/integration/...
 # Trades memory for time in the linker, the tests and the API servers.
 LESS_GC := GOGC=400 GOMEMLIMIT=1500MiB
+# The same for the generators and the linter, which hold the types of all packages.
+generate lint: export GOGC := 400
+generate lint: export GOMEMLIMIT := 6GiB
 RESULTS := .test
 
 # Installs programs that tests run. KUBERNETES_VERSION and HELM_VERSION choose versions: see docs/development/testing.md.
 PROGRAMS := test/programs/install.sh
+OLDEST := KUBERNETES_VERSION=1.31 HELM_VERSION=3
 
 VERSION := $(shell sed -n 's/^appVersion: //p' charts/terdut-operator/Chart.yaml)
 
@@ -41,7 +45,7 @@ demo: ## Play on this machine what the operator does. KEEP=1 leaves it running.
 	@rm -f .figures/demo.*
 	@$(PROGRAMS) kubernetes gitea
 	@echo "building the demo; the first time takes a few minutes"
-	@$(PROGRESS) "the demo" go build -v -o bin/ ./test/demo ./cmd/kubectl-terdut
+	@$(LESS_GC) $(PROGRESS) "the demo" go build -v -o bin/ ./test/demo ./cmd/kubectl-terdut
 	@bin/demo
 
 .PHONY: test
@@ -134,8 +138,9 @@ docs: ## Build a site of the documentation in bin/site, and check it in Chromium
 
 .PHONY: versions
 versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm.
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) kubernetes helm; $(GO_TEST) -tags=integration -count=1 ./test/integration/chart/... ./test/integration/cel
-	export KUBERNETES_VERSION=1.31 HELM_VERSION=3; $(PROGRAMS) gitea; $(GO_TEST) -tags=integration -count=1 ./test/integration/guides
+	$(OLDEST) $(PROGRAMS) kubernetes helm gitea
+	$(OLDEST) $(LESS_GC) $(GO_TEST) -tags=integration -count=1 ./test/integration/chart/... ./test/integration/cel
+	$(OLDEST) $(LESS_GC) $(GO_TEST) -tags=integration -count=1 ./test/integration/guides
 
 .PHONY: test-release
 test-release: race ## Run the tests that need a build of their own: make race, and the policies that need the newest Kubernetes.
@@ -150,12 +155,13 @@ race: ## Run the unit tests of what several goroutines use with the race detecto
 .PHONY: transitions
 transitions: ## Change each field in turn, and compare the result with a new object and with the plan.
 	$(PROGRAMS) kubernetes
-	$(GO_TEST) -tags=integration -count=1 -timeout=1h ./test/integration/transitions
-	EACH_FIELD=1 $(GO_TEST) -tags=integration -count=1 -timeout=1h ./test/integration/plugin -run '^TestPlanOfEachField$$' -parallel=5
+	$(LESS_GC) $(GO_TEST) -tags=integration -count=1 -timeout=1h ./test/integration/transitions
+	EACH_FIELD=1 $(LESS_GC) $(GO_TEST) -tags=integration -count=1 -timeout=1h ./test/integration/plugin \
+		-run '^TestPlanOfEachField$$' -parallel=5
 
 .PHONY: seeds
 seeds: ## Plant a few bugs that the fault scenarios must find.
-	go run ./test/sim/seeds -quick
+	$(LESS_GC) go run ./test/sim/seeds -quick
 
 .PHONY: campaign
 campaign: ## Play every fault in every scenario and 2,000 histories, and plant all bugs that the tests must find. Takes hours.

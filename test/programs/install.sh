@@ -36,7 +36,7 @@ build() {
 	[[ ! -e $prefix/packages ]] || rm -rf "$prefix" # a build of conda-forge
 	echo "building $module from source"
 	# shellcheck disable=SC2086 # packages are words
-	GOWORK=off ../../hack/progress.sh "$module" \
+	GOWORK=off GOGC=400 ../../hack/progress.sh "$module" \
 		go -C "$module" build -v -buildvcs=false -ldflags="-s -w ${ldflags:-}" "$@" -o "$prefix/bin/" $packages
 }
 
