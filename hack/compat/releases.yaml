@@ -42,3 +42,6 @@
 
 - version: "0.5"
   commit: 56eceee31ee4ab1b81a6ff91d21f4baa36d6df69
+
+- version: "0.6"
+  commit: 91b01a0b978e5cf634b4a02db202945bd8482374

@@ -30,17 +30,23 @@ func (u upgrade) switchEnds() {
 	u.Expect(field(u.current().Cluster["/registry/cronjobs/search/orders-report"], "spec", "suspend")).NotTo(BeTrue())
 }
 
-// rollbacksAcrossASwitchStay checks that both services stay on their old database until a person ends the rollback.
+// rollbacksAcrossASwitchStay checks that services stay on their old database until a person ends the rollback. Only 0.5 let
+// the failure policy cross a switch.
 func (u upgrade) rollbacksAcrossASwitchStay() {
-	now := u.current().Cluster
-	for key, secret := range map[string]string{rolledBackByPolicy: "ledger-db-app", rolledBackByRequest: "invoices-db-app"} {
-		u.Expect(u.readiness(now[key])).To(Equal(isRolledBack), "%s", readyMessage(now[key]))
-		u.Expect(u.databasesOf(now, key)).To(ConsistOf("2 pods on "+secret, "1 pods on "+secret))
+	cancel := fmt.Sprintf(`{"metadata": {"annotations": {%q: null}}}`, steward.AnnotationRollback)
+	u.rollbackStaysUntil(rolledBackByRequest, "invoices-db-app", cancel)
+	if u.name == "0.5" {
+		u.rollbackStaysUntil(rolledBackByPolicy, "ledger-db-app", `{"spec": {"workload": {"image": "registry.example.com/ledger:3"}}}`)
 	}
-	u.patch(now[rolledBackByPolicy], `{"spec": {"workload": {"image": "registry.example.com/ledger:3"}}}`)
-	u.patch(now[rolledBackByRequest], fmt.Sprintf(`{"metadata": {"annotations": {%q: null}}}`, steward.AnnotationRollback))
-	u.runsOnTheCopy(rolledBackByPolicy)
-	u.runsOnTheCopy(rolledBackByRequest)
+}
+
+// rollbackStaysUntil checks that an Application runs on the database of a Secret, and that a patch moves it to the copy.
+func (u upgrade) rollbackStaysUntil(key, secret, patch string) {
+	now := u.current().Cluster
+	u.Expect(u.readiness(now[key])).To(Equal(isRolledBack), "%s", readyMessage(now[key]))
+	u.Expect(u.databasesOf(now, key)).To(ConsistOf("2 pods on "+secret, "1 pods on "+secret))
+	u.patch(now[key], patch)
+	u.runsOnTheCopy(key)
 }
 
 // runsOnTheCopy waits until an Application is Ready, with its workload and its worker on the new database.

@@ -51,6 +51,7 @@ var steps = []struct {
 	{"a rollback stays until it is cancelled", "0.4", upgrade.rollbackStays},
 	{"a switch of databases ends", "0.5", upgrade.switchEnds},
 	{"rollbacks across a switch stay until they are ended", "0.5", upgrade.rollbacksAcrossASwitchStay},
+	{"the handover of a protected path ends", "0.6", upgrade.handoverEnds},
 	{"the restore of a volume ends", "0.4", upgrade.volumeRestoreEnds},
 	{"a running drill passes", "0.4", upgrade.drillPasses},
 	{"a requested backup ends", "0.4", upgrade.requestedBackupEnds},
@@ -116,7 +117,7 @@ func load(t *testing.T, name string) upgrade {
 	u.Expect(u.applyDefinitions(t.Context(), definitions)).To(Succeed())
 	u.clockOffset.Store(int64(time.Until(stored.CapturedAt)))
 	u.unfinished = objects{}
-	for _, key := range []string{rolledBack, restoring, switching, rolledBackByPolicy, rolledBackByRequest} {
+	for _, key := range []string{rolledBack, restoring, switching, rolledBackByPolicy, rolledBackByRequest, takingOver} {
 		u.unfinished[key] = stored.Cluster[key]
 	}
 	u.rollouts = u.watchRollouts()
@@ -132,6 +133,7 @@ func (u upgrade) startOperator() {
 	options.Site.BackupStore = "backups"
 	if u.isAtLeast("0.4") { // as in the scenario
 		options.Site.VolumeBackupSecret = "restic"
+		options.Site.RouteAnnotationKeys = []string{"login"}
 		options.Site.WaitImage = "registry.example.com/terdut-operator:" + charts.Version()
 		for _, role := range []string{"gateway", "prometheus", "databaseOperator", "cacheOperator", "queueOperator"} {
 			u.Expect(options.Site.Peers.Set(role + ":platform:app=peer")).To(Succeed())

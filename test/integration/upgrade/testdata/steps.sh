@@ -23,8 +23,8 @@ await() { kubectl wait --timeout=60s "$@"; }
 # set_status NAMESPACE KIND/NAME STATUS writes a status in place of another operator.
 set_status() { kubectl -n "$1" patch "$2" --subresource=status --type=merge -p "status: $3"; }
 
-# condition TYPE prints a condition that is True.
-condition() { echo "{type: $1, status: 'True', reason: $1, message: '', observedGeneration: 1, lastTransitionTime: '2026-01-01T00:00:00Z'}"; }
+# condition TYPE [GENERATION] prints a condition that is True.
+condition() { echo "{type: $1, status: 'True', reason: $1, message: '', observedGeneration: ${2:-1}, lastTransitionTime: '2026-01-01T00:00:00Z'}"; }
 
 # bootstrap_external sets up the external server, and puts the key of its administrator into a Secret.
 bootstrap_external() {
@@ -53,9 +53,10 @@ begin_deletion() { kubectl delete $terdut -A -l leaving --wait=false; }
 
 # accept_route NAMESPACE NAME accepts an HTTPRoute in place of its Gateway.
 accept_route() {
-	local parent
+	local parent generation
 	await -n "$1" "httproute/$2" --for=create
 	parent=$(kubectl -n "$1" get "httproute/$2" -o jsonpath='{.spec.parentRefs[0]}')
+	generation=$(kubectl -n "$1" get "httproute/$2" -o jsonpath='{.metadata.generation}')
 	set_status "$1" "httproute/$2" "{parents: [{parentRef: $parent, controllerName: example.com/gateway,
-		conditions: [$(condition Accepted), $(condition ResolvedRefs)]}]}"
+		conditions: [$(condition Accepted "$generation"), $(condition ResolvedRefs "$generation")]}]}"
 }

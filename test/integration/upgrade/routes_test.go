@@ -1,0 +1,39 @@
+//go:build integration
+
+package upgrade_test
+
+import (
+	"fmt"
+	"time"
+
+	. "github.com/onsi/gomega"
+)
+
+// The Applications of the fixtures since 0.6 between which the protected path /admin is being handed over.
+const (
+	handingOver = applications + "search/store"
+	takingOver  = applications + "search/backoffice"
+
+	httpRoutes = "/registry/gateway.networking.k8s.io/httproutes/"
+)
+
+// handoverEnds removes the filter from the Application that gives up the path. The filter stays until the route of the
+// successor is accepted, and then goes with the path.
+func (u upgrade) handoverEnds() {
+	rules := func() string {
+		return fmt.Sprint(field(u.current().Cluster[httpRoutes+"search/store"], "spec", "rules"))
+	}
+	conditions := func() string { return fmt.Sprint(field(u.current().Cluster[handingOver], "status", "conditions")) }
+	u.patch(u.stored.Cluster[handingOver], `{"spec": {"route": {"filters": null}}}`)
+	u.Eventually(conditions).Should(ContainSubstring("the route keeps Middleware office until Application backoffice serves /admin"))
+	u.Expect(rules()).To(And(ContainSubstring("/admin"), ContainSubstring("office")))
+
+	successor := u.stored.Cluster[httpRoutes+"search/backoffice"]
+	const isTrue = `"status": "True", "reason": "Accepted", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-01-01T00:00:00Z"`
+	u.setStatus(successor, `{"parents": [{"parentRef": {"name": "public", "namespace": "edge"}, "controllerName": "example.com/gateway",
+		"conditions": [{"type": "Accepted", `+isTrue+`}, {"type": "ResolvedRefs", `+isTrue+`}]}]}`)
+	u.Eventually(func() string { return u.readiness(u.current().Cluster[takingOver]) }).Should(Equal(isReady))
+	u.clockOffset.Add(int64(time.Minute))
+	u.Eventually(rules).Should(And(Not(ContainSubstring("/admin")), Not(ContainSubstring("office"))))
+	delete(u.unfinished, takingOver)
+}
