@@ -35,6 +35,8 @@ var actions = map[string]func(r *run, args []string){
 	"secret":    (*run).setSecret,
 	"delete":    func(r *run, args []string) { r.delete(args[0]) },
 	"foreign":   (*run).createForeign,
+	"sibling":   (*run).setSibling,
+	"route":     (*run).createOwnRoute,
 	"restore":   (*run).restore,
 	"begin":     func(r *run, args []string) { r.cluster.conditions.Insert(args[0]) },
 	"end":       func(r *run, args []string) { r.cluster.conditions.Delete(args[0]) },
@@ -57,6 +59,9 @@ func (r *run) take(s step) {
 	actions[s.verb](r, s.args)
 	r.pass(s.pause)
 	r.oracle.checkPlan(plan)
+	if s.pause >= settled {
+		r.oracle.checkRoutesAtRest()
+	}
 }
 
 func atoi(text string) int {
@@ -148,6 +153,7 @@ func (r *run) stripAnnotations(args []string) {
 	if o == nil {
 		return
 	}
+	r.oracle.userResets(o)
 	o.SetAnnotations(nil)
 	must(r.user.Update(ctx, o))
 	r.oracle.requests++
@@ -224,6 +230,7 @@ func (r *run) delete(kindAndName string) {
 	}
 	if o != nil {
 		r.oracle.userDeletes(o)
+		r.oracle.userResets(o)
 		must(r.user.Delete(ctx, o.DeepCopy()))
 	}
 	if kindAndName == "Pod" {
@@ -268,6 +275,7 @@ func (r *run) restore(args []string) {
 	}
 	elsewhere := args[1] == "elsewhere"
 	r.oracle.restoreBegins(elsewhere)
+	r.oracle.routeRecord = routeRecord{}
 	var saved []*unstructured.Unstructured
 	managers := map[*unstructured.Unstructured][]metav1.ManagedFieldsEntry{}
 	for _, o := range r.world.Objects() {

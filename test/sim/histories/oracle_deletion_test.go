@@ -66,7 +66,7 @@ func (o *oracle) fates() map[world.ID]bool {
 		id := world.IDOf(child)
 		hasOwner := len(child.GetOwnerReferences()) > 0
 		switch block := blockOfData(id); {
-		case !isOurs(child), id.Kind == "Pod":
+		case !isOurs(child), id.Kind == "Pod", strings.HasPrefix(id.Name, siblingName):
 		case block != "":
 			stays[id] = child.GetDeletionTimestamp() == nil && o.isRetained(block, child)
 		case id.Name == "shop.secret-key", id.Kind == "Secret" && id.Name == "shop":

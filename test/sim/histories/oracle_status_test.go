@@ -166,6 +166,7 @@ func (r *run) converge() {
 			r.oracle.checkCopy()
 			r.oracle.checkDrillsEnded()
 			r.oracle.checkRouteArrived()
+			r.oracle.checkProtectionArrived()
 			return
 		}
 		problem = r.condition("Stalled")
@@ -202,6 +203,9 @@ func (r *run) endFaults() {
 		if len(r.valuesOf(name)) == 0 {
 			r.writeSecret(name, r.secrets[name])
 		}
+	}
+	if sibling := r.sibling(); sibling != nil && strings.HasSuffix(sibling.Spec.Workload.Image, neverReady) {
+		r.setSibling([]string{"workload.image: " + siblingRepository + "3"})
 	}
 	if r.app().Spec.OnCall != nil { // the Prometheus operator is not installed
 		r.edit([]string{"onCall: null"})

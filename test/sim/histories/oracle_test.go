@@ -37,6 +37,9 @@ import (
 //  12. Only a person moves a service to another database, or starts a stopped process on one that the spec no longer names.
 //  13. The interruption of a switch ends. It does not begin beside a person's pod, which is neither deleted nor awaited.
 //  14. After each reconcile, the CronJob of a suspended job is suspended, whichever revision it has.
+//  15. Protection that is removed together with a release or a handover waits for it, and other removals do not wait.
+//     No rollback takes a path from another Application.
+//  16. A ready backend has its route. A path waits only for its own pods, and only beside a route that has a backend.
 type oracle struct {
 	*run
 	// broken has the first violation of each rule.
@@ -58,6 +61,7 @@ type oracle struct {
 	dataRecord
 	filesRecord
 	switches
+	routeRecord
 }
 
 func newOracle(r *run) *oracle {
@@ -92,6 +96,8 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 	switch kind := after.GetKind(); {
 	case kind == "Application":
 		o.checkReady(before, after)
+	case (kind == "HTTPRoute" || kind == "Ingress") && o.app().Spec.Route != nil:
+		o.checkRouteWrite(before, after)
 	case kind == "ConfigMap", kind == "Secret":
 		o.checkKeysStay(before, after)
 	case kind == "Job" && before == nil && after.GetName() == "shop-migration":

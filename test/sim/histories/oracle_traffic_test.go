@@ -129,11 +129,17 @@ func (o *oracle) mustAnswer(r request) bool {
 		return false
 	}
 	service := o.wantedTable().lookup(r.path).service
-	if service == "" {
+	if service == "" || o.isHandedOver(r) {
 		return false
 	}
 	replicas, _ := o.sizeInSpec(service)
 	return ptr.Deref(replicas, 1) > 0
+}
+
+// isHandedOver reports whether the second Application routes a request by a prefix that the spec of shop does not have.
+func (o *oracle) isHandedOver(r request) bool {
+	path := o.siblingPath()
+	return path != "/" && o.siblingRoutes(path) && strings.HasPrefix(r.path, path) && o.wantedTable()[path].service == ""
 }
 
 // wantedTable returns where a spec with a route sends requests.

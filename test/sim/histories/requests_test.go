@@ -57,29 +57,44 @@ type httpRoute struct {
 	} `json:"spec"`
 }
 
-// routeTables returns the tables of each hostname: one for the HTTPRoute, and one for the Ingress.
-func (r *run) routeTables() map[string][]routeTable {
+// routeTables returns the tables of shop.
+func (r *run) routeTables() map[string][]routeTable { return r.tablesOf("shop") }
+
+// tablesOf returns the tables that an Application has for each hostname: one for the HTTPRoute, and one for the Ingress.
+func (r *run) tablesOf(name string) map[string][]routeTable {
 	tables := map[string][]routeTable{}
-	if o := r.find("HTTPRoute shop"); o != nil {
-		route := world.Decode[httpRoute](o)
-		table := routeTable{}
-		for _, rule := range route.Spec.Rules {
-			table[rule.Matches[0].Path.Value] = backend{rule.BackendRefs[0].Name, rule.BackendRefs[0].Port}
-		}
-		for _, host := range route.Spec.Hostnames {
-			tables[host] = append(tables[host], table)
+	if o := r.find("HTTPRoute " + name); o != nil {
+		table := tableOf(o)
+		for _, host := range field[[]any](o, "spec", "hostnames") {
+			tables[host.(string)] = append(tables[host.(string)], table)
 		}
 	}
-	if ingress := world.View[networkingv1.Ingress](r.world, r.id("Ingress", "shop")); ingress != nil && ingress.DeletionTimestamp == nil {
+	if ingress := world.View[networkingv1.Ingress](r.world, r.id("Ingress", name)); ingress != nil && ingress.DeletionTimestamp == nil {
 		for _, rule := range ingress.Spec.Rules {
-			table := routeTable{}
-			for _, path := range rule.HTTP.Paths {
-				table[path.Path] = backend{path.Backend.Service.Name, path.Backend.Service.Port.Number}
-			}
-			tables[rule.Host] = append(tables[rule.Host], table)
+			tables[rule.Host] = append(tables[rule.Host], tableOfRule(rule))
 		}
 	}
 	return tables
+}
+
+// tableOf returns the table of an HTTPRoute, or of the first hostname of an Ingress.
+func tableOf(route *unstructured.Unstructured) routeTable {
+	if route.GetKind() == "Ingress" {
+		return tableOfRule(world.Decode[networkingv1.Ingress](route).Spec.Rules[0])
+	}
+	table := routeTable{}
+	for _, rule := range world.Decode[httpRoute](route).Spec.Rules {
+		table[rule.Matches[0].Path.Value] = backend{rule.BackendRefs[0].Name, rule.BackendRefs[0].Port}
+	}
+	return table
+}
+
+func tableOfRule(rule networkingv1.IngressRule) routeTable {
+	table := routeTable{}
+	for _, path := range rule.HTTP.Paths {
+		table[path.Path] = backend{path.Backend.Service.Name, path.Backend.Service.Port.Number}
+	}
+	return table
 }
 
 // endpoint is a port of a ready pod. A pod listens on the ports that it declares.

@@ -248,9 +248,12 @@ func (o *operator) work() {
 	}
 	o.due = time.Time{}
 	o.run.oracle.answered = o.run.oracle.answersNow()
+	o.run.oracle.reconcileBegins()
 	o.working = true
 	result, err := o.controller.Reconcile(ctx, reconcile.Request{NamespacedName: o.run.id("", "shop").NamespacedName})
 	o.working = false
+	o.run.oracle.reconcileEnds(!o.crashed && err == nil)
+	o.reconcileSibling()
 	switch {
 	case o.crashed:
 		o.run.log("operator: crashes")
@@ -267,6 +270,18 @@ func (o *operator) work() {
 		o.failures = 0
 		o.due = earliest(o.due, withoutJitter(result.RequeueAfter))
 	}
+}
+
+// reconcileSibling reconciles the second Application, if there is one. The oracle does not judge its writes.
+func (o *operator) reconcileSibling() {
+	if o.run.find("Application "+siblingName) == nil {
+		return
+	}
+	result, err := o.controller.Reconcile(ctx, reconcile.Request{NamespacedName: o.run.id("", siblingName).NamespacedName})
+	if err != nil {
+		result.RequeueAfter = time.Second
+	}
+	o.due = earliest(o.due, withoutJitter(result.RequeueAfter))
 }
 
 // withoutJitter returns the time of a requeue, rounded so that it is the same in each run. A resync is never.

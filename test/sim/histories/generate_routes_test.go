@@ -1,0 +1,110 @@
+package histories
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"testing"
+)
+
+// These edits choose the kind of a route, and protect it.
+const (
+	byOffice     = "route: {ingressClass: null, annotations: null, filters: [{group: traefik.io, kind: Middleware, name: office}]}"
+	byLogin      = "route: {ingressClass: null, annotations: null, filters: [{group: traefik.io, kind: Middleware, name: login}]}"
+	byAnnotation = "route: {ingressClass: traefik, filters: null, annotations: {login: staff}}"
+	unprotected  = "route: {filters: null, annotations: null}"
+)
+
+// routeEdits change the protection, the paths, the kind or the class of a route.
+var routeEdits = []string{
+	unprotected, unprotected, unprotected, unprotected, byOffice, byLogin, byAnnotation, "route.annotations: {login: all}",
+	"route: {filters: null, annotations: null, ingressClass: traefik}", "route: {filters: null, annotations: null, ingressClass: null}",
+	"route.ingressClass: nginx", "route.ingressClass: traefik",
+	"workers: null", "workers: null", withAPI, "route.path: /shop", "route.path: null",
+	"workload.ports: [{name: http, containerPort: 9090}]", "suspended: true", "suspended: false",
+}
+
+// TestRouteHistories plays histories in which a protected route shares its hostname.
+func TestRouteHistories(t *testing.T) { playSeeds(t, "route-histories", generateRoutes, *number/4) }
+
+// generateRoutes returns a history in which the protection and the paths of a route change together with releases, beside
+// a second Application and a team's own route.
+func generateRoutes(seed uint64) history {
+	g := &generator{Rand: rand.New(rand.NewPCG(seed, 3)), images: 1}
+	var h history
+	if g.IntN(3) == 0 {
+		neighbour := g.neighbour()
+		neighbour.pause = settled
+		h = append(h, neighbour)
+	}
+	create := do("create", withRoute, pick(g, byOffice, byOffice, byAnnotation, byAnnotation, unprotected))
+	for _, block := range []string{withAPI, "migration: {args: [migrate]}", "rollout: {timeout: 2m, onFailure: Rollback}"} {
+		if g.IntN(3) > 0 {
+			create.args = append(create.args, block)
+		}
+	}
+	if g.IntN(5) == 0 {
+		create.args = append(create.args, "route.path: /shop")
+	}
+	if g.IntN(6) == 0 {
+		create.args = append(create.args, g.image())
+	}
+	create.pause = settled
+	h = append(h, create)
+	for range 3 + g.IntN(5) {
+		for _, s := range g.routeSteps() {
+			s.pause = pick(g, pauses...)
+			h = append(h, s)
+		}
+	}
+	return h
+}
+
+// routeSteps returns one step, or the two steps of a split.
+func (g *generator) routeSteps() []step {
+	var s step
+	switch n := g.IntN(24); {
+	case n < 9:
+		s = g.routeEdit(pick(g, routeEdits...))
+	case n < 12:
+		return []step{g.sibling(), g.routeEdit(pick(g, "workers: null", "workers: null", "route.path: /shop"))}
+	case n < 14:
+		s = g.neighbour()
+	case n < 17:
+		s = do("delete", pick(g, "HTTPRoute shop", "Ingress shop"))
+	case n < 18:
+		s = do("delete", pick(g, "Service shop", "ControllerRevision", "Application "+siblingName, ownRoute))
+	case n < 21:
+		s = do("rollback", pick(g, "1", "1", "1", "cancel"))
+	case n < 22:
+		s = do("revert", pick(g, "1", "2"))
+	case n < 23:
+		s = do("crash", fmt.Sprint(1+g.IntN(8)))
+	default:
+		s = do("strip", pick(g, "Service shop", "HTTPRoute shop"))
+	}
+	return []step{s}
+}
+
+// routeEdit returns an edit, often with a release and with another change of the route.
+func (g *generator) routeEdit(first string) step {
+	s := do("edit", first)
+	if g.IntN(2) == 0 {
+		s.args = append(s.args, pick(g, unprotected, pick(g, routeEdits...)))
+	}
+	if g.IntN(2) == 0 {
+		s.args = append(s.args, g.image())
+	}
+	return s
+}
+
+func (g *generator) neighbour() step {
+	if g.IntN(3) == 0 {
+		return g.sibling()
+	}
+	return do("route", pick(g, "redirect", "legacy"))
+}
+
+func (g *generator) sibling() step {
+	image := "workload.image: " + siblingRepository + pick(g, "1", "1", "2"+neverReady)
+	return do("sibling", image, pick(g, byOffice, byOffice, byAnnotation, unprotected), "route.path: "+pick(g, "/api", "/api", "/api", "/"))
+}
