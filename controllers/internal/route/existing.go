@@ -16,7 +16,7 @@ import (
 func PathsOf(object runtime.Object) (paths []Path) {
 	switch o := object.(type) {
 	case *unstructured.Unstructured:
-		for _, r := range rulesOf(o) {
+		for _, r := range specOf(o).Rules {
 			if len(r.Matches) == 1 && len(r.BackendRefs) == 1 {
 				paths = append(paths, Path{Prefix: r.Matches[0].Path.Value, Service: r.BackendRefs[0].Name, Port: r.BackendRefs[0].Port})
 			}
@@ -34,19 +34,19 @@ func PathsOf(object runtime.Object) (paths []Path) {
 	return slices.DeleteFunc(paths, func(p Path) bool { return !strings.HasPrefix(p.Prefix, "/") })
 }
 
-// rulesOf returns the rules of an HTTPRoute, or nil if they cannot be read.
-func rulesOf(httpRoute *unstructured.Unstructured) []rule {
+// specOf returns the spec of an HTTPRoute, which is empty if it cannot be read.
+func specOf(httpRoute *unstructured.Unstructured) spec {
 	var existing spec
 	content, _ := httpRoute.Object["spec"].(map[string]any)
 	if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &existing) != nil {
-		return nil
+		return spec{}
 	}
-	return existing.Rules
+	return existing
 }
 
 // FiltersOf returns the filters that every rule of an HTTPRoute has.
 func FiltersOf(httpRoute *unstructured.Unstructured) (filters []Filter) {
-	rules := rulesOf(httpRoute)
+	rules := specOf(httpRoute).Rules
 	if len(rules) == 0 {
 		return nil
 	}

@@ -37,8 +37,9 @@ type Route struct {
 
 // Path leads requests with a prefix to a Service.
 type Path struct {
-	Prefix, Service string
-	Port            int32
+	Prefix  string `json:"prefix"`
+	Service string `json:"service"`
+	Port    int32  `json:"port"`
 }
 
 // Covers reports whether a prefix matches a path. It compares whole segments, and ignores a slash at the end.
@@ -130,21 +131,32 @@ var advice = map[string]string{
 	"NoMatchingListenerHostname": "choose a host name that the listener serves",
 }
 
+// parent is what a Gateway reports about a route.
+type parent struct {
+	Conditions []metav1.Condition `json:"conditions"`
+}
+
+// parentsOf returns the reports in the status of an HTTPRoute, or nil if they cannot be read.
+func parentsOf(httpRoute *unstructured.Unstructured) []parent {
+	var reported struct {
+		Parents []parent `json:"parents"`
+	}
+	content, _ := httpRoute.Object["status"].(map[string]any)
+	if runtime.DefaultUnstructuredConverter.FromUnstructured(content, &reported) != nil {
+		return nil
+	}
+	return reported.Parents
+}
+
 // NotAccepted returns why no Gateway routes by an HTTPRoute, or "".
 func NotAccepted(object *unstructured.Unstructured) string {
-	route := struct {
-		Status struct {
-			Parents []struct {
-				Conditions []metav1.Condition `json:"conditions"`
-			} `json:"parents"`
-		} `json:"status"`
-	}{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, &route); err != nil || len(route.Status.Parents) == 0 {
+	parents := parentsOf(object)
+	if len(parents) == 0 {
 		return "no controller has accepted the HTTPRoute yet: check that the Gateway exists and that its controller runs" +
 			status.NormalAtFirst
 	}
 	problem := ""
-	for _, parent := range route.Status.Parents {
+	for _, parent := range parents {
 		accepted := true
 		for _, want := range []string{"Accepted", "ResolvedRefs"} {
 			c := meta.FindStatusCondition(parent.Conditions, want)

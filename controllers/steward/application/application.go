@@ -86,7 +86,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	batch := r.Applier.For(app)
 	batch.New = len(app.Status.Conditions) == 0
 
-	// These two writes come first, because their results change the snapshot.
+	// These writes come first: their results change the snapshot, and a crash must not forget what they record.
 	errs := history.Write(ctx, r.reader, w, batch, app, snap, facts.Records)
 	switch {
 	case child.IsStale(errs):
@@ -97,6 +97,10 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	errs = errors.Join(errs, guard.RewriteRestoredHosts(ctx, r.reader, w, app, snap))
 	if errors.Is(errs, guard.ErrUnreadCredentials) {
 		return status.Findings{Err: errs}
+	}
+	errs = errors.Join(errs, route.Remember(ctx, w, snap, facts.RouteNow))
+	if child.IsStale(errs) {
+		return status.Findings{Err: status.ErrStale}
 	}
 
 	choice := rollout.Choose(app, snap)

@@ -75,7 +75,7 @@ func parts(
 		{v1alpha1.ConditionJobsReady, stoppable,
 			func() (string, error) { return process.JobsStatus(app, snap, rep) }},
 		{v1alpha1.ConditionRouteReady, required,
-			func() (string, error) { return route.Status(ctx, reader, app, snap, choice, &facts.Route, rep) }},
+			func() (string, error) { return route.Status(app, snap, choice, &facts.Route, rep) }},
 		{v1alpha1.ConditionNetworkReady, required,
 			func() (string, error) { return isolation.Status(app, snap, rep) }},
 		{v1alpha1.ConditionOnCallReady, required,

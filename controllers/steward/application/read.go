@@ -64,6 +64,10 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		return nil, nil, err
 	}
 	facts.Leftovers, err = decide.Read(ctx, reader, app, snap, choice)
-	facts.Leftovers.KeepsFormerRoute = route.KeepsFormerRoute(app, snap, &facts.Route)
+	facts.RouteNow = &route.Decision{}
+	if app.Spec.Route != nil {
+		facts.RouteNow = route.Decide(app, snap, choice, choice.RunningProcesses(app, snap), &facts.Route)
+	}
+	facts.Leftovers.KeepsFormerRoute = facts.RouteNow.Former == route.FormerServes
 	return snap, facts, err
 }

@@ -32,6 +32,8 @@ type Facts struct {
 	Cutover  cutover.Facts
 	Route    route.Facts
 	Backup   backup.Facts
+	// RouteNow is what the route has before any child changes.
+	RouteNow *route.Decision
 	// Records are the revisions that have to be written.
 	Records []history.Record
 	// Leftovers decide about the children and the data that the spec no longer has.

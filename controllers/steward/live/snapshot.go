@@ -39,7 +39,8 @@ type Snapshot struct {
 	Claims   map[string]*Claim
 	Database *cnpg.Cluster
 	Queue    *Queue
-	// Routes has the paths of each existing route, the wanted kind first. It is empty without spec.route.
+	// Routes has the paths of each existing route, the wanted kind first, or else the paths of a deleted route. It is
+	// empty without spec.route.
 	Routes [][]route.Path
 	// Foreign has the Deployments and data services whose names are taken by objects of others.
 	Foreign sets.Set[kinds.Ref]

@@ -17,7 +17,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cutover"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -35,6 +34,8 @@ func (c comparison) lifecycleAction(old, res *child.Result) preview.Action {
 		return preview.Replaced
 	case existing != nil && retention.IsRetained(existing):
 		return preview.TakenBack
+	case existing != nil && slices.Contains(kinds.Routes, res.Kind) && c.after.facts.Route.EndsProtection(c.after.routeNow()):
+		return preview.Changed // the two specs may be alike, if the route has kept protection that neither has
 	}
 	return ""
 }
@@ -101,10 +102,7 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 	case ref == spec.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
 		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
 	case slices.Contains(kinds.Routes, ref.Kind) && change.Action != preview.Unchanged:
-		notes = append(notes, route.ProtectionNotes(c.stored.Spec.Route, c.after.app, c.after.snap, &c.after.facts.Route)...)
-		if change.Touches("spec.rules") {
-			notes = append(notes, route.WaitNotes(c.after.app, c.after.snap, c.after.end, &c.after.facts.Route)...)
-		}
+		notes = append(notes, c.routeNotes()...)
 	case restartsCache && (hasNoCacheStorage(c.stored) || hasNoCacheStorage(c.after.app)):
 		notes = append(notes, "the keys in its memory are lost")
 	}

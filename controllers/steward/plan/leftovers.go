@@ -97,7 +97,7 @@ func (o *outcome) keptDuringMigration(existing sets.Set[kinds.Ref]) sets.Set[kin
 func (c comparison) leftover(step *decide.Step) *preview.Change {
 	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
 	switch {
-	case slices.Contains(kinds.Routes, step.Kind) && route.FormerRouteIsOpen(c.after.app, c.after.snap, &c.after.facts.Route):
+	case slices.Contains(kinds.Routes, step.Kind) && c.after.routeNow().Former == route.FormerIsOpen:
 		change.Notes = []string{"it has no protection, and is deleted at once. Requests fail until its successor serves"}
 	case slices.Contains(kinds.Routes, step.Kind) && c.after.app.Spec.Route != nil:
 		change.Notes = []string{

@@ -102,6 +102,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 	p.assumeVolumeStore(ctx, app, snap)
 	p.assumeRouteAndPeers(app, snap)
 	p.assumeOpposite(snap)
+	facts.Route.AssumeRecord(p.stored.Spec.Route, rollout.Choose(p.stored, snap).Wanted.ID)
 	if isDesired { // an upgrade that the stored spec waits for has changed nothing yet
 		p.assumeUpgrade(ctx, app, snap, &facts.Database)
 	}

@@ -27,3 +27,15 @@ func TestPlanOfRoutes(t *testing.T) {
 		NewWithT(t).Expect(got).To(HaveKeyWithValue(c.child, c.want), "%v", c)
 	}
 }
+
+func TestPlanOfRoutesWithARelease(t *testing.T) {
+	const stored = stewardtest.Web + "route: {hostnames: [a.example.com], path: /v1, filters: [{group: a.io, kind: Middleware, name: office}]}"
+	for edit, want := range map[string]OmegaMatcher{
+		"filters: null": And(ContainSubstring("keeps Middleware office until revision"), ContainSubstring("back to the running revision")),
+		"filters: [{group: a.io, kind: Middleware, name: login}]": ContainSubstring("the change of Middleware office applies at once"),
+		"path: /v2": ContainSubstring("the path changes from /v1 to /v2 at once"),
+	} {
+		got := changes(t, stored, "workload: {image: 'shop:2'}\nroute: {"+edit+"}")
+		NewWithT(t).Expect(got).To(HaveKeyWithValue("HTTPRoute shop", want), edit)
+	}
+}

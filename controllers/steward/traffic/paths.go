@@ -1,6 +1,7 @@
 package traffic
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -17,12 +18,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Paths returns the paths that the route gets now, the workload's first, and a note on each path that waits for its new
-// backend.
-func Paths(
-	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
-) (paths []route.Path, waits []string) {
-	current := currentPaths(snap)
+// Result has the paths that the route gets now.
+type Result struct {
+	// Paths has the workload's path first.
+	Paths []route.Path
+	// Waits has a note on each path that waits for its new backend.
+	Waits []string
+	// Unready is the first Deployment whose path is left to another route until its pods are ready, or "".
+	Unready string
+}
+
+// Paths returns the paths that the route gets now. contested are the prefixes under which other routes may be serving requests.
+func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, contested []string) Result {
+	var out Result
+	current := CurrentPaths(snap)
 	wanted := wantedPaths(running)
 	all := slices.Clone(wanted)
 	for _, path := range current {
@@ -30,6 +39,7 @@ func Paths(
 			all = append(all, path)
 		}
 	}
+	hasWorkload := slices.ContainsFunc(current, func(path route.Path) bool { return path.Service == app.Name })
 	for _, path := range all {
 		from := lookup(current, path.Prefix)
 		to := lookup(wanted, path.Prefix)
@@ -37,36 +47,28 @@ func Paths(
 			continue
 		}
 		target := processOf(running, to)
+		isNew := !hasPrefix(current, path.Prefix) && (!target.IsWorkload() || !hasWorkload) // route.path changes at once
+		isContested := slices.ContainsFunc(contested, func(prefix string) bool { return route.Covers(prefix, path.Prefix) })
+		isEarly := isNew && isContested && !snap.Settled && !takesOver(app, snap, choice, target)
+		if isEarly {
+			out.Unready = cmp.Or(out.Unready, to.Service)
+		}
 		switch {
 		case from != to && mayStay(app, snap, from) && !takesOver(app, snap, choice, target) && !turnsBack(app, snap, choice, from, to):
-			waits = append(waits, fmt.Sprintf("%s stays on %s:%d until the pods of %s:%d are ready",
+			out.Waits = append(out.Waits, fmt.Sprintf("%s stays on %s:%d until the pods of %s:%d are ready",
 				path.Prefix, from.Service, from.Port, to.Service, to.Port))
-			if hasPrefix(current, path.Prefix) || spec.RoutePath(app) != "/" { // else a shorter prefix still covers it
-				paths = append(paths, from)
+			if hasPrefix(current, path.Prefix) || lookup(out.Paths, path.Prefix).Service == "" { // else a shorter prefix still covers it
+				out.Paths = append(out.Paths, from)
 			}
 		case !hasPrefix(wanted, path.Prefix):
-		// Another route may be serving these requests.
-		case len(current) > 0 && from.Service == "" && !target.IsWorkload() && !takesOver(app, snap, choice, target):
-			waits = append(waits, fmt.Sprintf("%s is added once the pods of %s:%d are ready", to.Prefix, to.Service, to.Port))
+		case isEarly:
+			out.Waits = append(out.Waits, fmt.Sprintf("%s is added once the pods of %s:%d are ready", to.Prefix, to.Service, to.Port))
 		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
 		case target.IsWorkload(), snap.PodsOf(app, target.Ref).Service != nil:
-			paths = append(paths, to)
+			out.Paths = append(out.Paths, to)
 		}
 	}
-	return paths, waits
-}
-
-// UnreadyBackend returns the name of the first process with a path that cannot take its requests yet, or "".
-func UnreadyBackend(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) string {
-	if snap.Settled {
-		return ""
-	}
-	for _, path := range wantedPaths(running) {
-		if !takesOver(app, snap, choice, processOf(running, path)) {
-			return path.Service
-		}
-	}
-	return ""
+	return out
 }
 
 // processOf returns the process behind one of the wanted paths.
@@ -77,14 +79,14 @@ func processOf(running []spec.Process, path route.Path) spec.Process {
 // AnyTurnsBack reports whether a path returns to the old pods of a rollout that is about to be undone.
 func AnyTurnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) bool {
 	wanted := wantedPaths(running)
-	return slices.ContainsFunc(currentPaths(snap), func(from route.Path) bool {
+	return slices.ContainsFunc(CurrentPaths(snap), func(from route.Path) bool {
 		to := lookup(wanted, from.Prefix)
 		return from != to && turnsBack(app, snap, choice, from, to)
 	})
 }
 
-// currentPaths returns the paths of the existing route.
-func currentPaths(snap *live.Snapshot) []route.Path {
+// CurrentPaths returns the paths that the route has, or had before it was deleted.
+func CurrentPaths(snap *live.Snapshot) []route.Path {
 	if len(snap.Routes) == 0 || snap.Settled {
 		return nil
 	}

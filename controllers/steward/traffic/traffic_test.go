@@ -76,14 +76,14 @@ func TestRouteMovesWithHalfOfThePods(t *testing.T) {
 	running := choice.RunningProcesses(f.App, f.Snap)
 
 	f.Snap.Workload.Deployment.Status = appsv1.DeploymentStatus{Replicas: 5, UpdatedReplicas: 2, ReadyReplicas: 4}
-	paths, waits := traffic.Paths(f.App, f.Snap, choice, running)
-	f.Expect(paths).To(ConsistOf(route.Path{Prefix: "/", Service: "shop", Port: 8080}))
-	f.Expect(waits).To(ConsistOf("/ stays on shop:8080 until the pods of shop:80 are ready"))
+	now := traffic.Paths(f.App, f.Snap, choice, running, nil)
+	f.Expect(now.Paths).To(ConsistOf(route.Path{Prefix: "/", Service: "shop", Port: 8080}))
+	f.Expect(now.Waits).To(ConsistOf("/ stays on shop:8080 until the pods of shop:80 are ready"))
 
 	f.Snap.Workload.Deployment.Status.ReadyReplicas = 5
-	paths, waits = traffic.Paths(f.App, f.Snap, choice, running)
-	f.Expect(paths).To(ConsistOf(route.Path{Prefix: "/", Service: "shop", Port: 80}))
-	f.Expect(waits).To(BeEmpty())
+	now = traffic.Paths(f.App, f.Snap, choice, running, nil)
+	f.Expect(now.Paths).To(ConsistOf(route.Path{Prefix: "/", Service: "shop", Port: 80}))
+	f.Expect(now.Waits).To(BeEmpty())
 }
 
 func TestRouteDoesNotWait(t *testing.T) {
@@ -114,7 +114,7 @@ func TestPathsOutsideOfTheRoutePath(t *testing.T) {
 		f.Edit(c.edit)
 		f.Expect(f.Field("HTTPRoute shop", "{..path.value} {..backendRefs[*].name}")).To(Equal(c.want), name)
 		choice := rollout.Choose(f.App, f.Snap)
-		_, waits := traffic.Paths(f.App, f.Snap, choice, choice.RunningProcesses(f.App, f.Snap))
+		waits := traffic.Paths(f.App, f.Snap, choice, choice.RunningProcesses(f.App, f.Snap), []string{"/stream"}).Waits
 		if c.waits == "" {
 			f.Expect(waits).To(BeEmpty(), name)
 		} else {

@@ -21,6 +21,9 @@ func (r *Revisions) Describe(rollback Rollback) string {
 		lines = append(lines, "It is suspended: the pods start when it is resumed.")
 	}
 	lines = append(lines, r.effects(rollback.To)...)
+	if r.app.Spec.Route != nil {
+		lines = append(lines, "The route is not rolled back: a filter, annotation or path that it has lost does not return.")
+	}
 	if rollback.Switch != "" {
 		lines = append(lines, "The pods move to the database of that revision, and no rows are copied.")
 	} else {

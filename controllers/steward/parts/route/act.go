@@ -22,6 +22,32 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
+// Remember stores the record of the route on the Service of the workload. It runs before the route is written or replaced,
+// so that a crash cannot forget what the route keeps.
+func Remember(ctx context.Context, w *status.Writer, snap *live.Snapshot, d *Decision) error {
+	if d.AwaitsSibling {
+		w.RequeueAfter(live.PollInterval)
+	}
+	service := snap.Workload.Service
+	text := d.Stored.text()
+	if service == nil || service.Annotations[annotationRecord] == text {
+		return nil
+	}
+	if err := w.CheckFresh(ctx); err != nil {
+		return err
+	}
+	next := service.DeepCopy()
+	live.Annotate(next, annotationRecord, text)
+	if text == "" {
+		delete(next.Annotations, annotationRecord)
+	}
+	err := w.Client.Patch(ctx, next, client.MergeFromWithOptions(service, client.MergeFromWithOptimisticLock{}))
+	if client.IgnoreNotFound(err) != nil {
+		return fmt.Errorf("record the route on Service %s: %w", service.Name, err)
+	}
+	return nil
+}
+
 // Tighten makes the changes that never wait in each route that was not applied, because it waits, is stalled or is being
 // replaced. It removes the hostnames that the spec no longer has, and adds the protection that the route can have.
 func Tighten(
@@ -29,9 +55,6 @@ func Tighten(
 ) error {
 	if app.Spec.Route == nil {
 		return nil
-	}
-	if len(facts.Handovers) > 0 { // the status of a successor is not watched
-		w.RequeueAfter(live.PollInterval)
 	}
 	for _, kind := range kinds.Routes {
 		ref := kind.Named(app.Name)
@@ -60,7 +83,7 @@ func patchSpec(ctx context.Context, w *status.Writer, existing client.Object, wa
 		return nil, err
 	}
 	if httpRoute, isHTTPRoute := next.(*unstructured.Unstructured); isHTTPRoute {
-		if err := route.AddFilters(httpRoute, filtersOf(wanted)); err != nil {
+		if err := route.AddFilters(httpRoute, protectionOf(wanted).filters()); err != nil {
 			return nil, err
 		}
 	}
@@ -74,6 +97,20 @@ func patchSpec(ctx context.Context, w *status.Writer, existing client.Object, wa
 		return nil, child.Delete(ctx, w.Client, existing, metav1.DeletePropagationBackground)
 	}
 	return next, w.Client.Patch(ctx, next, client.MergeFromWithOptions(existing, client.MergeFromWithOptimisticLock{}))
+}
+
+// tightenedAnnotations returns the team's annotations for an Ingress that is not applied: those that it has, and the
+// permitted ones of the spec. A stalled spec changes no value, because the new value may rely on the key that is refused.
+func tightenedAnnotations(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) map[string]string {
+	annotations := teamAnnotations(facts.Ingress)
+	isStalled := protectionProblem(app, snap, facts) != nil
+	for key, value := range app.Spec.Route.Annotations {
+		_, exists := facts.Ingress.Annotations[key]
+		if snap.Site.PermitsAnnotation(key) && (!exists || !isStalled) {
+			annotations[key] = value
+		}
+	}
+	return annotations
 }
 
 // setAnnotations gives an Ingress the annotations of its team, and changes nothing else. It applies them, because a later

@@ -2,48 +2,52 @@ package route
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
-	"k8s.io/utils/ptr"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// WaitNotes says for a plan what the paths of a route wait for. end is the snapshot after the rollout.
-func WaitNotes(app *v1alpha1.Application, snap, end *live.Snapshot, facts *Facts) []string {
-	choice := rollout.Choose(app, end)
-	_, waits := pathsNow(app, snap, choice, choice.RunningProcesses(app, end), facts)
-	return waits
+// AssumeRecord gives a plan the protection of the stored spec, if its user can read neither the record nor a route.
+// revision is the ID of the stored revision.
+func (facts *Facts) AssumeRecord(stored *v1alpha1.Route, revision string) {
+	if stored != nil && facts.Record == nil && !facts.HasHTTPRoute && facts.Ingress == nil {
+		facts.Record = &Record{Protection: protectionOf(stored), Revision: revision}
+	}
 }
 
-// ProtectionNotes says for a plan which filters and annotations a route loses. It compares the spec with the existing
-// routes, or with the stored spec if they are hidden. stored may be nil.
-func ProtectionNotes(stored *v1alpha1.Route, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (notes []string) {
-	wanted := app.Spec.Route
-	filters := facts.Filters
-	annotations := teamAnnotations(facts.Ingress)
-	if stored != nil && len(snap.Routes) == 0 {
-		filters = filtersOf(stored)
-		annotations = stored.Annotations
-	}
-	for _, f := range filters {
-		if !slices.Contains(filtersOf(wanted), f) {
-			notes = append(notes, fmt.Sprintf("removes protection: requests no longer pass %s %s", f.Kind, f.Name))
-		}
-	}
-	changesClass := facts.Ingress != nil && ptr.Deref(facts.Ingress.Spec.IngressClassName, "") != ingressClass(app, snap, facts)
-	for _, key := range slices.Sorted(maps.Keys(annotations)) {
-		switch value, stays := wanted.Annotations[key]; {
-		case !stays:
-			notes = append(notes, "removes any protection by the annotation "+key)
-		case changesClass:
-			notes = append(notes, "removes any protection by the annotation "+key+", unless the new class reads it too")
-		case value != annotations[key]:
-			notes = append(notes, "changes any protection by the annotation "+key)
+// EndsProtection reports whether a decision takes protection from the route now.
+func (facts *Facts) EndsProtection(d *Decision) bool {
+	return slices.ContainsFunc(facts.lastRecord(d.Proxy).Protection, func(s Safeguard) bool { return d.Stored.Protection.find(s) == nil })
+}
+
+// ProtectionNotes says for a plan which filters and annotations a route loses, now or after a wait.
+func ProtectionNotes(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (notes []string) {
+	wanted := protectionOf(app.Spec.Route)
+	proxy := wantedProxy(app, snap, facts)
+	changesClass := facts.Ingress != nil && classOf(facts.Ingress) != proxy.IngressClass
+	for _, s := range facts.lastRecord(proxy).Protection {
+		switch inSpec := wanted.find(s); {
+		case inSpec == nil && s.Key == "":
+			notes = append(notes, fmt.Sprintf("removes protection: requests no longer pass %s", s))
+		case inSpec == nil:
+			notes = append(notes, fmt.Sprintf("removes any protection by %s", s))
+		case s.Key != "" && changesClass:
+			notes = append(notes, fmt.Sprintf("removes any protection by %s, unless the new class reads it too", s))
+		case inSpec.Value != s.Value:
+			notes = append(notes, fmt.Sprintf("changes any protection by %s", s))
 		}
 	}
 	return notes
+}
+
+// PathNote says for the plan of a release that a changed spec.route.path does not wait for it. It is "" if the path stays.
+func PathNote(stored, app *v1alpha1.Application) string {
+	if stored.Spec.Route == nil || route.SamePrefix(spec.RoutePath(stored), spec.RoutePath(app)) {
+		return ""
+	}
+	return fmt.Sprintf("the path changes from %s to %s at once, also for the old pods, and no rollback changes it back: "+
+		"first release a version that serves both", spec.RoutePath(stored), spec.RoutePath(app))
 }

@@ -1,122 +1,187 @@
 package route
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
-	networkingv1 "k8s.io/api/networking/v1"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// annotationTeamKeys lists the annotations of an Ingress that come from spec.route.annotations, separated by commas.
-const annotationTeamKeys = v1alpha1.Domain + "/route-annotations"
-
-// filtersOf returns the filters that a route asks for.
-func filtersOf(wanted *v1alpha1.Route) (filters []route.Filter) {
-	for _, f := range wanted.Filters {
-		filters = append(filters, route.Filter(f))
-	}
-	return filters
+// Safeguard is a filter of an HTTPRoute, or an annotation that a team has given an Ingress.
+type Safeguard struct {
+	Filter route.Filter `json:"filter,omitzero"`
+	Key    string       `json:"key,omitempty"`
+	Value  string       `json:"value,omitempty"`
+	// IsKept is true if the spec no longer has it.
+	IsKept bool `json:"kept,omitempty"`
+	// Until is the revision that was released together with its removal, or 0.
+	Until int64 `json:"until,omitempty"`
 }
 
-// teamAnnotations returns the annotations that an Ingress has from spec.route.annotations. The Ingress may be nil.
-func teamAnnotations(ingress *networkingv1.Ingress) map[string]string {
-	annotations := map[string]string{}
-	if ingress == nil {
-		return annotations
+// String names a safeguard without its value, which may be secret.
+func (s Safeguard) String() string {
+	if s.Key != "" {
+		return "the annotation " + s.Key
 	}
-	for key := range strings.SplitSeq(ingress.Annotations[annotationTeamKeys], ",") {
-		if value, found := ingress.Annotations[key]; found {
-			annotations[key] = value
-		}
-	}
-	return annotations
+	return s.Filter.Kind + " " + s.Filter.Name
 }
 
-// withKeyList returns the annotations of a team together with the annotation that lists them.
-func withKeyList(annotations map[string]string) map[string]string {
-	if len(annotations) == 0 {
-		return nil
-	}
-	all := maps.Clone(annotations)
-	all[annotationTeamKeys] = strings.Join(slices.Sorted(maps.Keys(annotations)), ",")
-	return all
-}
+// fits reports whether a route on a proxy can have the safeguard.
+func (s Safeguard) fits(proxy route.Proxy) bool { return (s.Key != "") == proxy.IsIngress() }
 
-// protectionProblem returns why the route cannot have its filters and annotations, or nil. A mistake that no site could
-// accept has the reason Invalid, and so is found without a cluster.
-func protectionProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
-	wanted := app.Spec.Route
-	hasFilters := len(wanted.Filters) > 0
-	hasAnnotations := len(wanted.Annotations) > 0
-	isIngress := wantedKind(app, snap, facts) == kinds.Ingress
-	reason := v1alpha1.ReasonRouteNotAccepted
-	if wanted.IngressClass != "" || wanted.Gateway != nil || wanted.Listener != "" {
-		reason = v1alpha1.ReasonInvalid
-	}
-	switch {
-	case hasFilters && hasAnnotations:
-		return status.Stalled("", v1alpha1.ReasonInvalid,
-			"spec.route has both filters and annotations: keep filters for an HTTPRoute, or annotations for an Ingress")
-	case hasFilters && isIngress:
-		return status.Stalled("", reason, "spec.route.filters need an HTTPRoute, and the route is an Ingress: "+
-			"use spec.route.annotations instead, or set spec.route.gateway and no ingressClass")
-	case hasAnnotations && !isIngress:
-		return status.Stalled("", reason, "spec.route.annotations need an Ingress, and the route is an HTTPRoute: "+
-			"use spec.route.filters instead, or set spec.route.ingressClass")
-	}
-	return annotationsProblem(wanted.Annotations, &snap.Site)
-}
+// Protection has the safeguards of a route, with the filters in their order.
+type Protection []Safeguard
 
-// annotationsProblem returns a problem for the first key that a team may not set, or nil. Values may be secret.
-func annotationsProblem(annotations map[string]string, settings *site.Settings) *status.Error {
+func newProtection(filters []route.Filter, annotations map[string]string) (p Protection) {
+	for _, filter := range filters {
+		p = append(p, Safeguard{Filter: filter})
+	}
 	for _, key := range slices.Sorted(maps.Keys(annotations)) {
-		switch {
-		case site.IsReservedAnnotation(key):
-			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.route.annotations has the reserved key %q: remove it, "+
-				"and choose class and certificate with spec.route.ingressClass and certificateIssuer", status.Shorten(key))
-		case settings.SetsAnnotation(key):
-			return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-				"spec.route.annotations has the key %q, which the site sets itself: remove it", key)
-		case !settings.PermitsAnnotation(key):
-			return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-				"spec.route.annotations has the key %q, which the site does not permit: remove it, "+
-					"or ask the platform team to add it to modules.steward.site.routeAnnotationKeys", status.Shorten(key))
-		}
+		p = append(p, Safeguard{Key: key, Value: annotations[key]})
+	}
+	return p
+}
+
+// protectionOf returns the protection that a spec asks for.
+func protectionOf(wanted *v1alpha1.Route) Protection {
+	var filters []route.Filter
+	for _, filter := range wanted.Filters {
+		filters = append(filters, route.Filter(filter))
+	}
+	return newProtection(filters, wanted.Annotations)
+}
+
+// find returns the same filter, or the annotation with the same key, or nil.
+func (p Protection) find(s Safeguard) *Safeguard {
+	if i := slices.IndexFunc(p, func(other Safeguard) bool { return other.Filter == s.Filter && other.Key == s.Key }); i >= 0 {
+		return &p[i]
 	}
 	return nil
 }
 
-// tightenedAnnotations returns the team's annotations for an Ingress that is not applied: those that it has, and the
-// permitted ones of the spec. A stalled spec changes no value, because the new value may rely on the key that is refused.
-func tightenedAnnotations(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) map[string]string {
-	annotations := teamAnnotations(facts.Ingress)
-	isStalled := protectionProblem(app, snap, facts) != nil
-	for key, value := range app.Spec.Route.Annotations {
-		_, exists := facts.Ingress.Annotations[key]
-		if snap.Site.PermitsAnnotation(key) && (!exists || !isStalled) {
-			annotations[key] = value
+// union returns p with the safeguards that only other has.
+func (p Protection) union(other Protection) Protection {
+	all := slices.Clone(p)
+	for _, s := range other {
+		if p.find(s) == nil {
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+func (p Protection) filters() (filters []route.Filter) {
+	for _, s := range p {
+		if s.Key == "" {
+			filters = append(filters, s.Filter)
+		}
+	}
+	return filters
+}
+
+func (p Protection) annotations() map[string]string {
+	annotations := map[string]string{}
+	for _, s := range p {
+		if s.Key != "" {
+			annotations[s.Key] = s.Value
 		}
 	}
 	return annotations
 }
 
-// FormerRouteIsOpen reports whether the spec asks for protection, and a route of the other kind has none. Requests could go
-// around the wanted route, so the former route is deleted at once.
-func FormerRouteIsOpen(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
-	switch wanted := app.Spec.Route; {
-	case wanted == nil, stalledProblem(app, snap, facts) != nil:
-		return false
-	case len(wanted.Filters) > 0:
-		return facts.Ingress != nil && len(teamAnnotations(facts.Ingress)) == 0
-	default:
-		return len(wanted.Annotations) > 0 && facts.HasHTTPRoute && len(facts.Filters) == 0
+// String lists the names.
+func (p Protection) String() string {
+	var names []string
+	for _, s := range p {
+		names = append(names, s.String())
 	}
+	return status.Shorten(strings.Join(names, ", "))
+}
+
+// decideProtection sets the protection of the spec, and adds the safeguards whose removal waits. pending may be nil.
+func (d *Decision) decideProtection(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, had Record, pending *handover,
+) {
+	wanted := protectionOf(app.Spec.Route)
+	awaitsRelease := func(number int64) bool { return number != 0 && !isReleased(app, snap, choice, number) }
+	addsFilter := slices.ContainsFunc(wanted, func(s Safeguard) bool { return s.Key == "" && had.Protection.find(s) == nil })
+	var release int64 // the revision that has come with this edit
+	if had.Revision != choice.Wanted.ID {
+		release = choice.Wanted.Number
+	}
+
+	d.Protection = slices.Clone(wanted)
+	for _, s := range had.Ended {
+		if awaitsRelease(s.Until) && (s.Key != "" || wanted.find(s) == nil) {
+			d.Ended = append(d.Ended, s)
+		}
+	}
+	var forRelease, forHandover Protection
+	for i, s := range had.Protection {
+		inSpec := wanted.find(s)
+		if inSpec != nil && inSpec.Value == s.Value {
+			continue
+		}
+		if inSpec == nil && s.Until == 0 && !addsFilter { // two logins must not stack
+			s.Until = release
+		}
+		if !awaitsRelease(s.Until) {
+			s.Until = 0
+		}
+		s.IsKept = inSpec == nil && (s.Until != 0 || pending != nil && !snap.Settled)
+		switch {
+		case s.IsKept && s.Until != 0:
+			forRelease = append(forRelease, s)
+		case s.IsKept:
+			forHandover = append(forHandover, s)
+		case awaitsRelease(release):
+			d.Ended = d.Ended.union(Protection{{Filter: s.Filter, Key: s.Key, Until: release}})
+		}
+		if s.IsKept {
+			d.Protection = slices.Insert(d.Protection, min(i, len(d.Protection)), s)
+		}
+	}
+	if len(d.Protection) > 0 {
+		d.Revision = choice.Wanted.ID
+	}
+
+	const objectStays = "and what it refers to must exist until then"
+	if len(forRelease) > 0 {
+		d.Notes = append(d.Notes, fmt.Sprintf("the route keeps %s until revision %d has replaced the old pods, %s. "+
+			"To remove it at once, put the rest of the manifest back to the running revision", forRelease, choice.Wanted.Number, objectStays))
+	}
+	if len(forHandover) > 0 {
+		d.AwaitsSibling = true
+		d.Notes = append(d.Notes, fmt.Sprintf("the route keeps %s until Application %s serves %s, %s",
+			forHandover, pending.successor, pending.prefix, objectStays))
+	}
+	if len(d.Ended) > 0 {
+		d.Warnings = append(d.Warnings, fmt.Sprintf("the change of %s applies at once, also to the pods before revision %d: "+
+			"if they need the former protection, put it back, and change it after the release", d.Ended, choice.Wanted.Number))
+	}
+}
+
+// isReleased reports whether the pods from before a revision need their protection no longer: that revision or a later one
+// has served, or the spec is back at the running revision. Pods that are stopped count as replaced only once new pods have
+// run, because a rollback could still bring them back.
+func isReleased(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, number int64) bool {
+	history := snap.Revisions.History
+	var running int64
+	if app.Status.Revision != nil {
+		running = app.Status.Revision.Running
+	}
+	endsWait := func(r revision.Record) bool {
+		if r.Number >= number {
+			return r.HasServed()
+		}
+		return r.ID == choice.Wanted.ID && (r.Number == running || r.Number == history.LastServed().Number)
+	}
+	return snap.Settled && !app.Spec.Suspended || slices.ContainsFunc(history, endsWait) || choice.Serves(app, snap, choice.Wanted)
 }

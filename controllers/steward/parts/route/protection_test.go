@@ -74,7 +74,7 @@ func TestFormerRouteNeedsProtection(t *testing.T) {
 		"the successor is stalled":   {"ingressClass: a, annotations: {other: a}", "route: {hasHTTPRoute: true}", true},
 	} {
 		f := newRouteFixture(t, c.fields, permitsLogin+c.former)
-		f.Expect(route.KeepsFormerRoute(f.App, f.Snap, &f.Facts.Route)).To(Equal(c.keeps), name)
+		f.Expect(decide(f).Former == route.FormerServes).To(Equal(c.keeps), name)
 	}
 }
 
@@ -90,18 +90,6 @@ func TestWorkerCannotHaveThePathOfTheWorkload(t *testing.T) {
 	f := newRouteFixture(t, "path: /api", permitsLogin)
 	f.Edit("workers: [{name: api, path: /api/, " + stewardtest.TwoPorts + "}]")
 	f.Expect(f.SkipReason("HTTPRoute shop")).To(Equal("Invalid"))
-}
-
-func TestNewRouteWaitsForItsPods(t *testing.T) {
-	for _, c := range []struct{ fields, inputs, reason string }{
-		{"", "", ""},
-		{"path: /api", "", "Progressing"},
-		{"", "route: {sharesHostname: true}", "Progressing"},
-		{"path: /api", "routes: [[{prefix: /, service: shop, port: 80}]]", ""},
-	} {
-		f := newRouteFixture(t, c.fields, permitsLogin+c.inputs)
-		f.Expect(f.SkipReason("HTTPRoute shop")).To(Equal(c.reason), "%v", c)
-	}
 }
 
 func TestCacheKeepsOnlyTheNamesOfCertificates(t *testing.T) {

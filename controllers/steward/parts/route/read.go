@@ -1,6 +1,7 @@
 package route
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -21,18 +22,19 @@ type Facts struct {
 	// HasHTTPRoute is true if the Application has one. Ingress is nil if it has none.
 	HasHTTPRoute bool
 	Ingress      *networkingv1.Ingress
-	// Filters are those on all rules of the HTTPRoute.
+	// Gateway is the proxy of the HTTPRoute, and Filters are those on all its rules.
+	Gateway route.Proxy
 	Filters []route.Filter
+	// Record is nil if the Service of the workload has none.
+	Record *Record
 	// Created is when the newer of the two was created.
 	Created time.Time
 	// HasCertificate is true if the Secret of [v1alpha1.CertificateSecretName] exists. It is read only for an Ingress.
 	HasCertificate bool
 	// CertificateNames are the DNS names that cert-manager has noted on that Secret, separated by commas, or "".
 	CertificateNames string
-	// SharesHostname is true if another route of the namespace has one of the hostnames. It is read only for a route that
-	// is new or drops a path.
-	SharesHostname bool
-	Handovers      []Handover
+	Neighbours       []Neighbour
+	Siblings         []Sibling
 }
 
 // Read reads the routes of both kinds from the cache. They decide which kind is wanted, and only that one is read live
@@ -48,7 +50,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 			}
 		}
 	}
-	kind := wantedKind(app, snap, facts)
+	kind := kindOf(wantedProxy(app, snap, facts))
 	watched, err := reader.Watches.Ensure(ctx, kind)
 	if err != nil {
 		return err
@@ -58,11 +60,17 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 			return err
 		}
 	}
+	if service := snap.Workload.Service; service != nil {
+		facts.Record = parseRecord(service.Annotations[annotationRecord])
+	}
 	snap.Routes = existingPaths(app, snap, kind)
-	if err = readSharing(ctx, reader, app, snap, facts); err != nil {
+	if len(snap.Routes) == 0 && facts.Record != nil && len(facts.Record.Paths) > 0 {
+		snap.Routes = [][]route.Path{facts.Record.Paths}
+	}
+	if err = readNeighbours(ctx, reader, app, snap.Now, facts); err != nil {
 		return err
 	}
-	if !watched || kind != kinds.Ingress {
+	if facts.Ingress == nil && (!watched || kind != kinds.Ingress) {
 		return nil
 	}
 	secret := live.MetadataOf(kinds.Secret)
@@ -103,6 +111,7 @@ func load(
 		facts.Ingress = snap.Owned(ref).(*networkingv1.Ingress)
 	} else {
 		facts.HasHTTPRoute = true
+		facts.Gateway = cmp.Or(route.ProxiesOf(snap.Owned(ref))...)
 		facts.Filters = route.FiltersOf(snap.Owned(ref).(*unstructured.Unstructured))
 	}
 	if created := snap.Owned(ref).GetCreationTimestamp(); created.After(facts.Created) {

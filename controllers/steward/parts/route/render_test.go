@@ -118,15 +118,15 @@ func TestFormerRouteOverlaps(t *testing.T) {
 		"ready for a moment":           {metav1.ConditionTrue, 1, time.Second, time.Hour, true},
 		"the status has missed a step": {metav1.ConditionTrue, 1, time.Hour, time.Second, true},
 	} {
-		f := newRouteFixture(t, "ingressClass: traefik", "")
+		f := newRouteFixture(t, "ingressClass: traefik", "route: {hasHTTPRoute: true, ingress: {}}")
 		f.Facts.Route.Created = f.Snap.Now.Add(-c.created)
 		f.App.Status.Conditions = []metav1.Condition{{
 			Type: v1alpha1.ConditionRouteReady, Status: c.status, ObservedGeneration: c.generation,
 			LastTransitionTime: metav1.NewTime(f.Snap.Now.Add(-c.ready)),
 		}}
-		f.Expect(route.KeepsFormerRoute(f.App, f.Snap, &f.Facts.Route)).To(Equal(c.keeps), name)
+		f.Expect(decide(f).Former == route.FormerServes).To(Equal(c.keeps), name)
 		f.App.Spec.Route = nil
-		f.Expect(route.KeepsFormerRoute(f.App, f.Snap, &f.Facts.Route)).To(BeFalse(), "a removed route waits for nothing")
+		f.Expect(decide(f).Former).To(Equal(route.FormerEnds), "a removed route waits for nothing")
 	}
 }
 

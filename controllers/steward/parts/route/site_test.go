@@ -1,6 +1,7 @@
 package route_test
 
 import (
+	"fmt"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -18,4 +19,31 @@ func TestProbeOverHTTPIsReported(t *testing.T) {
 	f.Expect(f.Child("Ingress shop").Warnings).To(ConsistOf(ContainSubstring("uses HTTP")))
 	f.Edit("route: {certificateIssuer: acme}")
 	f.Expect(f.Child("Ingress shop").Warnings).To(BeEmpty())
+}
+
+func TestLossOfSiteSettingsIsReported(t *testing.T) {
+	const existing = `route: {hasCertificate: %t, ingress: {
+  metadata: {
+    name: shop, annotations: {scheme: internal, of-others: a, cert-manager.io/cluster-issuer: acme},
+    managedFields: [{manager: terdut-operator, fieldsV1: {"f:metadata": {"f:annotations": {"f:scheme": {}, "f:cert-manager.io/cluster-issuer": {}}}}}]},
+  spec: {ingressClassName: alb, tls: [{secretName: shop.route.tls}]}}}
+site: {%s}`
+	const (
+		issuer     = "certificateIssuer: acme"
+		annotation = "ingressAnnotations: {scheme: internal}"
+	)
+	for _, c := range []struct {
+		fields, site   string
+		hasCertificate bool
+		want           []any
+	}{
+		{"", issuer + ", " + annotation, true, nil},
+		{"", issuer, true, []any{ContainSubstring("loses the site's annotations scheme,")}},
+		{"", annotation, true, []any{ContainSubstring("no longer renewed")}},
+		{"", annotation, false, []any{ContainSubstring("loses its certificate")}},
+		{"certificateIssuer: none", issuer + ", " + annotation, true, nil},
+	} {
+		f := newRouteFixture(t, "ingressClass: alb, "+c.fields, fmt.Sprintf(existing, c.hasCertificate, c.site))
+		f.Expect(f.Child("Ingress shop").Warnings).To(ConsistOf(c.want...), "%v", c)
+	}
 }

@@ -2,9 +2,7 @@ package route
 
 import (
 	"cmp"
-	"context"
 	"fmt"
-	"slices"
 	"strings"
 
 	networkingv1 "k8s.io/api/networking/v1"
@@ -22,42 +20,39 @@ import (
 
 // Status returns the message or the problem of the condition RouteReady. It adds new warnings about hostnames to the
 // report.
-func Status(
-	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
-	choice *rollout.Choice, facts *Facts, rep *report.Report,
-) (string, error) {
+func Status(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts, rep *report.Report) (string, error) {
 	if app.Spec.Route == nil {
 		return "", nil
 	}
-	kind := wantedKind(app, snap, facts)
+	d := Decide(app, snap, choice, choice.RunningProcesses(app, snap), facts)
 	var message string
 	var problem *status.Error
-	if kind == kinds.Ingress {
-		message, problem = ingressCondition(app, snap, facts)
+	if d.Proxy.IsIngress() {
+		message, problem = ingressCondition(app, snap, facts, d.Proxy.IngressClass)
 	} else {
-		message, problem = httpRouteCondition(app, snap)
+		message, problem = httpRouteCondition(app, snap, d.Proxy)
 	}
-	if problem != nil {
-		problem.Message += formerRouteNote(app, snap, facts, kind)
+	if problem = cmp.Or(problem, d.Incomplete); problem != nil {
+		problem.Message = strings.Join(append([]string{problem.Message}, d.Notes...), "; ") + formerRouteNote(app, snap, d)
 		return "", problem
 	}
-	_, waits := pathsNow(app, snap, choice, choice.RunningProcesses(app, snap), facts)
-	message = strings.Join(append(waits, message), "; ") + formerRouteNote(app, snap, facts, kind)
-	conflict, err := hostnameWarning(ctx, reader, app, snap.Owned(kind.Named(app.Name)))
-	warnings := slices.DeleteFunc([]string{conflict, certificateWarning(app, facts)}, func(warning string) bool { return warning == "" })
-	unchecked := uncheckedNote(app.Spec.Route)
-	if err != nil || len(warnings) == 0 {
-		return message + unchecked, err
-	}
-	message = status.Shorten(message) + unchecked // many hostnames would leave no room for the warnings
+	message = strings.Join(append(d.Notes, message), "; ") + formerRouteNote(app, snap, d) + uncheckedNote(app.Spec.Route)
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
-	for _, warning := range warnings {
+	for _, warning := range []string{facts.rivalWarning(d), certificateWarning(app, facts)} {
+		if warning == "" {
+			continue
+		}
 		if reported == nil || !strings.Contains(reported.Message, warning) {
 			rep.NewWarnings = append(rep.NewWarnings, warning)
 		}
 		message += status.WarningSeparator + warning
 	}
 	return message, nil
+}
+
+// hostnames lists the hostnames, but leaves room in a condition for its notes and warnings.
+func hostnames(app *v1alpha1.Application) string {
+	return status.Shorten(strings.Join(app.Spec.Route.Hostnames, ", "))
 }
 
 // uncheckedNote returns a suffix for the condition's message if the route has filters or annotations, or "". Traefik accepts
@@ -74,34 +69,32 @@ func uncheckedNote(wanted *v1alpha1.Route) string {
 }
 
 // formerRouteNote returns a suffix for the condition's message while a route of the other kind is kept, or "".
-func formerRouteNote(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, wanted *kinds.Kind) string {
+func formerRouteNote(app *v1alpha1.Application, snap *live.Snapshot, d *Decision) string {
 	for _, kind := range kinds.Routes {
-		if ref := kind.Named(app.Name); kind != wanted && snap.Existing.Has(ref) && KeepsFormerRoute(app, snap, facts) {
+		if ref := kind.Named(app.Name); kind != kindOf(d.Proxy) && snap.Existing.Has(ref) && d.Former == FormerServes {
 			return fmt.Sprintf("; %s stays as it was until its successor has been ready for a moment", ref)
 		}
 	}
 	return ""
 }
 
-func httpRouteCondition(app *v1alpha1.Application, snap *live.Snapshot) (string, *status.Error) {
-	gateway := gateway(app, snap.Site)
+func httpRouteCondition(app *v1alpha1.Application, snap *live.Snapshot, proxy route.Proxy) (string, *status.Error) {
 	existing, _ := snap.Owned(kinds.HTTPRoute.Named(app.Name)).(*unstructured.Unstructured)
 	if problem := route.NotAccepted(cmp.Or(existing, &unstructured.Unstructured{})); problem != "" {
-		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", gateway, problem)
+		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted, "%s: %s", proxy, problem)
 	}
-	return fmt.Sprintf("Gateway %s has accepted the route for %s", gateway, strings.Join(app.Spec.Route.Hostnames, ", ")), nil
+	return fmt.Sprintf("%s has accepted the route for %s", proxy, hostnames(app)), nil
 }
 
-func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, *status.Error) {
+func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, class string) (string, *status.Error) {
 	ref := kinds.Ingress.Named(app.Name)
-	class := ingressClass(app, snap, facts)
 	secret := v1alpha1.CertificateSecretName(app.Name)
 	if existing, _ := snap.Owned(ref).(*networkingv1.Ingress); existing == nil || !route.HasAddress(existing) {
 		return "", status.Waiting("", v1alpha1.ReasonRouteNotAccepted,
 			"%s has no address yet: check that IngressClass %s exists, and that its controller runs and publishes an address",
 			ref, class).AtFirst()
 	}
-	message := fmt.Sprintf("%s of class %s has an address for %s", ref, class, strings.Join(app.Spec.Route.Hostnames, ", "))
+	message := fmt.Sprintf("%s of class %s has an address for %s", ref, class, hostnames(app))
 	switch issuer := certificateIssuer(app, snap.Site); {
 	case facts.HasCertificate:
 		return fmt.Sprintf("%s, and its certificate is in Secret %s", message, secret), nil

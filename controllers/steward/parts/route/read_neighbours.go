@@ -1,0 +1,88 @@
+package route
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	networkingv1 "k8s.io/api/networking/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+)
+
+// readNeighbours reads the routes and Applications that share a hostname with an Application, from the cache.
+func readNeighbours(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, now time.Time, facts *Facts) error {
+	for _, hostname := range app.Spec.Route.Hostnames {
+		// The user of a plan may be able to list only this namespace.
+		nearby, err := routesOf(ctx, reader, hostname, client.InNamespace(app.Namespace))
+		if err != nil {
+			return err
+		}
+		everywhere, err := routesOf(ctx, reader, hostname)
+		if err != nil {
+			return err
+		}
+		nearby = slices.DeleteFunc(nearby, func(other client.Object) bool { return other.GetName() == app.Name })
+		elsewhere := slices.DeleteFunc(everywhere, func(other client.Object) bool { return other.GetNamespace() == app.Namespace })
+		for _, other := range slices.Concat(nearby, elsewhere) {
+			facts.Neighbours = append(facts.Neighbours, neighbourOf(app, hostname, other))
+		}
+
+		others := &v1alpha1.ApplicationList{}
+		err = reader.Cached.List(ctx, others,
+			client.InNamespace(app.Namespace), client.MatchingFields{ByHostname: hostname}, client.UnsafeDisableDeepCopy)
+		if err != nil {
+			return fmt.Errorf("list the Applications of %s: %w", hostname, err)
+		}
+		for i := range others.Items {
+			other := &others.Items[i]
+			isKnown := slices.ContainsFunc(facts.Siblings, func(s Sibling) bool { return s.Name == other.Name })
+			if other.Name != app.Name && other.DeletionTimestamp == nil && !isKnown {
+				facts.Siblings = append(facts.Siblings, siblingOf(other, nearby, now))
+			}
+		}
+	}
+	// The cache lists in any order, and messages name the first.
+	slices.SortStableFunc(facts.Siblings, func(a, b Sibling) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(facts.Neighbours, func(a, b Neighbour) int { return strings.Compare(a.Hostname+a.Name, b.Hostname+b.Name) })
+	return nil
+}
+
+func neighbourOf(app *v1alpha1.Application, hostname string, other client.Object) Neighbour {
+	n := Neighbour{
+		Hostname:   hostname,
+		Proxies:    route.ProxiesOf(other),
+		Prefixes:   route.BackendPrefixes(other),
+		IsAccepted: route.IsAccepted(other),
+	}
+	if other.GetNamespace() != app.Namespace {
+		return n
+	}
+	n.Name = other.GetName()
+	n.Kind = kinds.HTTPRoute.Kind
+	if _, isIngress := other.(*networkingv1.Ingress); isIngress {
+		n.Kind = kinds.Ingress.Kind
+	}
+	n.IsOfApplication = live.ControllerOf(other) != nil
+	return n
+}
+
+func siblingOf(other *v1alpha1.Application, routes []client.Object, now time.Time) Sibling {
+	sibling := Sibling{Name: other.Name, Claims: claimsOf(other), IsProtected: len(protectionOf(other.Spec.Route)) > 0}
+	if other.Spec.Suspended { // it keeps its paths, and nobody waits for it
+		sibling.Serves = sibling.Claims
+		return sibling
+	}
+	for _, r := range routes {
+		if r.GetName() == other.Name && hasBeenReady(other, r.GetCreationTimestamp().Time, now) {
+			sibling.Serves = append(sibling.Serves, route.BackendPrefixes(r)...)
+		}
+	}
+	return sibling
+}

@@ -1,0 +1,188 @@
+package route
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// This file says what the spec and the site ask for, and why that cannot be had.
+
+// wantedProxy returns the proxy of an Application with a route. It is empty if neither the spec nor the site names one.
+func wantedProxy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) route.Proxy {
+	if class := ingressClass(app, snap, facts); class != "" {
+		return route.Proxy{IngressClass: class}
+	}
+	return route.Proxy{Gateway: gateway(app, snap.Site), Listener: listener(app, snap.Site)}
+}
+
+// kindOf returns the kind of the routes of a proxy.
+func kindOf(proxy route.Proxy) *kinds.Kind {
+	if proxy.IsIngress() {
+		return kinds.Ingress
+	}
+	return kinds.HTTPRoute
+}
+
+// ingressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
+func ingressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
+	wanted := app.Spec.Route
+	switch existing := facts.Ingress; {
+	case wanted.IngressClass != "":
+		return wanted.IngressClass
+	case wanted.Gateway != nil, wanted.Listener != "":
+		return ""
+	case existing != nil && existing.Annotations[annotationSiteDefault] == "true":
+		return cmp.Or(classOf(existing), snap.Site.IngressClass)
+	case facts.HasHTTPRoute, snap.Site.Gateway != "":
+		return ""
+	}
+	return snap.Site.IngressClass
+}
+
+// classOf returns the class of an Ingress, or "". The Ingress may be nil.
+func classOf(ingress *networkingv1.Ingress) string {
+	if ingress == nil {
+		return ""
+	}
+	return ptr.Deref(ingress.Spec.IngressClassName, "")
+}
+
+// certificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
+func certificateIssuer(app *v1alpha1.Application, settings site.Settings) string {
+	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, settings.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
+		return issuer
+	}
+	return ""
+}
+
+// hasTLS reports whether an Ingress names a certificate, which cert-manager issues or the team has put into its Secret.
+func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
+	return facts.HasCertificate || certificateIssuer(app, snap.Site) != ""
+}
+
+// gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
+func gateway(app *v1alpha1.Application, settings site.Settings) types.NamespacedName {
+	if g := app.Spec.Route.Gateway; g != nil {
+		return types.NamespacedName{Namespace: cmp.Or(g.Namespace, app.Namespace), Name: g.Name}
+	}
+	namespace, name, _ := strings.Cut(settings.Gateway, "/")
+	return types.NamespacedName{Namespace: namespace, Name: name}
+}
+
+// listener returns the listener that a route joins, or "" for all.
+func listener(app *v1alpha1.Application, settings site.Settings) string {
+	if gateway(app, settings).String() == settings.Gateway {
+		return cmp.Or(app.Spec.Route.Listener, settings.GatewayListener)
+	}
+	return app.Spec.Route.Listener
+}
+
+// URL returns the address of the workload under the first hostname that is no wildcard, or "". It assumes TLS at a Gateway,
+// unless the listener is named http.
+func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
+	if app.Spec.Route == nil {
+		return ""
+	}
+	secure := listener(app, snap.Site) != "http"
+	if ingressClass(app, snap, facts) != "" {
+		secure = hasTLS(app, snap, facts)
+	}
+	scheme := "http://"
+	if secure {
+		scheme = "https://"
+	}
+	path := spec.RoutePath(app)
+	if path == "/" {
+		path = ""
+	}
+	for _, hostname := range app.Spec.Route.Hostnames {
+		if !strings.HasPrefix(hostname, "*") {
+			return scheme + hostname + path
+		}
+	}
+	return ""
+}
+
+// specProblem returns why the route cannot be as the spec asks, or nil. Existing routes then go on serving.
+func specProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
+	if problem := cmp.Or(pathProblem(app), protectionProblem(app, snap, facts)); problem != nil {
+		if facts.HasHTTPRoute || facts.Ingress != nil {
+			problem.Message += ". Until then, the existing route goes on serving, and may lack protection that the spec has added"
+		}
+		return problem
+	}
+	if ingressClass(app, snap, facts) == "" && gateway(app, snap.Site).Name == "" {
+		return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
+			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
+	}
+	return nil
+}
+
+// pathProblem returns a problem if a worker has the path of the workload, or nil.
+func pathProblem(app *v1alpha1.Application) *status.Error {
+	for _, worker := range app.Spec.GetWorkers() {
+		if worker.Path != "" && route.SamePrefix(worker.Path, spec.RoutePath(app)) {
+			return status.Stalled("", v1alpha1.ReasonInvalid,
+				"spec.workers[%s].path is the same as spec.route.path: change one", worker.Name)
+		}
+	}
+	return nil
+}
+
+// protectionProblem returns why the route cannot have its filters and annotations, or nil. A mistake that no site could
+// accept has the reason Invalid, and so is found without a cluster.
+func protectionProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
+	wanted := app.Spec.Route
+	hasFilters := len(wanted.Filters) > 0
+	hasAnnotations := len(wanted.Annotations) > 0
+	isIngress := ingressClass(app, snap, facts) != ""
+	reason := v1alpha1.ReasonRouteNotAccepted
+	if wanted.IngressClass != "" || wanted.Gateway != nil || wanted.Listener != "" {
+		reason = v1alpha1.ReasonInvalid
+	}
+	switch {
+	case hasFilters && hasAnnotations:
+		return status.Stalled("", v1alpha1.ReasonInvalid,
+			"spec.route has both filters and annotations: keep filters for an HTTPRoute, or annotations for an Ingress")
+	case hasFilters && isIngress:
+		return status.Stalled("", reason, "spec.route.filters need an HTTPRoute, and the route is an Ingress: "+
+			"use spec.route.annotations instead, or set spec.route.gateway and no ingressClass")
+	case hasAnnotations && !isIngress:
+		return status.Stalled("", reason, "spec.route.annotations need an Ingress, and the route is an HTTPRoute: "+
+			"use spec.route.filters instead, or set spec.route.ingressClass")
+	}
+	return annotationsProblem(wanted.Annotations, &snap.Site)
+}
+
+// annotationsProblem returns a problem for the first key that a team may not set, or nil. Values may be secret.
+func annotationsProblem(annotations map[string]string, settings *site.Settings) *status.Error {
+	for _, key := range slices.Sorted(maps.Keys(annotations)) {
+		switch {
+		case site.IsReservedAnnotation(key):
+			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.route.annotations has the reserved key %q: remove it, "+
+				"and choose class and certificate with spec.route.ingressClass and certificateIssuer", status.Shorten(key))
+		case settings.SetsAnnotation(key):
+			return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
+				"spec.route.annotations has the key %q, which the site sets itself: remove it", key)
+		case !settings.PermitsAnnotation(key):
+			return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
+				"spec.route.annotations has the key %q, which the site does not permit: remove it, "+
+					"or ask the platform team to add it to modules.steward.site.routeAnnotationKeys", status.Shorten(key))
+		}
+	}
+	return nil
+}

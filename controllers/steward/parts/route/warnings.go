@@ -1,0 +1,85 @@
+package route
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	networkingv1 "k8s.io/api/networking/v1"
+	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+)
+
+// lossWarnings returns a warning for the certificate and for the annotations of the site that an existing Ingress, which may
+// be nil, loses with the next apply.
+func lossWarnings(
+	wanted *v1alpha1.Route, existing *networkingv1.Ingress, next *networkingv1ac.IngressApplyConfiguration,
+) (warnings []string) {
+	if existing == nil {
+		return nil
+	}
+	isLost := func(key string) bool {
+		_, stays := next.Annotations[key]
+		_, exists := existing.Annotations[key]
+		return exists && !stays && apply.Owns(existing, "metadata", "annotations", key)
+	}
+	switch {
+	case wanted.CertificateIssuer == v1alpha1.NoCertificateIssuer && isLost(annotationIssuer): // the spec asks for that
+	case len(existing.Spec.TLS) > 0 && len(next.Spec.TLS) == 0:
+		warnings = append(warnings, fmt.Sprintf("the Ingress loses its certificate, because it has no issuer and Secret %s is missing: "+
+			"set spec.route.certificateIssuer, or ask the platform team for the site's certificateIssuer",
+			v1alpha1.CertificateSecretName(existing.Name)))
+	case isLost(annotationIssuer):
+		warnings = append(warnings, "the Ingress loses its issuer, so its certificate is no longer renewed: "+
+			"set spec.route.certificateIssuer, or ask the platform team for the site's certificateIssuer")
+	}
+	ofTeam := teamAnnotations(existing)
+	lost := slices.DeleteFunc(slices.Sorted(maps.Keys(existing.Annotations)), func(key string) bool {
+		_, isOfTeam := ofTeam[key]
+		return isOfTeam || site.IsReservedAnnotation(key) || !isLost(key)
+	})
+	if len(lost) > 0 {
+		warnings = append(warnings, fmt.Sprintf("the Ingress loses the site's annotations %s, which may have kept it internal: "+
+			"unless that is intended, ask the platform team for the site's ingressAnnotations", status.Shorten(strings.Join(lost, ", "))))
+	}
+	return warnings
+}
+
+// specWarnings returns a warning for each field that a route on a proxy cannot express, and for what its author may not expect.
+func specWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, proxy route.Proxy) (warnings []string) {
+	wanted := app.Spec.Route
+	if warning := facts.otherProxyWarning(proxy); warning != "" {
+		warnings = append(warnings, warning)
+	}
+	if !proxy.IsIngress() {
+		if issuer := wanted.CertificateIssuer; issuer != "" && issuer != v1alpha1.NoCertificateIssuer {
+			warnings = append(warnings, "spec.route.certificateIssuer has no effect on an HTTPRoute: "+
+				"ask the platform team for a certificate at the Gateway, or set spec.route.ingressClass")
+		}
+		return warnings
+	}
+	for _, field := range []struct {
+		name, advice string
+		isSet        bool
+	}{
+		{"gateway", "remove it, or spec.route.ingressClass", wanted.Gateway != nil},
+		{"listener", "remove it, or spec.route.ingressClass", wanted.Listener != ""},
+		{"timeout", "ask the platform team to set it at the Ingress controller, or use a Gateway", wanted.Timeout != ""},
+	} {
+		if field.isSet {
+			warnings = append(warnings, fmt.Sprintf("spec.route.%s has no effect on an Ingress: %s", field.name, field.advice))
+		}
+	}
+	if !hasTLS(app, snap, facts) && slices.ContainsFunc(wanted.Hostnames, snap.Site.Prober.MayProbe) {
+		warnings = append(warnings, "the Ingress has no certificate, so the check from outside uses HTTP and takes a redirect "+
+			"for success: if TLS ends at a load balancer, probe the HTTPS address yourself, or set spec.route.certificateIssuer")
+	}
+	return warnings
+}
