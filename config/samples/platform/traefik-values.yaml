@@ -12,6 +12,9 @@ ports:
     transport:
       respondingTimeouts: {readTimeout: 1h} # the default ends an upload after 60 seconds
 service:
+  spec:
+    # Traefik then sees the client's address instead of a node's, which a list of addresses needs.
+    externalTrafficPolicy: Local
   annotations:
     # AWS's controller would create an internal load balancer, which Let's Encrypt cannot reach.
     service.beta.kubernetes.io/aws-load-balancer-scheme: internet-facing

@@ -142,6 +142,8 @@ type versionRequests struct {
 	errors     []error
 	versions   sets.Set[string]
 	lastAnswer time.Time
+	// answers counts the answers of each version.
+	answers map[string]int
 	// outage is the longest time without an answer.
 	outage time.Duration
 	stop   func()
@@ -155,7 +157,7 @@ func (s releasedShop) startRequests(ctx context.Context) *versionRequests {
 
 func startVersionRequests(ctx context.Context, ask func(context.Context) (string, error)) *versionRequests {
 	GinkgoHelper()
-	r := &versionRequests{ask: ask, versions: sets.New[string]()}
+	r := &versionRequests{ask: ask, versions: sets.New[string](), answers: map[string]int{}}
 	Eventually(ctx, r.request).Should(Succeed())
 	r.stop = inBackground(func(ctx context.Context) {
 		wait.UntilWithContext(ctx, func(ctx context.Context) {
@@ -180,6 +182,7 @@ func (r *versionRequests) request(ctx context.Context) error {
 	}
 	r.lastAnswer = time.Now()
 	r.versions.Insert(version)
+	r.answers[version]++
 	return nil
 }
 

@@ -25,19 +25,24 @@ type routeKind struct {
 	fields, protection string
 }
 
-var _ = Describe("Shared and protected routes", Label("routing", sharedRoutes), func() {
-	for _, kind := range []routeKind{
+// routeKinds returns both kinds, each with a namespace that has a prefix.
+func routeKinds(prefix string) []routeKind {
+	return []routeKind{
 		{
-			name: "an HTTPRoute", namespace: "split-gateway", scheme: "https",
+			name: "an HTTPRoute", namespace: prefix + "-gateway", scheme: "https",
 			fields:     `"listener":"https"`,
 			protection: `"filters":[{"group":"traefik.io","kind":"Middleware","name":"%s"}]`,
 		},
 		{
-			name: "an Ingress", namespace: "split-ingress", scheme: "http",
+			name: "an Ingress", namespace: prefix + "-ingress", scheme: "http",
 			fields:     `"ingressClass":"traefik","certificateIssuer":"none"`,
-			protection: `"annotations":{"traefik.ingress.kubernetes.io/router.middlewares":"split-ingress-%s@kubernetescrd"}`,
+			protection: `"annotations":{"traefik.ingress.kubernetes.io/router.middlewares":"` + prefix + `-ingress-%s@kubernetescrd"}`,
 		},
-	} {
+	}
+}
+
+var _ = Describe("Shared and protected routes", Label("routing", sharedRoutes), func() {
+	for _, kind := range routeKinds("split") {
 		Describe("through "+kind.name, Ordered, ContinueOnFailure, func() { describeSharedRoute(kind) })
 	}
 })
