@@ -81,5 +81,5 @@ func run(ctx context.Context, keep bool) error {
 const next = `
 Explore this cluster with kubectl:   KEEP=1 make demo
 Run a real service on your laptop:   docs/start/local-cluster.md
-Set up on-call for a team:           docs/start/on-call.md
+Get paged on your laptop:            docs/start/local-on-call.md
 Read the manifests of this demo:     config/samples`
