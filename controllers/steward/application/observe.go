@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -141,20 +140,35 @@ func observe(
 
 // check returns the first problem of the children of a part, or else what is observed, with all warnings.
 func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
-	var warnings []string
+	var warnings string
 	for _, res := range rep.Results {
 		if res.Condition != p.condition {
 			continue
 		}
-		if res.Err != nil {
-			if err := problemOfPart(res.Err, p); !isExpectedWait(app, snap, rep, err) {
-				return "", err
-			}
+		for _, warning := range res.Warnings {
+			warnings += status.WarningSeparator + warning
 		}
-		warnings = append(warnings, res.Warnings...)
 	}
-	message, err := p.observe()
-	return strings.Join(append([]string{message}, warnings...), status.WarningSeparator), err
+	message, err := p.state(app, snap, rep)
+	if problem, known := errors.AsType[*status.Error](err); known { // a warning may name its cause
+		withWarnings := *problem // other parts may have the same problem
+		withWarnings.Message += warnings
+		return "", &withWarnings
+	}
+	return message + warnings, err
+}
+
+// state returns the first problem of the children of a part, or else what is observed.
+func (p part) state(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
+	for _, res := range rep.Results {
+		if res.Condition != p.condition || res.Err == nil {
+			continue
+		}
+		if err := problemOfPart(res.Err, p); !isExpectedWait(app, snap, rep, err) {
+			return "", err
+		}
+	}
+	return p.observe()
 }
 
 // isExpectedWait reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.

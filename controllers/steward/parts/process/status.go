@@ -26,13 +26,7 @@ func WorkloadStatus(
 	if app.Spec.Workload == nil {
 		return "", nil
 	}
-	workload := spec.WorkloadOf(app)
-	message, err := rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkloadReady, workload.Ref)
-	warning := overruledWarning(app, snap, workload)
-	if problem, known := errors.AsType[*status.Error](err); known && warning != "" { // only a True condition lists warnings
-		problem.Message += status.WarningSeparator + warning
-	}
-	return message, err
+	return rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkloadReady, spec.WorkloadOf(app).Ref)
 }
 
 // WorkersStatus returns the message or the problem of the condition WorkersReady. A stopped or idle worker does not
