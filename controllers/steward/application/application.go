@@ -120,6 +120,7 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	if done.Stale() {
 		return status.Findings{Err: status.ErrStale}
 	}
+	backup.AnnounceEnd(w, app, snap)
 	errs = errors.Join(errs, adoption.Adopt(ctx, r.reader, w, r.Applier, app, snap, done))
 
 	return observe(ctx, r.reader, w, app, snap, facts, done, errs)

@@ -131,7 +131,7 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	cause := ""
 	if len(attempts) > 0 {
 		if exit := restic.ExitOf(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
-			cause = restic.ExplainExit(snap.Site, exit)
+			cause = restic.ExplainExit(snap.VolumeSite(), exit)
 		}
 	}
 	switch stuck := pods.Problem(attempts); {

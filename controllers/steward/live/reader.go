@@ -31,6 +31,8 @@ type Reader struct {
 	// ClusterWide is true if all namespaces are watched. Only then are there rights to read their labels.
 	ClusterWide bool
 	Site        site.Settings
+	// SiteUnknown is true in the plan of a user who cannot read the settings. An empty setting then says nothing.
+	SiteUnknown bool
 	Now         func() time.Time
 
 	Watches *Watches

@@ -20,7 +20,9 @@ import (
 
 // Snapshot has the facts about the cluster that several parts depend on. The zero value is an empty cluster.
 type Snapshot struct {
+	// Site has the operator's settings. The parts fill in those that are empty, and that existing backups and monitors use.
 	Site site.Settings
+	Kept Kept
 	// Now becomes part of the name of a new WAL archive.
 	Now time.Time
 
@@ -66,6 +68,16 @@ type Snapshot struct {
 
 	// Settled is true in a plan, where all rollouts count as complete.
 	Settled bool
+}
+
+// Kept says which backups go on although the operator no longer has their settings.
+type Kept struct {
+	// DatabaseStore is true if Site.BackupStore is taken from the database.
+	DatabaseStore bool
+	// VolumeStore is the ObjectStore that the schedule of the volume writes to. It is "" while the operator has a store.
+	VolumeStore string
+	// VolumeSecret is true if Site.VolumeBackupSecret is taken from that schedule.
+	VolumeSecret bool
 }
 
 // Network has the facts that NetworkPolicies depend on.

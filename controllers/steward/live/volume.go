@@ -11,6 +11,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -33,6 +34,16 @@ type Volume struct {
 	Backup, Restore *batchv1.Job
 	// Pods are the pods that name the claim. They are read only while a backup or a restore depends on them.
 	Pods []corev1.Pod
+}
+
+// VolumeSite returns the site's settings for the volume. While the operator has no store, the database and the volume
+// each keep their own, and neither gains backups from the other.
+func (snap *Snapshot) VolumeSite() site.Settings {
+	settings := snap.Site
+	if snap.Kept.DatabaseStore || snap.Kept.VolumeStore != "" {
+		settings.BackupStore = snap.Kept.VolumeStore
+	}
+	return settings
 }
 
 // ClaimOrEmpty returns an existing claim, or an empty one.

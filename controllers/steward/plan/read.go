@@ -68,6 +68,7 @@ func newPreviewer(
 		Unlabeled:   view,
 		ClusterWide: clusterWide,
 		Site:        assumed.Site,
+		SiteUnknown: settings == nil,
 		Now:         func() time.Time { return now },
 		Sources:     live.NewSourceCache(view, view, view, time.Hour),
 		Watches:     optional.NewWatches(cluster.RESTMapper(), succeeds),

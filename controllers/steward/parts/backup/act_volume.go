@@ -13,7 +13,19 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
+
+// AnnounceEnd records a Warning Event if the schedule of the volume is pruned although its tier asks for backups.
+// No condition says so, because VolumeBackupReady goes with the schedule.
+func AnnounceEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
+	isWanted := spec.VolumeBackupSchedule(app, site.Settings{VolumeBackupSecret: "any"}) != ""
+	if snap.Volume.Schedule != nil && isWanted && spec.VolumeBackupSchedule(app, snap.Site) == "" {
+		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up, because the operator has no volumeBackupSecret "+
+			"and the Secret or the ObjectStore of its backups is gone: ask the platform team")
+	}
+}
 
 // DeleteRunWithoutPod deletes a scheduled backup of the volume that gets no pod, and would block all others until its deadline.
 // It then counts as failed, and is repeated by a Job of our own, which follows changes of the settings.

@@ -65,6 +65,7 @@ func renderSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Chil
 		OwnerReferences: []metav1.OwnerReference{child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)},
 	}
 	schedule := child.Custom(app, kinds.ScheduledBackup.Named(cluster.Name), metadata, desired, cluster)
+	schedule.Warnings = keptDatabaseWarnings(snap)
 	switch {
 	case snap.Database != nil && snap.Database.Spec.Archiver() == nil:
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing,

@@ -52,19 +52,23 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 		WithSuccessfulJobsHistoryLimit(1).
 		WithSuspend(isPaused(app, snap) || pausesForJob).
 		WithJobTemplate(template)
+	annotations := map[string]string{spec.AnnotationMadeFor: repositoryName(app, snap)}
+	if snap.Kept.VolumeStore != "" {
+		annotations[volume.AnnotationStore] = snap.Kept.VolumeStore
+	}
 	ref := spec.VolumeBackupCronJob(app)
 	schedule := child.Child{
 		Ref: ref,
 		Object: batchv1ac.CronJob(ref.Name, app.Namespace).
 			WithLabels(child.LabelsOf(app, spec.BackupLabel(app))).
-			WithAnnotations(map[string]string{spec.AnnotationMadeFor: repositoryName(app, snap)}).
+			WithAnnotations(annotations).
 			WithSpec(desired),
 		Needs:     []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
 		SkipApply: lacksVolumeStore(snap),
 		Stopped:   isPaused(app, snap),
 		// Deleting it deletes its runs. A run that waits for a lost claim would back up the empty successor.
 		Obsolete: existing != nil && existing != currentSchedule(app, snap),
-		Warnings: volume.ResticWarnings(app, snap),
+		Warnings: append(keptVolumeWarnings(snap), volume.ResticWarnings(app, snap)...),
 	}
 	if repositoryName(app, snap) == "" {
 		schedule.SkipApply = cmp.Or(schedule.SkipApply, spec.Progressing("%s to have its files", spec.Volume(app).Ref))

@@ -146,14 +146,15 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	}
 	if !missedBackup(app, snap) && live.JobCondition(snap.Volume.Backup, batchv1.JobFailed) == nil {
 		if reported := reportedFailure(app); reported != nil {
-			return status.Waiting("", reported.Reason, "%s", reported.Message)
+			message, _, _ := strings.Cut(reported.Message, status.WarningSeparator) // today's warnings are appended again
+			return status.Waiting("", reported.Reason, "%s", message)
 		}
 		return nil
 	}
 	cause := "it was stopped, or has had no pod"
 	for i := range runs {
 		if exit := restic.ExitOf(&runs[i]); exit != nil && exit.ExitCode != 0 && isAfterLastSnapshot(app, snap, &exit.FinishedAt) {
-			cause = restic.ExplainExit(snap.Site, exit)
+			cause = restic.ExplainExit(snap.VolumeSite(), exit)
 		}
 	}
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs --tail=-1 -l %s=%s. "+

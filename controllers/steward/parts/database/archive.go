@@ -2,6 +2,7 @@ package database
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"strconv"
 	"time"
@@ -25,6 +26,15 @@ var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})\d*(-\d+)?$`)
 func HasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return spec.Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
 		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
+}
+
+// endOfBackupsWarning returns why a database loses its archiver.
+func endOfBackupsWarning(app *v1alpha1.Application, archiver *cnpg.Plugin) string {
+	if spec.Effective(app).BackupSchedule == "" {
+		return "the database is no longer backed up: see spec.database.backup.enabled"
+	}
+	return fmt.Sprintf("the database is no longer backed up, because the operator has no backupStore and ObjectStore %s is gone: "+
+		"ask the platform team", archiver.Parameters.Store)
 }
 
 // isArchiveOfOriginal reports whether a restored Cluster still names the archive of the Cluster that was saved. Such an

@@ -26,12 +26,18 @@ func MonitorRetained(
 	if cluster == nil {
 		return nil
 	}
+	isRetained := slices.Contains(app.Status.Retained, ref.String())
+	if isRetained { // a deletion does not call Read
+		if err := keepLabels(ctx, reader, app, snap); err != nil {
+			return err
+		}
+	}
 	for _, monitor := range RetainedRefs(app) {
 		seen, err := reader.Get(ctx, app, monitor, reader.Cached)
 		switch {
 		case err != nil, !reader.Watches.Has(monitor.Kind):
 		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
-		case slices.Contains(app.Status.Retained, ref.String()):
+		case isRetained:
 			_, err = applier.For(cluster).ApplyData(ctx, renderRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
 		case seen != nil:
 			err = child.Delete(ctx, w.Client, seen, metav1.DeletePropagationBackground)

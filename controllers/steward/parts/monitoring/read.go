@@ -2,13 +2,63 @@ package monitoring
 
 import (
 	"context"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// Read adds the TerdutAlertSource to the snapshot.
+// selectedKinds are the kinds that Prometheus and Alertmanager select by the site's monitoring labels.
+var selectedKinds = []*kinds.Kind{kinds.PrometheusRule, kinds.ServiceMonitor, kinds.PodMonitor, kinds.Probe, kinds.AlertmanagerConfig}
+
+// Read adds the TerdutAlertSource to the snapshot, and the monitoring labels if the site has none.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if err := keepLabels(ctx, reader, app, snap); err != nil {
+		return err
+	}
 	return reader.LoadChild(ctx, app, snap, kinds.AlertSource.Named(app.Name), hasTeam(app))
+}
+
+// keepLabels fills in empty monitoring labels from the existing rules and monitors. Without its labels, Prometheus would
+// drop every alert of the Application.
+func keepLabels(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
+	if len(snap.Site.MonitoringLabels) > 0 || reader.SiteUnknown {
+		return nil
+	}
+	kept := map[string]string{}
+	for ref, object := range snap.Children {
+		if slices.Contains(selectedKinds, ref.Kind) {
+			addSiteLabels(kept, app, object)
+		}
+	}
+	// The objects of a retained database are no children, and a deletion reads no children.
+	for _, ref := range append(RetainedRefs(app), kinds.PrometheusRule.Named(app.Name)) {
+		if !reader.Watches.Has(ref.Kind) {
+			continue
+		}
+		object, err := reader.Get(ctx, app, ref, reader.Cached)
+		if err != nil {
+			return err
+		}
+		if object != nil {
+			addSiteLabels(kept, app, object)
+		}
+	}
+	snap.Site.MonitoringLabels = kept
+	return nil
+}
+
+// addSiteLabels adds the labels that we have given an object beyond those of every child.
+func addSiteLabels(kept map[string]string, app *v1alpha1.Application, object client.Object) {
+	common := child.Labels(app)
+	for key, value := range object.GetLabels() {
+		if _, isCommon := common[key]; !isCommon && apply.Owns(object, "metadata", "labels", key) {
+			kept[key] = max(kept[key], value) // the same value in any order
+		}
+	}
 }

@@ -17,7 +17,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -28,6 +27,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 		return nil
 	}
 	if err := confirmPendingRestore(ctx, reader, app, snap); err != nil {
+		return err
+	}
+	if err := keepSettings(ctx, reader, app, snap); err != nil {
 		return err
 	}
 	backsUp := spec.VolumeBackupSchedule(app, snap.Site) != ""
@@ -76,25 +78,31 @@ func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alph
 }
 
 // readStore reads where the bucket is, and whether there is a password.
-func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	if snap.Site.BackupStore == "" || snap.Site.VolumeBackupSecret == "" {
+func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
+	settings := snap.VolumeSite()
+	if settings.BackupStore == "" || settings.VolumeBackupSecret == "" {
 		return nil
 	}
-	password, err := reader.Sources.Get(ctx, kinds.Secret, live.Key(app, snap.Site.VolumeBackupSecret))
+	snap.Volume.HasPassword, err = hasPassword(ctx, reader, app, settings.VolumeBackupSecret)
 	if err != nil {
-		return fmt.Errorf("read Secret %s: %w", snap.Site.VolumeBackupSecret, err)
+		return err
 	}
-	snap.Volume.HasPassword = password.Filled[site.ResticPasswordKey]
-	store, err := reader.ObjectStore(ctx, app, snap.Site.BackupStore)
+	store, err := reader.ObjectStore(ctx, app, settings.BackupStore)
 	if store == nil {
 		return err
 	}
-	configuration, _, _ := unstructured.NestedMap(store, "spec", "configuration")
-	snap.Volume.Store = &restic.Store{}
-	if err = runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, snap.Volume.Store); err != nil {
-		return fmt.Errorf("decode ObjectStore %s: %w", snap.Site.BackupStore, err)
+	snap.Volume.Store, err = decodeStore(settings.BackupStore, store)
+	return err
+}
+
+// decodeStore returns what the content of an ObjectStore says about its bucket.
+func decodeStore(name string, content map[string]any) (*restic.Store, error) {
+	configuration, _, _ := unstructured.NestedMap(content, "spec", "configuration")
+	store := &restic.Store{}
+	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(configuration, store); err != nil {
+		return nil, fmt.Errorf("decode ObjectStore %s: %w", name, err)
 	}
-	return nil
+	return store, nil
 }
 
 // readLimitRanges reads the rules that the resources of restic's pods have to meet.

@@ -27,10 +27,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
+// AnnotationStore is on the schedule of a volume while the operator has no backupStore, and names its ObjectStore.
+const AnnotationStore = v1alpha1.Domain + "/backup-store"
+
+// The variables of restic that show which settings a schedule was rendered with.
+const (
+	envPassword   = "RESTIC_PASSWORD"
+	envRepository = "RESTIC_REPOSITORY"
+	envAccessKey  = "AWS_ACCESS_KEY_ID"
+)
+
 // LacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
 func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
 	var cause string
-	switch settings := snap.Site; {
+	switch settings := snap.VolumeSite(); {
 	case settings.BackupStore == "", settings.VolumeBackupSecret == "":
 		cause = "the operator is installed without backupStore or volumeBackupSecret"
 	case snap.Volume.Store == nil:
@@ -121,11 +131,11 @@ func resticEnv(
 ) []*corev1ac.EnvVarApplyConfiguration {
 	namespace := corev1ac.ObjectFieldSelector().WithAPIVersion("v1").WithFieldPath("metadata.namespace")
 	env := []*corev1ac.EnvVarApplyConfiguration{
-		child.SecretEnv("RESTIC_PASSWORD", snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
+		child.SecretEnv(envPassword, snap.Site.VolumeBackupSecret, site.ResticPasswordKey),
 		corev1ac.EnvVar().WithName("POD_NAMESPACE").WithValueFrom(corev1ac.EnvVarSource().WithFieldRef(namespace)),
 	}
 	credentials := map[string]*corev1.SecretKeySelector{
-		"AWS_ACCESS_KEY_ID":     store.S3Credentials.AccessKeyID,
+		envAccessKey:            store.S3Credentials.AccessKeyID,
 		"AWS_SECRET_ACCESS_KEY": store.S3Credentials.SecretAccessKey,
 		"AWS_SESSION_TOKEN":     store.S3Credentials.SessionToken,
 		"AWS_DEFAULT_REGION":    store.S3Credentials.Region,
@@ -136,11 +146,11 @@ func resticEnv(
 		}
 	}
 	values := map[string]string{
-		"RESTIC_REPOSITORY": store.Address(repository),
-		"TMPDIR":            "/tmp",
-		"PATIENCE":          "30",
-		"REPORT":            corev1.TerminationMessagePathDefault,
-		"GOMAXPROCS":        "2", // restic's memory grows with the cores that it uses
+		envRepository: store.Address(repository),
+		"TMPDIR":      "/tmp",
+		"PATIENCE":    "30",
+		"REPORT":      corev1.TerminationMessagePathDefault,
+		"GOMAXPROCS":  "2", // restic's memory grows with the cores that it uses
 	}
 	maps.Copy(values, variables)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
