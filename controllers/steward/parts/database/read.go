@@ -64,6 +64,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	if err := readUpgrade(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
+	if err := keepBackupStore(ctx, reader, app, snap); err != nil {
+		return err
+	}
 	if err := readBackupStore(ctx, reader, app, snap); err != nil {
 		return err
 	}

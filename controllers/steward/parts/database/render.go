@@ -198,7 +198,7 @@ func changeWarnings(
 	switch before, after := previous.Archiver(), desired.Archiver(); {
 	case before == nil:
 	case after == nil:
-		warnings = append(warnings, "the database is no longer backed up: see spec.database.backup.enabled")
+		warnings = append(warnings, endOfBackupsWarning(app, before))
 	case isArchiveOfOriginal(app, snap, before):
 		warnings = append(warnings, fmt.Sprintf("the database is a copy, and leaves the archive %s to its original: "+
 			"it has a new one, which can be restored once BackupReady is True", before.Parameters.ServerName))
