@@ -25,7 +25,7 @@ type group struct {
 }
 
 // served are the kinds of other operators, and those of Kubernetes that are no children of Applications. Ours come from
-// their definitions. The Prometheus operator is not installed.
+// their definitions. Only the mapper of [WithMonitoring] shows those of the Prometheus operator.
 var served = []group{
 	{"v1", "Namespace Node", true},
 	{"v1", "Secret Pod ResourceQuota LimitRange", false},
@@ -42,6 +42,7 @@ var served = []group{
 	{"barmancloud.cnpg.io/v1", "ObjectStore", false},
 	{"rabbitmq.com/v1beta1", "RabbitmqCluster", false},
 	{"tekton.dev/v1", "PipelineRun", false},
+	{monitoringGroup + "/v1", "PrometheusRule ServiceMonitor PodMonitor Probe", false},
 }
 
 // builtInChildren returns the kinds of Kubernetes that Applications have as children.
@@ -112,7 +113,9 @@ func (c *catalogue) add(k *kind, converter managedfields.TypeConverter) {
 	if k.namespaced {
 		scope = meta.RESTScopeNamespace
 	}
-	c.mapper.Add(k.GroupVersionKind, scope)
+	if k.Group != monitoringGroup {
+		c.mapper.Add(k.GroupVersionKind, scope)
+	}
 	for sub, manager := range map[string]**managedfields.FieldManager{"": &k.object, "status": &k.status} {
 		var err error
 		*manager, err = managedfields.NewDefaultFieldManager(converter, asIs{}, asIs{}, asIs{}, k.GroupVersionKind, k.GroupVersion(), sub, nil)
