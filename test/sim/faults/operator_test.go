@@ -24,7 +24,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -53,7 +52,7 @@ func (r *run) start() {
 	must(controllers.Register(p.life, p, controllers.Options{
 		Modules: []string{"terdut", "steward", "tend"}, Resync: resync, Transport: p, ServerQPS: 1000, ServerBurst: 1000,
 		Unlabeled: &world.Client{World: r.world, Cache: &r.cache, Unlabeled: true},
-		Site:      site.Settings{BackupStore: "backups", Peers: sitePeers, RouteAnnotationKeys: site.AnnotationKeys{"login", "limit"}},
+		Site:      r.site,
 	}))
 	r.operator = p
 	r.wake()
@@ -99,7 +98,7 @@ func (p *process) GetFieldIndexer() client.FieldIndexer { return p.live }
 
 func (p *process) GetScheme() *runtime.Scheme { return p.live.Scheme() }
 
-func (p *process) GetRESTMapper() meta.RESTMapper { return p.live.RESTMapper() }
+func (p *process) GetRESTMapper() meta.RESTMapper { return p.run.mapper }
 
 func (*process) GetCache() cache.Cache { return nil }
 

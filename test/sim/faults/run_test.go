@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -15,6 +16,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/gitfake"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
@@ -45,6 +47,9 @@ type run struct {
 	thaw     int
 	operator *process
 	turns    map[world.ID]*turn
+	// site and mapper are the settings and the kinds with which the operator starts.
+	site   site.Settings
+	mapper meta.RESTMapper
 
 	// servers are the terdut-servers by the name of their TerdutServer.
 	servers map[string]*refserver.Server
@@ -111,6 +116,8 @@ func newRun() *run {
 		autoscaled: map[types.UID]int64{},
 		counts:     map[string]int{}, secrets: map[string]string{}, ended: map[string]bool{}, deletable: map[string]bool{},
 	}
+	r.site = site.Settings{BackupStore: "backups", Peers: sitePeers, RouteAnnotationKeys: site.AnnotationKeys{"login", "limit"}}
+	r.mapper = r.user.RESTMapper()
 	r.cache.Labels = map[string]labels.Selector{}
 	for object, selected := range cacheOptions.ByObject {
 		gvk, err := r.user.GroupVersionKindFor(object)

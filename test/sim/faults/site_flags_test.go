@@ -1,0 +1,238 @@
+package faults
+
+import (
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// siteFlags has a row for each site flag, without its prefix: its value (several are separated by spaces), and what changes in
+// existing Applications when it is removed. Keep the table in docs/operate/site-settings.md in line with it.
+var siteFlags = map[string]struct {
+	value   string
+	changes []string
+}{
+	"gateway":               {"infra/public", []string{"Application shop: Ready, RouteReady, Stalled"}},
+	"gateway-listener":      {"https", []string{"HTTPRoute shop: content"}},
+	"ingress-class":         {"traefik", nil},
+	"certificate-issuer":    {"letsencrypt", []string{"Ingress blog: annotations"}},
+	"ingress-annotation":    {"example.com/scheme=internal", []string{"Ingress blog: annotations"}},
+	"route-annotation-keys": {"login", []string{"Application blog: Ready, RouteReady, Stalled"}},
+	"peer": {allPeers(), []string{
+		"Application shop: NetworkReady, Ready, Stalled",
+		"NetworkPolicy blog-cache: content",
+	}},
+	"wait-image": {"example.com/operator:1", []string{
+		"ConfigMap blog: annotations",
+		"ConfigMap shop: annotations",
+		"CronJob shop-tidy: content",
+	}},
+	"image-catalog":          {"postgresql", nil},
+	"cache-image":            {"example.com/valkey:9.1", nil},
+	"redis-operator-group":   {"main", []string{"RedisFailover blog-cache: labels"}},
+	"backup-store":           {"backups", []string{"CronJob shop.backup: annotations"}},
+	"backup-service-account": {"bucket", []string{"CronJob shop.backup: content"}},
+	"selinux": {"true", []string{
+		"Deployment blog: annotations",
+		"Deployment shop: annotations",
+	}},
+	"volume-backup-secret": {"restic", nil},
+	"restic-image":         {"example.com/restic:0.18", []string{"CronJob shop.backup: content"}},
+	"shared-storage-class": {"shared", nil},
+	"storage-class":        {"fast", nil},
+	"monitoring-labels":    {"release=prometheus", nil},
+	"prober-address":       {"blackbox.monitoring.svc:9115", []string{doesNotStart}},
+	"prober-module":        {"steward", []string{doesNotStart}},
+	"prober-domains":       {"example.com", []string{doesNotStart}},
+}
+
+const siteFlagPrefix = "steward-"
+
+func allPeers() string {
+	var values []string
+	for _, role := range site.Roles {
+		values = append(values, fmt.Sprintf("%s:infra:app=%[1]s", role))
+	}
+	return strings.Join(values, " ")
+}
+
+// TestSiteFlagRemoved removes each site flag in turn under Applications that use them all.
+func TestSiteFlagRemoved(t *testing.T) {
+	flags := flag.NewFlagSet("", flag.ContinueOnError)
+	new(site.Settings).AddFlags(flags)
+	flags.VisitAll(func(f *flag.Flag) {
+		name := strings.TrimPrefix(f.Name, siteFlagPrefix)
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			row, found := siteFlags[name]
+			if !found {
+				t.Fatalf("--%s has no row in siteFlags: decide what its removal does to existing Applications", f.Name)
+			}
+			if _, err := siteWithout(name); err != nil {
+				NewWithT(t).Expect(row.changes).To(ConsistOf(doesNotStart), "%v", err)
+				return
+			}
+			synctest.Test(t, func(t *testing.T) {
+				r := newSiteRun(t)
+				r.doWithinADay(t, completeSite()...)
+				before := r.fingerprints()
+				r.doWithinADay(t, restartWithout(name))
+				NewWithT(t).Expect(changesSince(before, r.fingerprints())).To(ConsistOf(row.changes))
+				NewWithT(t).Expect(r.writesAtRest()).To(BeEmpty())
+			})
+		})
+	})
+}
+
+// newSiteRun returns an empty cluster with the Prometheus operator, just after the time of the daily backups of volumes.
+func newSiteRun(t *testing.T) *run {
+	sleep(3 * time.Hour)
+	r := (&scenario{}).play(t, nil)
+	r.mapper = world.WithMonitoring()
+	return r
+}
+
+// doWithinADay is do with a short wait after each step. No CronJob runs here, so the next daily backup would be reported as missed.
+func (r *run) doWithinADay(t *testing.T, all ...step) {
+	t.Helper()
+	for i, s := range all {
+		err := s.do(r)
+		if err == nil && !s.checks {
+			err = r.settle(time.Minute)
+		}
+		if err != nil {
+			t.Fatalf("step %d of %d: %v", i+1, len(all), err)
+		}
+	}
+}
+
+const doesNotStart = "the operator does not start"
+
+// siteWithout returns the settings of all of siteFlags but some.
+func siteWithout(removed ...string) (site.Settings, error) {
+	var settings site.Settings
+	flags := flag.NewFlagSet("", flag.ContinueOnError)
+	settings.AddFlags(flags)
+	for name, row := range siteFlags {
+		if slices.Contains(removed, name) {
+			continue
+		}
+		for value := range strings.FieldsSeq(row.value) {
+			must(flags.Set(siteFlagPrefix+name, value))
+		}
+	}
+	return settings, settings.Validate()
+}
+
+// restartWithout restarts the operator with all of siteFlags but some.
+func restartWithout(removed ...string) step {
+	return does(func(r *run) (err error) {
+		r.site, err = siteWithout(removed...)
+		r.operator.terminate()
+		r.start()
+		return err
+	})
+}
+
+const (
+	theVolumeSchedule = "CronJob platform/shop.backup"
+	thePassword       = "Secret platform/restic"
+
+	storeOnS3 = `{apiVersion: barmancloud.cnpg.io/v1, kind: ObjectStore, metadata: {name: %s, namespace: platform},
+  spec: {configuration: {destinationPath: "s3://%s/"}}}`
+	blogCertificate = "{apiVersion: v1, kind: Secret, metadata: {name: blog.route.tls, namespace: platform}}"
+	resticPassword  = "{apiVersion: v1, kind: Secret, metadata: {name: restic, namespace: platform}, stringData: {password: opens-canary}}"
+
+	siteWorkload = "workload: {image: 'example.com/shop:1', ports: [{name: http, containerPort: 8080}]}, "
+	siteData     = "database: {backup: {drill: {}}}, volume: {storage: 1Gi, paths: {media: /media}}"
+)
+
+// completeSite creates Applications that use each of siteFlags. blog is from a time without a Gateway, and so has an Ingress.
+func completeSite() steps {
+	return steps{
+		together(backupNamespace(), apply(blogCertificate), restartWithout("gateway", "gateway-listener")),
+		application("blog", siteWorkload+"route: {hostnames: [blog.example.com], annotations: {login: 'true'}}, "+
+			"cache: {highAvailability: true}, volume: {storage: 1Gi, shared: true, paths: {a: /a}, backup: {enabled: false}}"),
+		restartWithout(),
+		application("shop", siteWorkload+siteData+", tier: critical, cache: {}, queue: {}, network: {}, migration: {args: [migrate]}, "+
+			"jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}], route: {hostnames: [shop.example.com]}"),
+		firstSnapshot,
+		restartWithout(), // which prunes the Job
+		ready(theShop, "Application platform/blog"),
+		isBackedUp,
+	}
+}
+
+// backupNamespace creates a namespace with all that backups need, in which the copy of a drill may be deleted.
+func backupNamespace() step {
+	return together(apply(namespaces), apply(storeOnS3, "backups", "bucket"), apply(resticPassword), does(func(r *run) error {
+		r.deletable["Cluster platform/shop-db-drill"] = true
+		return nil
+	}))
+}
+
+var (
+	firstSnapshot = on("Job platform/shop.backup-now", func(r *run, job *unstructured.Unstructured) error {
+		r.complete(job)
+		return nil
+	})
+	isBackedUp = together(
+		says(theShop, steward.ConditionBackupReady, "True Ready"),
+		says(theShop, steward.ConditionVolumeBackupReady, "True Ready"),
+		says(theShop, steward.ConditionRestoreVerified, "True Ready"),
+	)
+)
+
+// fingerprints returns the parts of each object by "Kind name", with the state of each condition of an Application.
+func (r *run) fingerprints() map[string]map[string]string {
+	all := map[string]map[string]string{}
+	for _, o := range r.world.Objects() {
+		annotations := o.GetAnnotations()
+		delete(annotations, "terdut.ryuvia.com/applied")
+		parts := map[string]string{
+			"identity":    string(o.GetUID()),
+			"labels":      fmt.Sprint(o.GetLabels()),
+			"annotations": fmt.Sprint(annotations),
+			"content":     fmt.Sprint(o.Object["spec"], o.Object["data"]),
+		}
+		if o.GetKind() == "Application" {
+			for _, c := range world.Decode[steward.Application](o).Status.Conditions {
+				parts[c.Type] = c.Reason
+			}
+		}
+		all[o.GetKind()+" "+o.GetName()] = parts
+	}
+	return all
+}
+
+// changesSince returns a line for each object whose fingerprint differs.
+func changesSince(before, after map[string]map[string]string) (changes []string) {
+	for _, object := range sets.List(sets.KeySet(before).Union(sets.KeySet(after))) {
+		old := before[object]
+		now := after[object]
+		switch {
+		case old == nil:
+			changes = append(changes, object+": created")
+		case now == nil:
+			changes = append(changes, object+": deleted")
+		case !maps.Equal(old, now):
+			parts := sets.List(sets.KeySet(old).Union(sets.KeySet(now)))
+			parts = slices.DeleteFunc(parts, func(part string) bool { return old[part] == now[part] })
+			changes = append(changes, object+": "+strings.Join(parts, ", "))
+		}
+	}
+	return changes
+}
