@@ -126,7 +126,8 @@ allowOwnNamespace: false
 leaseSuffix: ""
 
 # -- Where `helm install` looks for an operator that already runs the same module for the same namespaces: `cluster`, `none`, or
-# `auto`, which needs no cluster-wide permissions if `watchNamespaces` is set. Upgrades are not checked.
+# `auto`, which needs no cluster-wide permissions if `watchNamespaces` is set. Upgrades are never refused. With `none`, their notes
+# do not list the values that they drop.
 overlapCheck: auto
 
 crds:
