@@ -123,7 +123,7 @@ for group; do
 		directory=velero build_static velero ". tool" -tags=disable_grpc_modules
 		./install.sh backups
 		;;
-	backups | drills)
+	backups | drills | site-values)
 		directory=barman build_static barman tool
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
 		download seaweedfs seaweedfs=4.18
