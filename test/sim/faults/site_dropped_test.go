@@ -10,6 +10,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
@@ -31,8 +32,8 @@ func TestSiteDropped(t *testing.T) {
 		return each(objects, func(object string) step { return shows(object, "{.metadata.labels.release}", "prometheus") })
 	}
 	writesTo := func(bucket string) step {
-		return checks(func(r *run) error {
-			folder := r.find(theVolumeSchedule).GetAnnotations()["platform.steward.sh/made-for"]
+		return on(theVolumeSchedule, func(r *run, schedule *unstructured.Unstructured) error {
+			folder := schedule.GetAnnotations()["platform.steward.sh/made-for"]
 			return shows(theVolumeSchedule, repository, "s3:https://s3.amazonaws.com/"+bucket+"/"+folder).do(r)
 		})
 	}
