@@ -81,7 +81,7 @@ func TestNotesNameDroppedValues(t *testing.T) {
 	one := upgrade(chart, try, "--values="+values, "--set=modules.steward.site.backupStore=")
 	w.Expect(droppedIn(one)).To(ConsistOf("modules.steward.site.backupStore"))
 
-	notes := upgrade(chart)
+	notes := upgrade(chart, "--set=replicas=1") // without any value, Helm reuses the earlier ones
 	w.Expect(notes).To(HavePrefix("WARNING: this upgrade has dropped"))
 	want := []string{"modules.steward.enabled", "modules.terdut.defaultGateway"}
 	for setting := range strings.FieldsSeq(`gateway gatewayListener ingressClass ingressAnnotations[example.com/scheme]
