@@ -84,6 +84,8 @@ const (
 	ReasonRestartRequired = "RestartRequired"
 	// ReasonRestoreFailed: the database or the volume cannot be filled from its backup.
 	ReasonRestoreFailed = "RestoreFailed"
+	// ReasonRestoreIgnored: the service does not move to its database, because that exists with other data than the restore names.
+	ReasonRestoreIgnored = "RestoreIgnored"
 	// ReasonArchiveIncomplete: the restore of a drill has ended before the WAL file that was archived last.
 	ReasonArchiveIncomplete = "ArchiveIncomplete"
 	// ReasonQueryFailed: the query of a drill has not returned true in the restored copy.
