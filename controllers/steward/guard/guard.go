@@ -14,7 +14,8 @@ import (
 // CannotStart returns why a process must not get new pods, or nil.
 func CannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
 	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(),
-		workloadConflict(app, snap, p), MissingData(app, snap), missingKey(app, snap), CheckUses(app, snap, p.Uses()))
+		workloadConflict(app, snap, p), MissingData(app, snap), SwitchWithoutRestore(app, snap),
+		missingKey(app, snap), CheckUses(app, snap, p.Uses()))
 }
 
 // workloadConflict returns a problem for the other processes while the Deployment of the workload is another owner's,

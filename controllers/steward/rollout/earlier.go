@@ -56,6 +56,8 @@ func (choice *Choice) earlierRevision(app *v1alpha1.Application, snap *live.Snap
 		return 0, choice.Held != nil
 	case choice.wantedCannotStart(app, snap) != nil:
 		return choice.Applied.Number, true
+	case snap.Workload.Deployment == nil && guard.IgnoresRestore(app, snap): // only the record says which database it had
+		return choice.Applied.Number, true
 	}
 	return 0, false
 }

@@ -69,6 +69,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 	)
 	downgrade := checkDowngrade(app, snap, desired.Major())
 	cluster.SkipApply = cmp.Or(
+		guard.SwitchWithoutRestore(app, snap), // the block was written for another database, so it must not upgrade this one
 		downgrade,
 		guard.LostDatabase(app, snap),
 		guard.AwaitSavedData(app, snap, service),

@@ -90,7 +90,9 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	switch {
 	case restore == nil, !cnpg.HasStarted(snap.Database):
 		return nil
-	case !ptr.Equal(restore, guard.DatabaseSource(app, snap)):
+	case guard.SwitchWithoutRestore(app, snap) != nil: // its removal would move the service
+		return nil
+	case guard.IgnoresRestore(app, snap):
 		return []string{"spec.database.restore changes nothing in an existing database: " +
 			"remove it, or restore into a second Application"}
 	case spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
