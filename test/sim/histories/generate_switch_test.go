@@ -12,10 +12,13 @@ const copySecret = "copy-db-app"
 // databases are the blocks between which a history switches. The last two name Secrets of the team's own.
 var databases = []string{
 	"database: {secretRef: null}",
-	"database: {secretRef: {name: " + copySecret + "}}",
-	"database: {secretRef: {name: own}}",
-	"database: {secretRef: {name: other}}",
+	"database: {restore: null, secretRef: {name: " + copySecret + "}}",
+	"database: {restore: null, secretRef: {name: own}}",
+	"database: {restore: null, secretRef: {name: other}}",
 }
+
+// pastedRestore returns the Application to a database of its own, with a backup of the copy.
+const pastedRestore = "database: {secretRef: null, restore: {archive: copy}}"
 
 // switchBlocks are what the Application of such a history may have.
 var switchBlocks = []string{
@@ -71,7 +74,33 @@ func generateSwitch(seed uint64) history {
 	for range g.IntN(5) {
 		add(g.afterSwitch())
 	}
+	if g.IntN(2) == 0 {
+		for _, s := range g.wayBack() {
+			add(s)
+		}
+	}
 	return h
+}
+
+// wayBack returns steps that paste a restore, whether or not the old database is gone, and whether or not the writers run.
+func (g *generator) wayBack() (steps []step) {
+	paste := do("edit", pastedRestore)
+	if g.IntN(4) == 0 {
+		steps = append(steps, do("delete", "Cluster shop-db"))
+	}
+	if g.IntN(2) == 0 {
+		stop := pick(g, stops...)
+		steps = append(steps, do("edit", stop[0]))
+		if g.IntN(2) == 0 {
+			paste.args = append(paste.args, stop[1])
+		}
+	}
+	steps = append(steps, paste)
+	for range g.IntN(4) {
+		steps = append(steps, pick(g, g.afterSwitch(), g.afterSwitch(),
+			do("delete", "Cluster shop-db"), do("delete", "Deployment shop"), do("revert", "1")))
+	}
+	return steps
 }
 
 // sideJob returns a step that starts a pod beside the Deployments.

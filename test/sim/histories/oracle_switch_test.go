@@ -1,6 +1,7 @@
 package histories
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -22,6 +24,8 @@ type switches struct {
 	// left is the database that the workload had before its last switch, and leftAt the time of that switch.
 	left   string
 	leftAt time.Time
+	// current is the database that the operator has last given the workload. It outlasts the Deployment.
+	current string
 }
 
 // databaseSecret returns the Secret from which a pod gets DATABASE_URL, or "".
@@ -89,6 +93,12 @@ func (o *oracle) checkSwitch(before, after *unstructured.Unstructured) {
 	if areTwoDatabases(had, has) && has != named && !followsWorkload && !o.hasAskedForRollback() {
 		o.breaks("12 moves to a database that nobody has named", "%s goes from Secret %s to Secret %s", name, had, has)
 	}
+	if has == "shop-db-app" && had != has && !o.hasAskedForRollback() {
+		o.checkRestoreIsUsed(name)
+	}
+	if name == "shop" {
+		o.current = has
+	}
 	if name == "shop" && areTwoDatabases(had, has) {
 		o.checkOldPodsEnded(had)
 		o.left = had
@@ -105,6 +115,26 @@ func (o *oracle) checkSwitch(before, after *unstructured.Unstructured) {
 	case after.GetKind() == "Deployment" && startsPods(before) && !startsPods(after) && o.stopsForSwitch(name):
 		o.checkInterruptionBegins(has)
 	}
+}
+
+// checkRestoreIsUsed checks a process or migration that gets the Application's own database. If the workload has another one,
+// the restore of the spec must have filled it. Once records are lost, the operator may not know what the workload had.
+func (o *oracle) checkRestoreIsUsed(name string) {
+	block := o.app().Spec.Database
+	database := o.find("Cluster shop-db")
+	if block == nil || block.Restore == nil || database == nil || !areTwoDatabases(o.current, "shop-db-app") {
+		return
+	}
+	if o.restored || o.forgot && o.find("ControllerRevision shop."+fmt.Sprint(o.runningRevision())) == nil {
+		return
+	}
+	if world.Decode[cnpg.Cluster](database).Source() != block.Restore.Archive {
+		o.breaks("12 moves to a database that ignores its restore", "%s gets a database that is not from %s", name, block.Restore.Archive)
+	}
+}
+
+func (o *oracle) runningRevision() int64 {
+	return field[int64](o.find("Application shop"), "status", "revision", "running")
 }
 
 // stopsForSwitch reports whether only a switch explains that a Deployment has no pods.
