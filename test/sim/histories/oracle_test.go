@@ -35,6 +35,7 @@ import (
 //  10. A deletion ends, and leaves exactly what its policy retains.
 //  11. No image, and no smaller number of pods, reaches a process unless the spec, the plan or a command has named it.
 //  12. Only a person moves a service to another database, or starts a stopped process on one that the spec no longer names.
+//     Neither a service nor its migration moves to a database that ignores the restore of the spec.
 //  13. The interruption of a switch ends. It does not begin beside a person's pod, which is neither deleted nor awaited.
 //  14. After each reconcile, the CronJob of a suspended job is suspended, whichever revision it has.
 type oracle struct {
@@ -96,6 +97,7 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		o.checkKeysStay(before, after)
 	case kind == "Job" && before == nil && after.GetName() == "shop-migration":
 		o.migrationCreated()
+		o.checkRestoreIsUsed(after.GetName())
 	case kind == "Cluster" && before == nil && after.GetName() == "shop-db":
 		o.checkNewDatabase(after)
 	case kind+" "+after.GetName() == volumeClaim && before == nil:
