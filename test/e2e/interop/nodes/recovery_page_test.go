@@ -27,6 +27,7 @@ var (
 	restoreATable  = section{"services/restore.md", "Restore a table"}
 	restoreRows    = section{"services/restore.md", "Restore deleted rows"}
 	goBackInTime   = section{"services/restore.md", "Take the whole database back in time"}
+	returnToOne    = section{"services/restore.md", "Return to one Application"}
 	startedEmpty   = section{"services/disaster-recovery.md", "If the service has already started empty"}
 	rebuildStandby = section{"operate/availability.md", "Rebuild a standby"}
 )

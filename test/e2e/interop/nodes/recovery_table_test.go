@@ -20,7 +20,8 @@ import (
 // orders is the number of rows in the table of that name.
 const orders = 1000
 
-// dropTable takes the ways of the restore page in turn: a table, the whole database, and then rows from a second copy.
+// dropTable takes the ways of the restore page in turn: a table, the whole database, rows from a second copy, and the way
+// back to one Application.
 func dropTable(ctx context.Context, t *team) {
 	t.apply(ctx, t.manifest()+"  network: {}\n")
 	Expect(t.app.sql(ctx, fmt.Sprintf("INSERT INTO orders SELECT generate_series(1, %d)", orders))).To(BeEmpty())
@@ -37,8 +38,11 @@ func dropTable(ctx context.Context, t *team) {
 	t.expectNoLoss(orders - len(rows) + len(t.writes().missingIn(ctx, t.app)))
 
 	t.switchToCopy(ctx, duplicate, printed.Version, moment)
+	switched := time.Now()
 	t.expectToStayOn(ctx, duplicate)
 	t.deleteRows(ctx, duplicate)
+	t.pasteRestoreTooEarly(ctx, duplicate)
+	t.returnToOneApplication(ctx, duplicate, switched)
 }
 
 // awaitNextSecond returns a time that a restore can name, once that has passed.
@@ -62,8 +66,7 @@ func (t *team) switchToCopy(ctx context.Context, duplicate application, version 
 	console := t.awaitConsole(ctx)
 
 	switched := time.Now()
-	withoutDatabase, _, _ := strings.Cut(t.manifest(), "  database:\n")
-	t.apply(ctx, withoutDatabase+"  network: {}"+goBackInTime.block("secretRef", copyOnPage, name, "spec:\n", ""))
+	t.apply(ctx, t.manifestOnCopy(duplicate))
 	interrupted := InterceptGomegaFailure(func() {
 		// Three pods that are stopped cannot write this much before they end.
 		Eventually(ctx, func() int { return len(t.logs.attempts(t.app, switched).acknowledged()) }).WithTimeout(time.Minute).
@@ -89,6 +92,17 @@ func (t *team) switchToCopy(ctx context.Context, duplicate application, version 
 	t.app.awaitClient(ctx, "shop-old")
 	later := onlyInOld[0].Row
 	Expect(t.run(ctx, `kubectl terdut psql shop-old -- -c "SELECT id FROM writes WHERE id = '`+later+`'"`)).To(ContainSubstring(later))
+}
+
+// manifestWith returns the Application with another database block.
+func (t *team) manifestWith(database string) string {
+	withoutDatabase, _, _ := strings.Cut(t.manifest(), "  database:\n")
+	return withoutDatabase + "  network: {}\n" + database
+}
+
+// manifestOnCopy returns the Application with the secretRef of the page.
+func (t *team) manifestOnCopy(duplicate application) string {
+	return t.manifestWith(goBackInTime.block("secretRef", copyOnPage, duplicate.name(), "spec:\n", ""))
 }
 
 // awaitConsole waits until the console is connected, and returns the name of its Job.
@@ -133,6 +147,7 @@ func (t *team) deleteRows(ctx context.Context, production application) {
 
 	t.run(ctx, "kubectl patch sapp "+second.name()+` --type=merge -p '{"spec": {"database": {"restore": {"time": null}}}}'`)
 	Expect(t.run(ctx, "kubectl terdut status --wait "+second.name())).To(HavePrefix("Application %s has not restored", second))
+	t.run(ctx, "kubectl delete -f "+second.name()+".yaml")
 }
 
 // awaitClient waits until the NetworkPolicy of the database admits another Application. Nothing enforces it here.
