@@ -15,6 +15,9 @@ const InstanceHealthy = "healthy"
 // nor fails over.
 const PhaseDiskFull = "Not enough disk space"
 
+// phaseApplying is the phase of a Cluster whose new parameters need a restart. That begins once all instances are ready.
+const phaseApplying = "Applying configuration"
+
 // StalledPhases are the phases of a Cluster that only a person ends.
 var StalledPhases = sets.New(
 	"Cluster is unrecoverable and needs manual intervention",
@@ -35,7 +38,7 @@ var changePhases = restartPhases.Union(sets.New(
 	"Creating a new replica",
 	"Upgrading cluster",
 	"Upgrading Postgres major version",
-	"Applying configuration",
+	phaseApplying,
 ))
 
 // ClusterStatus is what is read from the status of a Cluster. Its condition Ready says little: it is False while a
@@ -104,9 +107,12 @@ func IsComplete(cluster *Cluster) bool {
 	return meta.IsStatusConditionTrue(status.Conditions, "Ready") && !status.IsDown() && !lacksInstances
 }
 
-// IsChanging reports whether a Cluster is on its way to a new spec.
+// IsChanging reports whether a Cluster is on its way to a new spec. A restart that waits for a standby does not count,
+// because it waits for as long as the standby is broken.
 func IsChanging(cluster *Cluster) bool {
-	return changePhases.Has(cluster.Status.Phase) || cluster.Status.Instances < int(cluster.Spec.Instances)
+	status := &cluster.Status
+	awaitsStandby := status.Phase == phaseApplying && status.PrimaryIsReady() && status.ReadyInstances < status.Instances
+	return changePhases.Has(status.Phase) && !awaitsStandby || status.Instances < int(cluster.Spec.Instances)
 }
 
 // AcceptsWrites reports whether a Cluster acknowledges commits, with however many instances.

@@ -3,6 +3,7 @@ package database
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -69,20 +70,46 @@ func appliedCluster(app *v1alpha1.Application, snap *live.Snapshot) (*cnpg.Clust
 	return cluster, err
 }
 
-// instancesStatus reports a Cluster as complete, degraded, down or new.
+// instancesStatus reports a Cluster as complete, degraded, down or new, with a recent kill for memory. The pods of a
+// complete Cluster are read only while the status has such a kill.
 func instancesStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	rep *report.Report, cluster *cnpg.Cluster, phase string,
 ) (string, error) {
 	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
-	if ready == nil || cluster.DeletionTimestamp != nil || cnpg.IsComplete(cluster) {
+	isComplete := cnpg.IsComplete(cluster)
+	if ready == nil || cluster.DeletionTimestamp != nil || isComplete && !hasReported(app, memoryKillText) {
 		return report.FromCondition(app, snap, ref, ready, phase)
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
 		return "", err
 	}
+	kill := memoryKillWarning(members, snap.Now)
+	var message string
+	if isComplete {
+		message, err = report.FromCondition(app, snap, ref, ready, phase)
+	} else {
+		message, err = shortageStatus(app, rep, cluster, members, cmp.Or(phase, ready.Message, ready.Reason), kill != "")
+	}
+	if kill == "" {
+		return message, err
+	}
+	if !hasReported(app, kill) {
+		rep.NewWarnings = append(rep.NewWarnings, kill)
+	}
+	if problem, known := errors.AsType[*status.Error](err); known {
+		problem.Message += "; " + kill
+		return "", problem
+	}
+	return message + status.WarningSeparator + kill, err
+}
+
+// shortageStatus reports a Cluster that is not complete as degraded, down or new.
+func shortageStatus(
+	app *v1alpha1.Application, rep *report.Report, cluster *cnpg.Cluster, members []corev1.Pod, phase string, wasKilled bool,
+) (string, error) {
 	cluster = withoutUnready(cluster, members)
 	cause := pods.Problem(members)
 	shortage := report.Shortage{
@@ -90,8 +117,12 @@ func instancesStatus(
 		Serves:    cnpg.AcceptsWrites(cluster),
 		Changing:  cnpg.IsChanging(cluster),
 		Unused:    !cnpg.HasStarted(cluster),
-		State:     describeInstances(ref, cluster, cmp.Or(phase, ready.Message, ready.Reason), cause != nil),
+		State:     describeInstances(spec.Database(app).Ref, cluster, phase, cause != nil || wasKilled),
 		Cause:     cause,
+	}
+	missing := cluster.Status.MissingStandbys()
+	if shortage.Serves && len(missing) > 0 && cnpg.NeedsRestart(cluster, members) {
+		shortage.State += "; a change of spec.database waits until all instances are ready, and then restarts them"
 	}
 	if store, _ := cnpg.Archive(cluster); store != "" && cluster.Status.ChangesPrimary() {
 		shortage.State += fmt.Sprintf(" (a change of primary waits for the bucket of ObjectStore %s, "+
@@ -102,7 +133,6 @@ func instancesStatus(
 			"or set spec.database.antiAffinity to Preferred; " + cause.Message
 	}
 	message, err := rep.ClassifyShortage(app, shortage)
-	missing := cluster.Status.MissingStandbys()
 	if err != nil || len(missing) == 0 {
 		return message, err
 	}

@@ -1,0 +1,39 @@
+package database
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+)
+
+const (
+	// memoryKillText begins the warning about a kill.
+	memoryKillText = "PostgreSQL was killed for lack of memory"
+	// memoryKillAge is how long a kill stays in the status, unless its pod is replaced before.
+	memoryKillAge = 24 * time.Hour
+)
+
+// memoryKillWarning returns a warning about the last recent kill of an instance, or "".
+func memoryKillWarning(members []corev1.Pod, now time.Time) (warning string) {
+	last := now.Add(-memoryKillAge)
+	for i := range members {
+		if killed := cnpg.KilledForMemory(&members[i]); !killed.IsZero() && killed.After(last) {
+			last = killed
+			warning = fmt.Sprintf("%s in pod %s at %s: raise spec.database.size, or use smaller rows and queries",
+				memoryKillText, members[i].Name, killed.UTC().Format(time.RFC3339))
+		}
+	}
+	return warning
+}
+
+// hasReported reports whether the condition DatabaseReady has a text already.
+func hasReported(app *v1alpha1.Application, text string) bool {
+	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
+	return condition != nil && strings.Contains(condition.Message, text)
+}

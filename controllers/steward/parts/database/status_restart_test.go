@@ -1,0 +1,164 @@
+package database_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+// States of a Cluster with the instances a, b and c.
+const (
+	allReady = "conditions: [{type: Ready, status: 'True'}], readyInstances: 3, instancesStatus: {healthy: [a, b, c]}"
+	withoutC = "conditions: [{type: Ready, status: 'False'}], readyInstances: 2, instancesStatus: {healthy: [a, b]}"
+	applying = withoutC + ", phase: Applying configuration"
+	inactive = withoutC + ", phase: Waiting for the instances to become active"
+)
+
+// Pods of instance c. The time of the fixture is 09:12.
+const (
+	podWithMemory = `metadata: {name: c, annotations: {cnpg.io/podSpec: '{"containers":[{"name":"postgres","resources":{"limits":`
+	smallerPod    = podWithMemory + `{"memory":"1Gi"}}}]}'}}`
+	currentPod    = podWithMemory + `{"memory":"2Gi"}}}]}'}}`
+	startingPod   = currentPod + ", status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-12-03T09:11:50Z'}]}"
+	absentPod     = smallerPod + ", status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-12-03T09:00:00Z'}]}"
+	crashingPod   = currentPod + ", status: {conditions: [{type: Ready, status: 'False', lastTransitionTime: '2026-12-03T09:11:50Z'}], " +
+		"containerStatuses: [{name: postgres, restartCount: 3, lastState: {terminated: {exitCode: 1}}}]}"
+	killedPod = "metadata: {name: a}, status: {containerStatuses: [{name: postgres, restartCount: 1, ready: %t, " +
+		"lastState: {terminated: {exitCode: 137, reason: OOMKilled, finishedAt: '2026-12-03T09:11:00Z'}}}]}"
+)
+
+// instances is an API server with a Cluster and one of its pods. It counts the lists.
+type instances struct {
+	cluster *cnpg.Cluster
+	pod     *corev1.Pod
+	lists   int
+}
+
+func newInstances(t *testing.T, status, pod string) *instances {
+	return &instances{
+		cluster: stewardtest.Parse[cnpg.Cluster](t, "{metadata: {generation: 2}, "+
+			"spec: {instances: 3, resources: {limits: {memory: 2Gi}}}, "+
+			"status: {instances: 3, currentPrimary: a, instanceNames: [a, b, c], "+status+"}}"),
+		pod: stewardtest.Parse[corev1.Pod](t, "{"+pod+"}"),
+	}
+}
+
+func (i *instances) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ...client.GetOption) (err error) {
+	o.(*unstructured.Unstructured).Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(i.cluster)
+	return err
+}
+
+func (i *instances) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	i.lists++
+	list.(*corev1.PodList).Items = []corev1.Pod{*i.pod}
+	return nil
+}
+
+// served returns a fixture whose database has been ready, and whose spec is new.
+func served(t *testing.T) *stewardtest.Fixture {
+	f := stewardtest.New(t, "database: {}")
+	f.App.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionTrue}}
+	f.Snap.Objects = map[kinds.Ref]client.Object{spec.Database(f.App).Ref: &unstructured.Unstructured{}}
+	return f
+}
+
+func TestAwaitedRestart(t *testing.T) {
+	for name, c := range map[string]struct {
+		age               time.Duration
+		status, pod, want string
+	}{
+		"just applied":             {time.Second, allReady, currentPod, "ready, unless a change is about to restart Cluster shop-db"},
+		"a change without restart": {time.Minute, allReady, currentPod, ""},
+		"a size that is not seen":  {time.Minute, allReady, smallerPod, "Cluster shop-db has yet to restart for a change"},
+		"a standby restarts": {time.Minute, inactive, startingPod,
+			"Cluster shop-db applies a change: Waiting for the instances to become active"},
+		"an earlier change":         {time.Hour, inactive, startingPod, ""},
+		"a standby crashes":         {time.Second, applying, crashingPod, ""},
+		"a standby is away so long": {time.Second, inactive, absentPod, ""},
+	} {
+		f := served(t)
+		api := newInstances(t, c.status, c.pod)
+		api.cluster.ManagedFields = []metav1.ManagedFieldsEntry{
+			{Manager: apply.FieldManager, Operation: metav1.ManagedFieldsOperationApply, Time: new(metav1.NewTime(f.Snap.Now.Add(-c.age)))},
+		}
+		f.Expect(database.AwaitedRestart(t.Context(), api, f.App, f.Snap.Now.Add(-5*time.Minute), f.Snap.Now)).To(Equal(c.want), name)
+	}
+}
+
+func TestChangeWaitsForABrokenStandby(t *testing.T) {
+	for name, c := range map[string]struct {
+		status, pod string
+		waits       bool
+	}{
+		"new parameters": {applying, crashingPod, true},
+		"a new size":     {inactive, absentPod, true},
+		"no change":      {inactive, crashingPod, false},
+	} {
+		f := served(t)
+		api := newInstances(t, c.status, c.pod)
+		rep := &report.Report{}
+		message, err := database.InstancesStatus(t.Context(), &live.Reader{API: api}, f.App, f.Snap, rep, api.cluster, "")
+		f.Expect(err).NotTo(HaveOccurred(), name)
+		named := ContainSubstring("(not ready: c); a change of spec.database waits until all instances are ready")
+		if !c.waits {
+			named = Not(named)
+		}
+		f.Expect([]string{message, rep.Degraded.Message}).To(HaveEach(named), name)
+
+		f.Snap.Database = api.cluster
+		f.Expect(f.Snap.ClusterServes()).To(BeTrue(), "%s holds back backups", name)
+	}
+}
+
+func TestKillForMemoryOutlastsTheRestart(t *testing.T) {
+	const (
+		down = "conditions: [{type: Ready, status: 'True'}], readyInstances: 0"
+		kill = "PostgreSQL was killed for lack of memory in pod a at 2026-12-03T09:11:00Z: raise spec.database.size"
+	)
+	f := served(t)
+	f.App.Status.ObservedGeneration = f.App.Generation
+	// reconcile returns the message of the condition, and the Events.
+	reconcile := func(api *instances) (string, []string) {
+		rep := &report.Report{}
+		message, err := database.InstancesStatus(t.Context(), &live.Reader{API: api}, f.App, f.Snap, rep, api.cluster, "")
+		if err != nil {
+			message = err.Error()
+		}
+		f.App.Status.Conditions[0].Message = message
+		return message, rep.NewWarnings
+	}
+
+	message, events := reconcile(newInstances(t, down, fmt.Sprintf(killedPod, false)))
+	f.Expect(message).To(And(ContainSubstring(kill), Not(ContainSubstring("hibernated"))))
+	f.Expect(events).To(ConsistOf(HavePrefix(kill)))
+
+	healed := newInstances(t, allReady, fmt.Sprintf(killedPod, true))
+	message, events = reconcile(healed)
+	f.Expect(message).To(HavePrefix("Cluster shop-db is ready; warning: " + kill))
+	f.Expect(events).To(BeEmpty())
+
+	f.Snap.Now = f.Snap.Now.Add(24 * time.Hour)
+	message, _ = reconcile(healed)
+	f.Expect(message).To(Equal("Cluster shop-db is ready"))
+	healed.lists = 0
+	reconcile(healed)
+	f.Expect(healed.lists).To(BeZero())
+}
