@@ -5,7 +5,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
@@ -38,7 +40,8 @@ func TestIgnoredRestoreIsHeldUntilTheOldDatabaseIsDeleted(t *testing.T) {
 			old := s.find("Cluster shop-db")
 			edits := []string{pastedRestore, "database.version: '18'", "workload.image: " + repository + "2"}
 			s.Expect(s.preview(edited(s.specs[len(s.specs)-1], edits...))).To(ContainElement(And(
-				HaveField("Name", "shop-db"), HaveField("Action", preview.Stalled), HaveField("Notes", ConsistOf(HavePrefix("RestoreIgnored"))))))
+				HaveField("Name", "shop-db"), HaveField("Action", preview.Stalled),
+				HaveField("Notes", ConsistOf(HavePrefix("RestoreIgnored"))))))
 
 			s.then("edit", edits...)
 			s.expectHeld()
@@ -104,5 +107,47 @@ func TestIgnoredRestoreHoldsNoServiceThatHasMoved(t *testing.T) {
 		s.Expect(s.serving()).To(ConsistOf("shop-db-app"))
 		s.Expect(s.isReady()).To(BeTrue())
 		s.Expect(s.condition("DatabaseReady").Message).To(ContainSubstring("spec.database.restore changes nothing"))
+	})
+}
+
+// createCopy creates the Application copy and its Cluster without backups. No operator works on them.
+func (s story) createCopy() {
+	s.then("secret", copySecret)
+	app := object(steward.SchemeGroupVersion.String(), "Application", s.id("", "copy"))
+	app.Object["spec"] = edited(map[string]any{}, "team: a", "owner: b", "tier: development", "database: {}")
+	s.create(app)
+	database := object(cnpg.APIVersion, "Cluster", s.id("", "copy-db"))
+	database.SetLabels(map[string]string{"app.kubernetes.io/managed-by": "terdut-operator"})
+	database.SetAnnotations(map[string]string{"terdut.ryuvia.com/owner": "Application/copy"})
+	s.Expect(unstructured.SetNestedField(database.Object, int64(1), "spec", "instances")).To(Succeed())
+	s.create(database)
+}
+
+func TestPlanNotesASwitchWithoutBackups(t *testing.T) {
+	for tier, isNoted := range map[string]bool{"standard": true, "development": false} {
+		tell(t, func(s story) {
+			s.createCopy()
+			s.then("create", "database: {}", "tier: "+tier, "migration: {args: [migrate]}")
+			noted := ContainElement(HavePrefix("the database of Secret copy-db-app has no backups"))
+			s.Expect(s.planOfWorkload(toOwn).Notes).NotTo(ContainElement(ContainSubstring("no backups")))
+			if !isNoted {
+				noted = Not(noted)
+			}
+			s.Expect(s.planOfWorkload(toCopy).Notes).To(noted)
+		})
+	}
+}
+
+func TestStatusNamesARetainedDatabaseInUse(t *testing.T) {
+	tell(t, func(s story) {
+		s.createCopy()
+		s.then("create", toCopy)
+		s.Expect(s.condition("WorkloadReady").Message).NotTo(ContainSubstring("warning"))
+
+		s.then("delete", "Application copy")
+		s.then("reconcile")
+		s.Expect(s.isReady()).To(BeTrue())
+		s.Expect(s.condition("WorkloadReady").Message).To(HaveSuffix("Cluster copy-db, is retained and has no Application, " +
+			"so it has no urgent alerts: apply Application copy with its database block again"))
 	})
 }

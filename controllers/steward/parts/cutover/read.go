@@ -30,8 +30,13 @@ const (
 	annotationManual = "cronjob.kubernetes.io/instantiate"
 )
 
-// Facts says how far a cutover is. It is empty at all other times.
+// Facts says how far a cutover is, and what the service lacks afterwards.
 type Facts struct {
+	// usesRetained is true if the secretRef names a database that no Application manages any more.
+	usesRetained bool
+	// losesBackups is true if the move leads from a database with backups to one of ours without.
+	losesBackups bool
+
 	// move is the cutover that is due, or that a waiting revision will bring. After the cutover, it has only from.
 	move move
 	// unready is the Cluster of the new database while it does not serve. Nothing is stopped until it does.
@@ -62,6 +67,9 @@ func Read(
 		return nil
 	}
 	facts.move = nextMove(app, snap, choice)
+	if err := readProtection(ctx, reader, app, facts); err != nil {
+		return err
+	}
 	facts.marked = spec.IsStoppedForSwitch(workload)
 	if facts.move.from == "" && !facts.marked {
 		facts.move.from = workload.Annotations[spec.AnnotationOldDatabase]

@@ -84,7 +84,7 @@ func Hold(
 		}
 		switch {
 		case p.IsWorkload():
-			c.Warnings = append(c.Warnings, warnings(app, m, facts)...)
+			c.Warnings = slices.Concat(c.Warnings, warnings(app, m, facts), protectionWarnings(app, facts))
 		case m.due:
 			c.After = append(c.After, kinds.Deployment.Named(app.Name))
 		}
@@ -151,6 +151,20 @@ func warnings(app *v1alpha1.Application, m move, facts *Facts) (all []string) {
 		subject, remedy := facts.describeForeignPods(app)
 		all = append(all, fmt.Sprintf("%s still has the database of Secret %s, so the service does not see what it writes. To end it: %s",
 			subject, facts.move.from, remedy))
+	}
+	return all
+}
+
+// protectionWarnings returns what the database lacks that the service moves to, or has moved to.
+func protectionWarnings(app *v1alpha1.Application, facts *Facts) (all []string) {
+	if facts.losesBackups {
+		all = append(all, fmt.Sprintf("the database of Secret %s has no backups, unlike the database that the service leaves: "+
+			"set tier or database.backup in Application %s", facts.move.to, spec.Provider(facts.move.to)))
+	}
+	if facts.usesRetained {
+		provider := spec.Provider(spec.Database(app).Secret)
+		all = append(all, fmt.Sprintf("its database, Cluster %s, is retained and has no Application, so it has no urgent alerts: "+
+			"apply Application %s with its database block again", v1alpha1.DatabaseName(provider), provider))
 	}
 	return all
 }
