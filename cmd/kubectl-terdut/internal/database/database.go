@@ -8,12 +8,17 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -23,6 +28,8 @@ type Usage struct {
 	Wanted string
 	// Owner is the other Application that manages the wanted database, or nil.
 	Owner *steward.Application
+	// Retained is the wanted database if no Application manages it any more, or nil.
+	Retained *cnpg.Cluster
 	// Running is the Secret of another database that the workload has, before a switch or in a rollback. Otherwise it is "".
 	Running string
 }
@@ -42,7 +49,25 @@ func Read(ctx context.Context, c client.Reader, app *steward.Application) (usage
 	}
 	usage.Wanted = wanted
 	usage.Owner, err = readOwner(ctx, c, app.Namespace, wanted)
+	if err == nil && usage.Owner == nil {
+		usage.Retained, err = readRetained(ctx, c, app, wanted)
+	}
 	return usage, err
+}
+
+// readRetained returns the Cluster of a Secret if it is retained, or nil.
+func readRetained(ctx context.Context, c client.Reader, app *steward.Application, secret string) (cluster *cnpg.Cluster, err error) {
+	name := spec.Provider(secret)
+	if name == "" {
+		return nil, nil
+	}
+	object := live.NewObject(kinds.Cluster)
+	err = c.Get(ctx, live.Key(app, steward.DatabaseName(name)), object)
+	if err != nil || !retention.IsRetained(object) {
+		return nil, ignoreUnreadable(err)
+	}
+	err = live.Decode(object, &cluster)
+	return cluster, err
 }
 
 // readRunning returns the Secret of the workload's database, or "".
@@ -77,7 +102,7 @@ func readOwner(ctx context.Context, c client.Reader, namespace, secret string) (
 }
 
 func ignoreUnreadable(err error) error {
-	if apierrors.IsForbidden(err) {
+	if apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
 		return nil
 	}
 	return client.IgnoreNotFound(err)

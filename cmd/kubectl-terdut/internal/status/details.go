@@ -30,7 +30,7 @@ func (r *Report) facts() []labeledFact {
 		{"Rollback refused", field("revision", "rollback", "refusal")},
 		{"Image", field("image")},
 		{"Address", field("url")},
-		{"Database", func(*resource.Resource, Style) string { return r.database.String() }},
+		{"Database", r.usedDatabase},
 		{"Last backup", r.lastDatabaseBackup},
 		{"Last volume backup", last(steward.ConditionVolumeBackupReady, "volume", "lastSuccessfulBackup")},
 		{"Last drill", last(steward.ConditionRestoreVerified, "drill", "last", "startTime")},
@@ -63,9 +63,9 @@ func (r *Report) details(style Style) []string {
 		}
 	}
 	return []string{
-		heading(o, style),
+		heading(o, style) + r.databaseAlarm(style),
 		terminal.WrappedTable(nil, rows, style.Width),
-		terminal.WrappedTable([]string{"PART", "READY", "MESSAGE"}, partRows(o), style.Width),
+		terminal.WrappedTable([]string{"PART", "READY", "MESSAGE"}, append(partRows(o), r.referencedRows()...), style.Width),
 		processes(o.Name, r.pods, style),
 	}
 }
@@ -111,6 +111,35 @@ func partRows(r *resource.Resource) [][]string {
 		rows = append(rows, []string{strings.TrimSuffix(c.Type, "Ready"), string(c.Status), text})
 	}
 	return rows
+}
+
+// referencedRows returns the rows of the database behind a secretRef, and of its backups.
+func (r *Report) referencedRows() (rows [][]string) {
+	for _, c := range r.database.Conditions() {
+		part := strings.TrimSuffix(c.Type, "Ready") + " (secretRef)"
+		text := cmp.Or(oneLine(c.Message), c.Reason)
+		if c.Status != metav1.ConditionTrue {
+			text += " (does not affect Ready)"
+		}
+		rows = append(rows, []string{part, string(c.Status), text})
+	}
+	return rows
+}
+
+// databaseAlarm returns a line if the Application is ready and the database behind its secretRef is not, or "".
+func (r *Report) databaseAlarm(style Style) string {
+	if !r.Roots[0].IsReady() || !meta.IsStatusConditionFalse(r.database.Conditions(), steward.ConditionDatabaseReady) {
+		return ""
+	}
+	return style.Red("The database of its secretRef is not ready") + "\n"
+}
+
+// usedDatabase names the database, unless it is the Application's own.
+func (r *Report) usedDatabase(*resource.Resource, Style) string {
+	if r.database.Retained != nil {
+		return r.database.String() + " (retained: it has no Application and no urgent alerts)"
+	}
+	return r.database.String()
 }
 
 // fact returns a value of a resource, or "".

@@ -18,6 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -27,6 +28,10 @@ const Interval = time.Second
 
 // restartReads is the number of reads within which the status shows the restart for a ConfigMap that has just changed.
 const restartReads = int((process.ConfigMapDelay + 3*time.Second) / Interval)
+
+// recentChange is how long before a wait a change of a database may have been applied, for its restart to be awaited.
+// An older change does not hold back a later release.
+const recentChange = 5 * time.Minute
 
 // Waiter reads resources again and again. All fields are required.
 type Waiter struct {
@@ -41,9 +46,8 @@ type Waiter struct {
 func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 	var last *Report
 	readsLeft := restartReads
-	if w.Timeout <= time.Duration(restartReads+2)*w.Interval { // a short timeout must not fail what is ready
-		readsLeft = 0
-	}
+	awaitsRestarts := w.Timeout > time.Duration(restartReads+2)*w.Interval // a short timeout must not fail what is ready
+	since := time.Now().Add(-recentChange)
 	err := w.poll(ctx, func(ctx context.Context) (string, error) {
 		report, err := Load(ctx, w.Client, s)
 		if err != nil {
@@ -51,11 +55,14 @@ func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 		}
 		last = report
 		awaited, err := report.awaited()
-		if awaited == "" && err == nil && readsLeft > 0 {
-			awaited = report.awaitedRestart()
-		}
 		readsLeft--
-		return awaited, err
+		if awaited != "" || err != nil || !awaitsRestarts {
+			return awaited, err
+		}
+		if awaited = report.awaitedRestart(); awaited != "" && readsLeft >= 0 {
+			return awaited, nil
+		}
+		return report.awaitedDatabase(ctx, w.Client, since)
 	})
 	return last, err
 }
@@ -158,6 +165,25 @@ func (r *Report) awaitedRestart() string {
 		}
 	}
 	return ""
+}
+
+// awaitedDatabase names an Application whose database restarts for a change that it has got since a time, or returns "".
+// It leaves out the databases that the user cannot read.
+func (r *Report) awaitedDatabase(ctx context.Context, c client.Reader, since time.Time) (string, error) {
+	for _, o := range resource.Flatten(r.Roots) {
+		app := &steward.Application{}
+		if !o.Is(resource.Application) || decode.Into(o.Object, app) != nil {
+			continue
+		}
+		awaited, err := database.AwaitedRestart(ctx, c, app, since, time.Now())
+		switch {
+		case err != nil && IsPassing(err):
+			return "", err
+		case awaited != "":
+			return o.Key() + ": " + awaited, nil
+		}
+	}
+	return "", nil
 }
 
 func why(r *resource.Resource) string { return r.Ready().Reason + ": " + oneLine(r.Ready().Message) }

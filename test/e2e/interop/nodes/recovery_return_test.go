@@ -75,3 +75,16 @@ func (t *team) returnToOneApplication(ctx context.Context, production applicatio
 	Expect(ordersAfter).To(Equal(ordersBefore))
 	Expect(strings.Fields(cluster.Kubectl(ctx, "get sapp -o jsonpath={.items[*].metadata.name} -n", namespace))).To(ConsistOf("shop"))
 }
+
+// changeSetting expects that status --wait outlasts the restart of three instances for a new setting.
+func (t *team) changeSetting(ctx context.Context) {
+	t.hasCounted = false
+	since := time.Now()
+	t.run(ctx, `kubectl patch sapp shop --type=merge -p '{"spec": {"database": {"maxConnections": 120}}}'`)
+	t.run(ctx, "kubectl terdut status shop --wait")
+	connections, err := t.app.sql(ctx, "SHOW max_connections")
+	t.awaitWrites(ctx)
+	t.publishOutage("new-setting", since)
+	t.expectNoLoss(len(t.logs.attempts(t.app, since).missingIn(ctx, t.app)))
+	Expect(connections, err).To(ConsistOf("120"), "the wait has ended before the primary has restarted")
+}

@@ -43,6 +43,7 @@ func dropTable(ctx context.Context, t *team) {
 	t.deleteRows(ctx, duplicate)
 	t.pasteRestoreTooEarly(ctx, duplicate)
 	t.returnToOneApplication(ctx, duplicate, switched)
+	t.changeSetting(ctx)
 }
 
 // awaitNextSecond returns a time that a restore can name, once that has passed.
@@ -119,7 +120,8 @@ func (t *team) awaitConsole(ctx context.Context) string {
 func (t *team) expectToStayOn(ctx context.Context, duplicate application) {
 	since := time.Now()
 	Expect(t.refused(ctx, "kubectl terdut rollback shop")).To(ContainSubstring("nothing was changed"))
-	Expect(t.run(ctx, "kubectl terdut status shop")).To(MatchRegexp(`Database: +Cluster %s `, duplicate.databaseName()))
+	Expect(t.run(ctx, "kubectl terdut status shop")).To(And(MatchRegexp(`Database: +Cluster %s `, duplicate.databaseName()),
+		MatchRegexp(`Database \(secretRef\) +True`), MatchRegexp(`Backup \(secretRef\) +True`)))
 	Expect(t.run(ctx, "kubectl terdut history shop")).To(MatchRegexp(`Cluster %s .* running`, duplicate.databaseName()))
 	Expect(t.run(ctx, "kubectl terdut backup shop --list")).To(And(ContainSubstring(duplicate.name()), Not(ContainSubstring("restore:"))))
 	Expect(t.refused(ctx, "kubectl terdut backup shop")).To(ContainSubstring("backup -n %s %s", t.app.namespace(), duplicate.name()))
