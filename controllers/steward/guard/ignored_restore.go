@@ -37,9 +37,9 @@ func SwitchWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	}
 	return status.Stalled("", v1alpha1.ReasonRestoreIgnored,
 		"spec.database.restore would be ignored, because %s exists with other data, so the service keeps the database of Secret %s. "+
-			"To return to the old data, remove spec.database.restore. To restore, stop the writers, and name a backup that was "+
-			"taken after that. Then, once no other Application uses the old data, have the platform team delete it: "+
-			"kubectl -n %s delete clusters.postgresql.cnpg.io %s",
+			"To return to the old data, remove spec.database.restore. To restore, stop the writers, back up the database that "+
+			"they use, and name that backup. Then, once no other Application uses the old data, "+
+			"have the platform team delete it: kubectl -n %s delete clusters.postgresql.cnpg.io %s",
 		database.Ref, current, app.Namespace, database.Name)
 }
 
