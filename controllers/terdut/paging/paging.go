@@ -38,7 +38,7 @@ func condition(f *facts) *metav1.Condition {
 	switch rule := f.appliedRule(); {
 	case !f.hasSource:
 		return nil
-	case lacksNtfy(f.server):
+	case LacksNtfy(f.server):
 		return f.nobodyToPage("is on a server without ntfy",
 			fmt.Sprintf("ask the owner of TerdutServer %s to set spec.notify.ntfyURL", record.ServerOf(f.team)))
 	case f.isPending(): // only a policy ends the condition

@@ -28,7 +28,7 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 	members := record.InTeam(client.ObjectKeyFromObject(team))
 	sources, err := record.List(ctx, w.Client, &v1alpha1.TerdutAlertSource{}, members)
 	f.hasSource = len(sources) > 0
-	if err != nil || !f.hasSource || lacksNtfy(f.server) {
+	if err != nil || !f.hasSource || LacksNtfy(f.server) {
 		return f, err
 	}
 	f.rules, err = record.List(ctx, w.Client, &v1alpha1.TerdutEscalationRule{}, members)

@@ -116,8 +116,8 @@ func notifySettings(server *v1alpha1.TerdutServer) *v1alpha1.ServerNotify {
 	return new(ptr.Deref(server.Spec.Notify, v1alpha1.ServerNotify{}))
 }
 
-// lacksNtfy reports whether the spec of a server shows that it cannot send any page.
-func lacksNtfy(server *v1alpha1.TerdutServer) bool {
+// LacksNtfy reports whether the spec of a server shows that it cannot send any page.
+func LacksNtfy(server *v1alpha1.TerdutServer) bool {
 	notify := notifySettings(server)
 	return notify != nil && notify.NtfyURL == ""
 }
