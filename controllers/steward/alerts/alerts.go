@@ -132,13 +132,14 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 
 // ForRetained returns the rules of a database that has outlived its block or its Application. It may
 // be hibernated, so they are only those on what endangers its data. None is urgent: onCall may be gone.
+// They are not updated once the Application is gone, so they cannot say whether the database is in use.
 func ForRetained(app *v1alpha1.Application) Group {
 	var rules []rule
 	for _, r := range append(databaseAlerts(app), backupAlerts(app, "")...) {
 		if r.name == "DatabaseVolumeNearlyFull" || r.name == "DatabaseArchivingFails" {
 			r.severity = warning
-			r.description = "It was retained from Application $app. See " + describeCluster +
-				", and have the platform team repair, hibernate or delete it."
+			r.description = "It was retained from Application $app, and another Application may still use it. See " +
+				describeCluster + ", and have the platform team repair it."
 			rules = append(rules, r)
 		}
 	}

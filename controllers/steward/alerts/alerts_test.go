@@ -205,3 +205,13 @@ func TestRecorded(t *testing.T) {
 		g.Expect(string(dashboard)).To(ContainSubstring(rule.Record + "{"))
 	}
 }
+
+// A secretRef may name a retained database, and its rules cannot know.
+func TestNoAlertAdvisesToStopARetainedDatabase(t *testing.T) {
+	g := NewWithT(t)
+	rules := ForRetained(payments()).Rules
+	g.Expect(rules).To(HaveLen(2))
+	for _, r := range rules {
+		g.Expect(r.Annotations["description"]).To(And(ContainSubstring("may still use it"), Not(MatchRegexp("hibernate|delete|stop"))))
+	}
+}

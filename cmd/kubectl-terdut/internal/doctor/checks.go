@@ -186,7 +186,7 @@ func isDefaultClass(class unstructured.Unstructured) bool {
 	return class.GetAnnotations()["storageclass.kubernetes.io/is-default-class"] == "true"
 }
 
-// databases finds those that wait for a volume, and those that run for nobody.
+// databases finds the Clusters that wait for a volume.
 func (s *cluster) databases() []Finding {
 	classes, known := s.others["StorageClass"]
 	lacksClass := known && !slices.ContainsFunc(classes, isDefaultClass)
@@ -197,13 +197,6 @@ func (s *cluster) databases() []Finding {
 		if lacksClass && resource.Text(o, "spec", "storage", "storageClass") == "" && resource.New(o).TrueCondition("Ready") == nil {
 			const problem = "it waits for a volume: the cluster has no default StorageClass, and the site sets none"
 			out = append(out, Finding{name, problem, "kubectl get storageclasses" + forPlatform})
-		}
-		if since := o.GetAnnotations()[steward.AnnotationRetained]; since != "" && o.GetAnnotations()["cnpg.io/hibernation"] != "on" {
-			out = append(out, Finding{
-				name, "it was kept at " + since + ", and runs although no Application uses it. This stops it and keeps its data:",
-				fmt.Sprintf("kubectl -n %s annotate clusters.postgresql.cnpg.io %s --overwrite cnpg.io/hibernation=on"+forPlatform,
-					o.GetNamespace(), o.GetName()),
-			})
 		}
 	}
 	return out

@@ -50,7 +50,7 @@ func (s *cluster) findings() []Finding {
 		out = append(out, s.unreported(r)...)
 	}
 	for _, check := range []func() []Finding{
-		s.unavailable, s.outdated, s.unattended, s.conflicts, s.stopped, s.storage, s.databases, s.delivery, s.unselected,
+		s.unavailable, s.outdated, s.unattended, s.conflicts, s.stopped, s.storage, s.databases, s.unmanaged, s.delivery, s.unselected,
 	} {
 		out = append(out, check()...)
 	}

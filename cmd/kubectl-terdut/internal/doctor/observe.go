@@ -38,6 +38,8 @@ type cluster struct {
 	operators   []operators.Operator
 	// images has the images of all Deployments and StatefulSets: true if one with the image has an available pod.
 	images map[string]bool
+	// retained are the retained databases that run.
+	retained []retainedDatabase
 	// hasBottlerocket is true if a node is known to run that system.
 	hasBottlerocket bool
 	// forbidden are the kinds and the objects that you may not read.
@@ -92,14 +94,16 @@ func observe(ctx context.Context, c client.Client, namespace string) (*cluster, 
 	}
 	s.definitions.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
 	err = s.tolerate("CustomResourceDefinition", c.List(ctx, &s.definitions))
-	return s, errors.Join(err, s.readWorkloads(ctx, c), s.addApp(ctx, c), s.addServers(ctx, c), s.readNodes(ctx, c))
+	return s, errors.Join(err, s.readWorkloads(ctx, c), s.addApp(ctx, c), s.addServers(ctx, c), s.readNodes(ctx, c), s.readRetained(ctx, c))
 }
 
 // tolerate returns the error of a read, unless the kind is not installed or forbidden. It records the latter.
 func (s *cluster) tolerate(kind string, err error) error {
 	switch {
 	case apierrors.IsForbidden(err):
-		s.forbidden = append(s.forbidden, kind)
+		if !s.isForbidden(kind) {
+			s.forbidden = append(s.forbidden, kind)
+		}
 	case !meta.IsNoMatchError(err):
 		return err
 	}

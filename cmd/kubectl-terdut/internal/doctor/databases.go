@@ -1,0 +1,115 @@
+package doctor
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+)
+
+// retainedDatabase is a Cluster that runs although no Application manages it.
+type retainedDatabase struct {
+	cluster *unstructured.Unstructured
+	// users are the kinds and names of what uses its credentials.
+	users []string
+	// mayHaveMoreUsers is true if you may not read all that could use it.
+	mayHaveMoreUsers bool
+}
+
+// secret returns the Secret with the credentials of the database.
+func (d retainedDatabase) secret() kinds.Ref { return kinds.Secret.Named(d.cluster.GetName() + "-app") }
+
+// readRetained finds the retained databases that run, and their users.
+func (s *cluster) readRetained(ctx context.Context, c client.Reader) error {
+	for i := range s.others["Cluster"] {
+		d := retainedDatabase{cluster: &s.others["Cluster"][i]}
+		annotations := d.cluster.GetAnnotations()
+		if annotations[steward.AnnotationRetained] == "" || annotations[cnpg.AnnotationHibernation] == "on" {
+			continue
+		}
+		if err := s.findUsers(ctx, c, &d); err != nil {
+			return err
+		}
+		s.retained = append(s.retained, d)
+	}
+	return nil
+}
+
+// findUsers notes the Applications that name the Secret of a database, as the operator does before it deletes data. If there are
+// none, it looks at the Deployments: a switch that waits and a rollback keep pods on a database that the spec has left.
+func (s *cluster) findUsers(ctx context.Context, c client.Reader, d *retainedDatabase) error {
+	namespace := d.cluster.GetNamespace()
+	for _, r := range s.resources {
+		if !r.Is(resource.Application) || r.Namespace != namespace || r.Object.GetDeletionTimestamp() != nil {
+			continue
+		}
+		app := &steward.Application{}
+		if err := decode.Readable(r.Object.Object, app); err != nil {
+			return fmt.Errorf("read %s: %w", r.Key(), err)
+		}
+		if slices.Contains(spec.Sources(app), d.secret()) {
+			d.users = append(d.users, "Application "+app.Name)
+		}
+	}
+	if len(d.users) > 0 {
+		return nil
+	}
+	deployments := &appsv1.DeploymentList{}
+	err := c.List(ctx, deployments, client.InNamespace(namespace))
+	for i := range deployments.Items {
+		if o := &deployments.Items[i]; slices.Contains(spec.SourcesOfPod(&o.Spec.Template.Spec), d.secret()) {
+			d.users = append(d.users, "Deployment "+o.Name)
+		}
+	}
+	d.mayHaveMoreUsers = err != nil || s.isForbidden(resource.Application.Kind)
+	return s.tolerate("Deployment in "+namespace, err)
+}
+
+// unmanaged returns a finding for each retained database that runs. It advises to stop only a database without users.
+func (s *cluster) unmanaged() []Finding {
+	var out []Finding
+	for _, d := range s.retained {
+		namespace, name := d.cluster.GetNamespace(), d.cluster.GetName()
+		finding := Finding{
+			Resource: resource.Key("Cluster", namespace, name),
+			Problem:  "it was kept at " + d.cluster.GetAnnotations()[steward.AnnotationRetained],
+			Command:  fmt.Sprintf("kubectl -n %s describe clusters.postgresql.cnpg.io %s", namespace, name),
+		}
+		switch {
+		case len(d.users) > 0:
+			finding.Problem += ", and is in use by " + strings.Join(d.users, ", ") +
+				": keep it running. No Application manages it, so it has no urgent alerts" + s.howToManage(d)
+		case d.mayHaveMoreUsers:
+			finding.Problem += ", and still runs. Whether anything uses it was not checked"
+		default:
+			finding.Problem += ", and runs although no Application uses it. This stops it and keeps its data:"
+			finding.Command = fmt.Sprintf(
+				"kubectl -n %s annotate clusters.postgresql.cnpg.io %s --overwrite cnpg.io/hibernation=on"+forPlatform, namespace, name)
+		}
+		out = append(out, finding)
+	}
+	return out
+}
+
+// howToManage returns a sentence on how a database gets its Application back, or "" if that Application still exists. Giving
+// it the block back would move its service to the old data.
+func (s *cluster) howToManage(d retainedDatabase) string {
+	owner := spec.Provider(d.secret().Name)
+	key := resource.Key(resource.Application.Kind, d.cluster.GetNamespace(), owner)
+	ownerExists := slices.ContainsFunc(s.resources, func(r *resource.Resource) bool { return r.Key() == key })
+	if ownerExists || s.isForbidden(resource.Application.Kind) {
+		return ""
+	}
+	return ". To get them back, apply the manifest of Application " + owner + " again"
+}
