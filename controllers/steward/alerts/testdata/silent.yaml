@@ -45,7 +45,7 @@ tests:
       - {series: 'kube_deployment_spec_replicas{namespace="shop",deployment="payments-api"}', values: 12x120}
       - {series: 'kube_pod_container_status_restarts_total{namespace="shop",container="payments-api",pod="payments-api-6f7c9d8b5-x2x4z"}', values: 0+1x120}
       - {series: 'kube_pod_container_status_restarts_total{namespace="shop",container="payments",pod="payments-api-6f7c9d8b5-x2x4z"}', values: 0+1x120}
-      - {series: 'kube_pod_container_status_restarts_total{namespace="shop",container="postgres",pod="payments-db-1"}', values: 0+1x120}
+      - {series: 'kube_pod_container_status_restarts_total{namespace="shop",container="postgres",pod="payments-api-db-1"}', values: 0+1x120}
       - {series: 'kube_horizontalpodautoscaler_status_current_replicas{namespace="shop",horizontalpodautoscaler="payments-api"}', values: 12x120}
       - {series: 'kubelet_volume_stats_available_bytes{namespace="shop",persistentvolumeclaim="payments-api-db-1"}', values: 1x120}
       - {series: 'kubelet_volume_stats_capacity_bytes{namespace="shop",persistentvolumeclaim="payments-api-db-1"}', values: 100x120}
