@@ -13,16 +13,60 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
+const monitoringGroup = "monitoring.coreos.com"
+
 // delivery finds what keeps alerts from firing: Prometheus and kube-state-metrics.
 func (s *cluster) delivery() []Finding {
 	if len(s.others["PrometheusRule"]) == 0 {
 		return nil
 	}
-	return slices.Concat(
-		require("Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform),
-		require("kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
-			"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics"+forPlatform),
-	)
+	out := require("kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
+		"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics"+forPlatform)
+	if s.otherRuler() != "" {
+		return out
+	}
+	return append(out, require("Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform)...)
+}
+
+// otherRuler says what may evaluate the PrometheusRules and send their alerts if no Prometheus does. Otherwise it returns "".
+func (s *cluster) otherRuler() string {
+	switch {
+	case s.isForbidden("Prometheus"), slices.ContainsFunc(s.others["Prometheus"], sendsAlerts):
+		return ""
+	case len(s.others["ThanosRuler"]) > 0:
+		return "a Thanos Ruler"
+	case vmalert(s) == Yes:
+		return "VictoriaMetrics"
+	case api(monitoringGroup, "Prometheus")(s) == No:
+		return "another program than Prometheus"
+	}
+	return ""
+}
+
+// mayHaveOtherAlertmanager reports whether alerts may reach an Alertmanager although there is no object of that kind.
+func (s *cluster) mayHaveOtherAlertmanager() bool {
+	switch {
+	case alertmanager(s) != No:
+		return false
+	case api(monitoringGroup, "Alertmanager")(s) == No, vmalert(s) == Yes: // VictoriaMetrics reads AlertmanagerConfigs too
+		return true
+	}
+	return len(s.others["AlertmanagerConfig"]) == 0 && (s.otherRuler() != "" || image("alertmanager")(s) == Yes)
+}
+
+// deliveryGaps returns the parts of the way of an alert that other programs may provide.
+func (s *cluster) deliveryGaps() []string {
+	if len(s.others["PrometheusRule"])+len(s.others["AlertmanagerConfig"]) == 0 {
+		return nil
+	}
+	var out []string
+	if ruler := s.otherRuler(); ruler != "" {
+		out = append(out, "not checked, because "+ruler+" may read the PrometheusRules: whether the alerts of Applications fire")
+	}
+	if s.mayHaveOtherAlertmanager() {
+		out = append(out, "not checked, because the Prometheus operator runs no Alertmanager: whether another one receives the alerts")
+	}
+	return out
 }
 
 // paging finds what is missing on the way of an alert from Prometheus to Alertmanager.
@@ -32,10 +76,10 @@ func (s *cluster) paging() []Finding {
 	var out []Finding
 	// The routes to terdut-server need an Alertmanager of this cluster. Other alerts may go to any.
 	mayBeExternal := s.isForbidden("Prometheus") || slices.ContainsFunc(s.others["Prometheus"], hasExternalAlertmanager)
-	if hasReceivers || hasRules && !mayBeExternal {
+	if (hasReceivers || hasRules && !mayBeExternal) && !s.mayHaveOtherAlertmanager() {
 		out = require("Alertmanager", alertmanager(s), "alerts page nobody", "kubectl get alertmanager -A"+forPlatform)
 	}
-	if all := s.others["Prometheus"]; hasRules && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) {
+	if all := s.others["Prometheus"]; hasRules && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) && s.otherRuler() == "" {
 		out = append(out, Finding{
 			"Prometheus", "none sends its alerts to an Alertmanager, so they page nobody: set spec.alerting.alertmanagers",
 			"kubectl get prometheus -A -o custom-columns='NAME:.metadata.name,ALERTING:.spec.alerting'" + forPlatform,
@@ -96,6 +140,9 @@ func (s *cluster) unselectedAmong(includes func(name string) bool) []Finding {
 	var out []Finding
 	for _, c := range selections {
 		selecting := s.others[c.by]
+		if c.kind == "PrometheusRule" && !s.isForbidden(c.by) {
+			selecting = slices.Concat(selecting, s.others["ThanosRuler"])
+		}
 		for i := range s.others[c.kind] {
 			o := &s.others[c.kind][i]
 			selectsIt := func(by unstructured.Unstructured) bool { return s.selects(&by, c.selector, o) }

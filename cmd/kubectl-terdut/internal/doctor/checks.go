@@ -14,6 +14,8 @@ import (
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 )
 
 // The comments behind a command. One that the role edit does not permit names the platform team. One that changes a spec names
@@ -122,17 +124,15 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 			out = append(out, Finding{r.Key(), problem, fill(command, r)})
 		}
 	}
-	spec := func(path ...string) any { return resource.At(r.Object, slices.Concat([]string{"spec"}, path)...) }
 	has := func(k *resource.Kind) bool {
 		return slices.ContainsFunc(s.resources, func(o *resource.Resource) bool { return o.Is(k) && o.Parent() == r.Key() })
 	}
 	check(r.Awaits(resource.Rotate), "a new key is requested, and the operator has not made it: the old one still works", describe)
 	switch {
-	case r.Is(resource.Server) && !isExternal(r):
-		check(spec("passwordLogin") == false && spec("oidc", "enabled") != true,
-			"nobody can sign in: passwordLogin is false, and oidc is not enabled",
+	case r.Is(resource.Server):
+		check(signInOf(r) == No, "nobody can sign in: passwordLogin is false, and oidc is not enabled",
 			`kubectl -n NS patch tsrv NAME --type=merge -p '{"spec":{"passwordLogin":true}}'`+forPlatform+orManifest)
-		check(!hasNtfy(r), "it pages nobody, because it has no ntfy server",
+		check(ntfyOf(r) == No, "it pages nobody, because it has no ntfy server",
 			"kubectl -n NS edit tsrv NAME"+forPlatform+": spec.notify.ntfyURL"+orManifest)
 	case r.Is(resource.Team) && meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionCannotPage) == nil:
 		// With that condition, the operator has asked the server.
@@ -144,19 +144,6 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 			"kubectl get apiservices v1beta1.metrics.k8s.io --ignore-not-found"+forPlatform)
 	}
 	return out
-}
-
-func isExternal(server *resource.Resource) bool {
-	return resource.At(server.Object, "spec", "external") != nil
-}
-
-// hasNtfy reports whether a server is told where to send pages.
-func hasNtfy(server *resource.Resource) bool {
-	variables, _ := resource.At(server.Object, "spec", "extraEnv").([]any)
-	return resource.Text(server.Object, "spec", "notify", "ntfyURL") != "" || slices.ContainsFunc(variables, func(variable any) bool {
-		fields, _ := variable.(map[string]any)
-		return fields["name"] == "TERDUT_NTFY_URL"
-	})
 }
 
 // scales reports whether an Application has an autoscaler, for its workload or a worker.
@@ -182,8 +169,11 @@ func (s *cluster) storage() []Finding {
 	return out
 }
 
+// isDefaultClass reports whether a StorageClass has one of the two annotations that Kubernetes accepts.
 func isDefaultClass(class unstructured.Unstructured) bool {
-	return class.GetAnnotations()["storageclass.kubernetes.io/is-default-class"] == "true"
+	annotations := class.GetAnnotations()
+	return annotations["storageclass.kubernetes.io/is-default-class"] == "true" ||
+		annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
 }
 
 // databases finds the Clusters that wait for a volume.
@@ -194,7 +184,9 @@ func (s *cluster) databases() []Finding {
 	for i := range s.others["Cluster"] {
 		o := &s.others["Cluster"][i]
 		name := resource.Key("Cluster", o.GetNamespace(), o.GetName())
-		if lacksClass && resource.Text(o, "spec", "storage", "storageClass") == "" && resource.New(o).TrueCondition("Ready") == nil {
+		database := &cnpg.Cluster{}
+		_ = decode.Readable(o.Object, database) // the API server has checked its types
+		if lacksClass && database.Spec.Storage.StorageClass == "" && !cnpg.HasStarted(database) {
 			const problem = "it waits for a volume: the cluster has no default StorageClass, and the site sets none"
 			out = append(out, Finding{name, problem, "kubectl get storageclasses" + forPlatform})
 		}

@@ -59,3 +59,20 @@ func TestRetainedDatabase(t *testing.T) {
 		})
 	}
 }
+
+func TestDatabaseWaitsForAVolume(t *testing.T) {
+	beta := strings.Replace(healthy["class"], "storageclass.", "storageclass.beta.", 1)
+	for name, c := range map[string]struct {
+		class, status string
+		findings      int
+	}{
+		"no default class":                      {findings: 1},
+		"the older annotation":                  {class: beta},
+		"it has started, and so has its volume": {status: "currentPrimary: shop-db-1"},
+	} {
+		objects := maps.Clone(healthy)
+		objects["class"] = c.class
+		objects["database"] = "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, " + ofShop + ", status: {" + c.status + "}}"
+		NewWithT(t).Expect(examineAll(t, objects).Findings).To(HaveLen(c.findings), name)
+	}
+}

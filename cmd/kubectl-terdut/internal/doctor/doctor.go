@@ -86,10 +86,11 @@ func (s *cluster) gaps(version string) []string {
 		if r.IsOutdated() || r.IsNew() {
 			out = append(out, "not checked, because the operator has not handled its last change: "+r.Key())
 		}
-		if r.Is(resource.Server) && isExternal(r) {
-			out = append(out, "not checked, because it is external: whether "+r.Key()+" has an ntfy server")
+		if r.Is(resource.Server) {
+			out = append(out, serverGaps(r)...)
 		}
 	}
+	out = append(out, s.deliveryGaps()...)
 	if slices.ContainsFunc(s.resources, isRoutedBySite) {
 		out = append(out, "not checked, because only a test alert shows it: where Alertmanager sends critical alerts")
 	}

@@ -78,6 +78,11 @@ func examineAll(t *testing.T, objects map[string]string, forbidden ...string) *R
 	t.Helper()
 	c := clustertest.New(t).WithDefinitions()
 	c.Serve("monitoring.coreos.com/v1", "Prometheus", "Alertmanager")
+	return examineIn(t, c, objects, forbidden...)
+}
+
+func examineIn(t *testing.T, c *clustertest.Cluster, objects map[string]string, forbidden ...string) *Report {
+	t.Helper()
 	c.Serve("postgresql.cnpg.io/v1", "Cluster")
 	c.Put(slices.DeleteFunc(slices.Collect(maps.Values(objects)), func(o string) bool { return o == "" })...)
 	c.Forbidden = forbidden
@@ -133,6 +138,7 @@ func TestFindings(t *testing.T) {
 		{"alertmanager", "", "Alertmanager: the cluster has none, so alerts page nobody"},
 		{"metrics", "", "kube-state-metrics: the cluster has none"},
 		{"server", server(""), "TerdutServer oncall/terdut: it pages nobody"},
+		{"server", server("notify: {ntfyURL: a}, passwordLogin: false"), "TerdutServer oncall/terdut: nobody can sign in"},
 		{"cnpg", deployment("cnpg", "cloudnative-pg@sha256:0", ""), "CloudNativePG: no pod of it is available"},
 		{"operator", "", "Deployment terdut-operator: the operator is not installed"},
 		{
@@ -204,6 +210,12 @@ func TestGaps(t *testing.T) {
 		{"shop", strings.Replace(shop("", ""), "database: {}", "database: {}, onCall: {}", 1), "where Alertmanager sends critical alerts"},
 		{"cnpg", "", "whether CloudNativePG runs"},
 		{"server", server("external: {url: 'https://terdut.example.com'}"), "whether TerdutServer oncall/terdut has an ntfy server"},
+		{"server", server("args: [--ntfy-url=https://ntfy.example.com]"), "whether TerdutServer oncall/terdut has an ntfy server"},
+		{"server", server("extraEnv: [{name: NTFY_SERVER, value: a}]"), "whether TerdutServer oncall/terdut has an ntfy server"},
+		{
+			"server", server("notify: {ntfyURL: a}, passwordLogin: false, extraEnv: [{name: TERDUT_OIDC_ENABLED, value: 'true'}]"),
+			"whether anybody can sign in to TerdutServer oncall/terdut",
+		},
 		{"shop", shop("generation: 2", ""), "has not handled its last change: Application payments/shop"},
 		{"operator", operator("v0.5.0", "", available), "Deployment system/operator is v0.5.0, and this plugin v0.4.0"},
 	} {

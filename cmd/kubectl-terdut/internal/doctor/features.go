@@ -54,6 +54,7 @@ var (
 	prometheus       = objects("Prometheus", hasAvailablePod)
 	alertmanager     = objects("Alertmanager", hasAvailablePod)
 	kubeStateMetrics = image("kube-state-metrics")
+	vmalert          = image("vmalert")
 	metricsServer    = api("metrics.k8s.io", "PodMetrics") // it is served by the program itself
 )
 
@@ -89,7 +90,7 @@ var projects = []project{
 	{"scaling", "metrics-server", "https://github.com/kubernetes-sigs/metrics-server", metricsServer, scales},
 	{
 		"alerts", "Prometheus operator", "https://prometheus-operator.dev",
-		program("monitoring.coreos.com", "PrometheusRule", "prometheus-operator"), relies(steward.ConditionMonitoringReady),
+		program(monitoringGroup, "PrometheusRule", "prometheus-operator"), relies(steward.ConditionMonitoringReady),
 	},
 	{"alerts", "a Prometheus", "docs/start/production.md", prometheus, none},
 	{"alerts", "kube-state-metrics", "https://github.com/kubernetes/kube-state-metrics", kubeStateMetrics, none},
@@ -258,12 +259,17 @@ func storageClass(s *cluster) Presence {
 
 // ntfy looks at what the servers are told. Those that no team of the namespace refers to are not read.
 func ntfy(s *cluster) Presence {
-	servers := slices.DeleteFunc(slices.Clone(s.resources), func(r *resource.Resource) bool { return !r.Is(resource.Server) })
+	var found []Presence
+	for _, r := range s.resources {
+		if r.Is(resource.Server) {
+			found = append(found, ntfyOf(r))
+		}
+	}
 	mayBeElsewhere := s.namespace != "" || s.isForbidden(resource.Server.Kind)
 	switch {
-	case slices.ContainsFunc(servers, hasNtfy):
+	case slices.Contains(found, Configured):
 		return Configured
-	case slices.ContainsFunc(servers, isExternal), len(servers) == 0 && mayBeElsewhere && module(resource.Server)(s) != No:
+	case slices.Contains(found, Unknown), len(found) == 0 && mayBeElsewhere && module(resource.Server)(s) != No:
 		return Unknown
 	}
 	return No

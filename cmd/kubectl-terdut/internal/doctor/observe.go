@@ -71,6 +71,7 @@ var looked = []struct {
 	{"monitoring.coreos.com/v1", "Probe", children},
 	{"monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", children},
 	{"monitoring.coreos.com/v1", "Prometheus", everywhere},
+	{"monitoring.coreos.com/v1", "ThanosRuler", everywhere},
 	{"monitoring.coreos.com/v1", "Alertmanager", everywhere},
 	{"gateway.networking.k8s.io/v1", "Gateway", everywhere},
 	{"networking.k8s.io/v1", "IngressClass", everywhere},

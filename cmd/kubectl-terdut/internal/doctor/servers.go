@@ -1,0 +1,61 @@
+package doctor
+
+import (
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/paging"
+)
+
+// asServer returns what can be read of a TerdutServer. The operator reports a value that cannot be read.
+func asServer(r *resource.Resource) *v1alpha1.TerdutServer {
+	server := &v1alpha1.TerdutServer{}
+	_ = decode.Readable(r.Object.Object, server)
+	return server
+}
+
+// ntfyOf returns what the spec of a server says about ntfy: No, Configured or Unknown.
+func ntfyOf(r *resource.Resource) Presence {
+	switch server := asServer(r); {
+	case paging.LacksNtfy(server):
+		return No
+	case server.Spec.External == nil && ptr.Deref(server.Spec.Notify, v1alpha1.ServerNotify{}).NtfyURL != "":
+		return Configured
+	}
+	return Unknown
+}
+
+// signInOf returns what the spec of a server says about a way to sign in: No, Configured or Unknown.
+func signInOf(r *resource.Resource) Presence {
+	spec := asServer(r).Spec
+	isAboutSignIn := func(v v1alpha1.ServerEnvVar) bool {
+		return v.Name == "TERDUT_PASSWORD_LOGIN" || v.Name == "TERDUT_OIDC_ENABLED"
+	}
+	switch {
+	case ptr.Deref(spec.PasswordLogin, true), resource.At(r.Object, "spec", "oidc", "enabled") == true:
+		return Configured
+	case spec.External != nil, len(spec.Args) > 0, slices.ContainsFunc(spec.ExtraEnv, isAboutSignIn):
+		return Unknown
+	}
+	return No
+}
+
+// serverGaps returns what the spec of a server does not tell.
+func serverGaps(r *resource.Resource) []string {
+	because := "not checked, because its args or extraEnv may set it: "
+	if asServer(r).Spec.External != nil {
+		because = "not checked, because it is external: "
+	}
+	var out []string
+	if ntfyOf(r) == Unknown {
+		out = append(out, because+"whether "+r.Key()+" has an ntfy server")
+	}
+	if signInOf(r) == Unknown {
+		out = append(out, because+"whether anybody can sign in to "+r.Key())
+	}
+	return out
+}
