@@ -74,7 +74,7 @@ func (s *stage) collect() []advice.Command {
 	names := strings.NewReplacer(
 		// of alerts
 		"$namespace", s.Tenant, "$app", "shop", "$db", "shop-db", "$queue", "shop-queue", "$cache", "shop-cache",
-		"{{ $labels.node }}", "shop", "{{ $labels.container }}", "shop",
+		"{{ $labels.node }}", "shop", "{{ $labels.container }}", "shop", "{{ $labels.pod }}", "shop",
 		// of doctor
 		"KIND NAME", "tteam payments", "KIND/NAME", "tteam/payments", "tsrv NAME", "tsrv terdut",
 		"-n NS check-server NAME", "-n "+s.Platform+" check-server terdut",
