@@ -54,6 +54,14 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 		summary:     "database $db is down: no primary answers",
 		description: "See " + describeCluster + ".",
 	}, {
+		// Each crash is over before DatabaseDown fires. A former primary restarts once after a switchover.
+		name: "DatabaseRestarts", severity: warning, lasting: "5m",
+		expr:    `max by (pod) (increase(kube_pod_container_status_restarts_total{$instances,container="postgres"}[1h])) >= 2`,
+		summary: "instance {{ $labels.pod }} of database $db keeps restarting",
+		description: "It has restarted at least twice within an hour. Look at its last state in " +
+			"kubectl -n $namespace describe pod {{ $labels.pod }}. " +
+			"If that is OOMKilled, raise spec.database.size of Application $namespace/$app.",
+	}, {
 		name: "NoDatabaseMetrics", severity: warning, lasting: "5m",
 		expr:        databaseAge + " > 3600 unless " + wasScraped,
 		summary:     "nobody notices when database $db fails: Prometheus has no metrics of it",

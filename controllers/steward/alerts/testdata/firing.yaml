@@ -79,6 +79,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="DatabaseConnectionsNearlyUsed",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
 
+  - name: one instance of the database is killed twice, and another restarts once after a switchover
+    interval: 1m
+    input_series:
+      - {series: 'kube_pod_container_status_restarts_total{namespace="shop",container="postgres",pod="payments-db-1"}', values: 0x9 1x29 2x60}
+      - {series: 'kube_pod_container_status_restarts_total{namespace="shop",container="postgres",pod="payments-db-2"}', values: 0x9 1x90}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 39m}
+      - expr: *firing
+        eval_time: 46m
+        exp_samples:
+          - {labels: '{alertname="DatabaseRestarts",application="payments",namespace="shop",team="money",severity="warning"}', value: 1}
+      - {expr: *firing, eval_time: 75m}
+
   - name: the only pod of the database is gone
     interval: 1m
     input_series:
