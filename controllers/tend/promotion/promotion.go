@@ -141,7 +141,8 @@ func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict
 	case pull.State == gitprovider.Merged && verdict.Intact:
 		p.Decision = v1alpha1.Merged
 		if others := DescribeOthers(pull, verdict); others != "" { // added once, because this decision is final
-			p.Warning = strings.TrimSpace(p.Warning + " (with " + others + ")")
+			const room = 170 // what the longest list of files leaves of the field's 512 characters
+			p.Warning = strings.TrimSpace(fmt.Sprintf("%.*s (with %s)", room, p.Warning, others))
 		}
 	case pull.State == gitprovider.Merged:
 		p.Decision = v1alpha1.EvidenceChanged

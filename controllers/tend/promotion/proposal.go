@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
 // Proposal is the commit and the pull request of an accepted request.
@@ -25,10 +26,19 @@ type Proposal struct {
 	Folder  Folder
 }
 
-// Propose returns the proposal for the accepted request of an App. source is the Application in the
-// sandbox, or nil, and base the folder on the base branch. A manifest that exists gets only the new image.
-func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, source *unstructured.Unstructured, base Folder) (*Proposal, error) {
+// Contents is what runs in a sandbox.
+type Contents struct {
+	// Application has the name of the App, or is nil.
+	Application *unstructured.Unstructured
+	// Others are the kinds and names of the other workloads, which are not promoted.
+	Others []string
+}
+
+// Propose returns the proposal for the accepted request of an App. base is the folder on the base branch. A manifest that
+// exists gets only the new image.
+func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, contents Contents, base Folder) (*Proposal, error) {
 	accepted := app.Status.Promotion
+	source := contents.Application
 	e := Evidence{
 		App: app.Name, UID: app.UID, Owner: *app.Spec.Owner, Expiry: *app.Spec.Expiry, Answers: *accepted.Answers, Build: accepted.Snapshot,
 		Request: accepted.Request, RequestedBy: accepted.RequestedBy, RequestedAt: accepted.RequestedAt,
@@ -67,10 +77,23 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, source *unstructured.U
 		rows = append(rows, [2]string{"Warning", warning})
 	}
 	p.Body = section("Evidence", rows) +
-		section("Production must have", requirements(production)) +
+		section("Production's data is at risk", dataRisks(production, base[ManifestFile] != "")) +
+		section("Production must have", append(backupRequirements(production), requirements(production)...)) +
+		section("The sandbox also runs", leftBehind(contents.Others)) +
 		section("Production differs from the sandbox in", differences(source, production)) +
 		"The branch may be brought up to date. The evidence covers no other change to it.\n"
+	if len(contents.Others) > 0 {
+		p.Warning = strings.TrimSpace(p.Warning + " (not promoted: " + status.Shorten(strings.Join(contents.Others, ", ")) + ")")
+	}
 	return p, nil
+}
+
+// leftBehind returns a row for each workload that is not promoted.
+func leftBehind(others []string) (rows [][2]string) {
+	for _, other := range others {
+		rows = append(rows, [2]string{"Not promoted", other})
+	}
+	return rows
 }
 
 // manifestOf returns the Application for production, or "" if there is none.

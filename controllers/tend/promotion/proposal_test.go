@@ -21,6 +21,7 @@ type fixture struct {
 	app    v1alpha1.App
 	class  v1alpha1.AppClass
 	source *unstructured.Unstructured
+	others []string
 	base   Folder
 }
 
@@ -43,7 +44,7 @@ func (f *fixture) propose() (_ *Proposal, err error) {
 	if f.app.Status.Promotion, err = Accept(&f.app, &f.class, time.Date(2026, 6, 2, 0, 0, 0, 0, time.UTC)); err != nil {
 		return nil, err
 	}
-	return Propose(&f.app, &f.class, f.source, f.base)
+	return Propose(&f.app, &f.class, Contents{Application: f.source, Others: f.others}, f.base)
 }
 
 // TestGolden compares the pull requests and files of successive promotions with testdata.

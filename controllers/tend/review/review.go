@@ -7,16 +7,10 @@ import (
 	"context"
 	"net/http"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // promoter is one reconcile of an App. It changes only the App's status.
@@ -145,11 +139,11 @@ func (p *promoter) propose(ctx context.Context) (*pullRequest, error) {
 	if err != nil {
 		return nil, err
 	}
-	source, err := p.application(ctx)
+	contents, err := p.readSandbox(ctx)
 	if err != nil {
 		return nil, err
 	}
-	proposal, err := promotion.Propose(p.app, p.class, source, base.Folder)
+	proposal, err := promotion.Propose(p.app, p.class, contents, base.Folder)
 	if err != nil {
 		return nil, err
 	}
@@ -165,15 +159,4 @@ func (p *promoter) propose(ctx context.Context) (*pullRequest, error) {
 		p.w.Event(v1alpha1.ReasonInReview, "proposed %s: %s", r.accepted().Snapshot.Image, r.pull.URL)
 	}
 	return r, err
-}
-
-// application returns the Application in the sandbox that has the name of the App, or nil.
-func (p *promoter) application(ctx context.Context) (*unstructured.Unstructured, error) {
-	o := &unstructured.Unstructured{}
-	o.SetGroupVersionKind(sandbox.ApplicationKind)
-	err := p.Live.Get(ctx, client.ObjectKey{Namespace: v1alpha1.NamespaceName(p.app.Name), Name: p.app.Name}, o)
-	if apierrors.IsNotFound(err) || apply.NotServed(err) {
-		return nil, nil
-	}
-	return o, err
 }

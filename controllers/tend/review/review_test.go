@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -13,7 +14,6 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -35,10 +35,12 @@ import (
 type world struct {
 	*WithT
 	client.Client
-	t        *testing.T
-	app      *v1alpha1.App
-	class    *v1alpha1.AppClass
-	source   *unstructured.Unstructured
+	t      *testing.T
+	app    *v1alpha1.App
+	class  *v1alpha1.AppClass
+	source *unstructured.Unstructured
+	// others are the other objects in the sandbox.
+	others   []unstructured.Unstructured
 	git      *gitfake.Server
 	reviewer *Reconciler
 	reporter *status.Reporter
@@ -85,12 +87,17 @@ func (w *world) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ..
 		o.ResourceVersion = w.token
 	case *corev1.Secret:
 		o.Data = map[string][]byte{"token": []byte(w.token)}
-	case *unstructured.Unstructured:
-		if w.source == nil {
-			return apierrors.NewNotFound(corev1.Resource("applications"), "")
-		}
-		w.source.DeepCopyInto(o)
 	}
+	return nil
+}
+
+func (w *world) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
+	objects := list.(*unstructured.UnstructuredList)
+	all := slices.Clone(w.others)
+	if w.source != nil {
+		all = append(all, *w.source.DeepCopy())
+	}
+	objects.Items = slices.DeleteFunc(all, func(o unstructured.Unstructured) bool { return o.GetKind()+"List" != objects.GetKind() })
 	return nil
 }
 
