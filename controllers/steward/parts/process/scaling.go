@@ -77,6 +77,11 @@ func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	return size
 }
 
+// Recreates reports whether the old pods of a Deployment end before its new pods start.
+func Recreates(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
+	return currentSize(app, snap, choice, p).Recreate
+}
+
 // appliedReplicas returns the number of pods that is written while no autoscaler has set it. Our autoscaler starts from
 // the live number, so that no pod ends before the load is measured.
 func appliedReplicas(existing live.Pods, p spec.Process, size Size) int32 {
