@@ -17,7 +17,6 @@ const addressServed = "application:address_served"
 func addressRules(app *v1alpha1.Application) []rule {
 	const (
 		hasServed  = " and on (instance) " + addressServed + "{$self}"
-		unlessIdle = ` unless on () kube_deployment_spec_replicas{namespace="$namespace",deployment="$app"} == 0`
 		address    = "{{ $labels.instance }}"
 		askForCert = "Renew it, or ask the platform team if it is that of their Gateway. " +
 			"If cert-manager issues it, its Certificate says what fails."

@@ -48,6 +48,8 @@ type Parts struct {
 	Route bool
 	// DatabaseApart is false if the spec accepts instances that share a node.
 	DatabaseApart bool
+	// DatabaseIsAwaited is true while a restore fills a database that nothing depends on yet.
+	DatabaseIsAwaited bool
 	// FullDisk describes the disks of the database that have stopped an instance, or is "".
 	FullDisk string
 	// FailoverGrace is how long the backup after a change of primary may take, or 0 if none is due.
@@ -56,6 +58,8 @@ type Parts struct {
 	Drill *Drill
 	// Workers and Jobs have the names of the spec, and Claims those of the objects.
 	Workers, Jobs, Claims []string
+	// MayDrain has the names of the Deployments that serve no requests, and start a new pod only after the old pod has ended.
+	MayDrain []string
 	// Deployments describe the workload and the workers.
 	Deployments []Deployment
 	// CacheCapacity is the bytes at which the cache refuses writes, or 0 if it evicts keys.
@@ -94,7 +98,7 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 		rules = append(rules, addressRules(app)...)
 	}
 	if parts.Workload {
-		rules = append(rules, podAlerts(app)...)
+		rules = append(rules, podAlerts(app, parts)...)
 	}
 	for _, d := range parts.Deployments {
 		rules = append(rules, d.alerts(app)...)
@@ -106,6 +110,7 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 
 func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) (rules []rule) {
 	if parts.Database && !app.Spec.Suspended {
+		rules = append(rules, databaseDown(app, parts.DatabaseIsAwaited))
 		rules = append(rules, databaseAlerts(app)...)
 		rules = append(rules, standbyAlerts(app, effective.DatabaseInstances, parts.DatabaseApart)...)
 		rules = append(rules, fullDiskAlerts(app, parts.FullDisk)...)

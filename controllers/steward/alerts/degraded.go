@@ -124,8 +124,9 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	})
 }
 
+const nodeIsLost = `kube_node_status_condition{condition="Ready",status="true"} == 0`
+
 // onLostNode returns the expression for the pods with the labels whose node is not ready.
 func onLostNode(labels string) string {
-	const notReady = `kube_node_status_condition{condition="Ready",status="true"} == 0`
-	return `kube_pod_info{namespace="$namespace",` + labels + `} and on (node) ` + notReady
+	return `kube_pod_info{namespace="$namespace",` + labels + `} and on (node) ` + nodeIsLost
 }

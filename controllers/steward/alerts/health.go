@@ -7,6 +7,9 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
+// unlessIdle ends an expression that does not apply while the workload is stopped on purpose.
+const unlessIdle = ` unless on () kube_deployment_spec_replicas{namespace="$namespace",deployment="$app"} == 0`
+
 // deploymentDown returns an alert on a Deployment that should have pods. One that is scaled to zero is idle.
 func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
@@ -18,11 +21,12 @@ func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 	}
 }
 
-func podAlerts(app *v1alpha1.Application) []rule {
+func podAlerts(app *v1alpha1.Application, parts Parts) []rule {
 	down := deploymentDown(app, "NoReadyPod", "$app")
 	if len(app.Spec.Workload.AllPorts()) == 0 {
 		down = mostlyDown(app, "$app")
 	}
+	down.expr += unlessDraining(parts, app.Name)
 	return []rule{down, podsDegraded("$app", nil), {
 		name: "CrashLooping", severity: warning,
 		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
@@ -37,23 +41,32 @@ const (
 	volumes     = `{namespace="$namespace",persistentvolumeclaim=~"$db-[0-9]+"}`
 	freeShare   = "min(kubelet_volume_stats_available_bytes" + volumes + " / kubelet_volume_stats_capacity_bytes" + volumes + ")"
 	databaseAge = "time() - min(kube_persistentvolumeclaim_created" + volumes + ")"
+	wasScraped  = "max(last_over_time(cnpg_collector_up{$instances}[1d]))"
 
 	describeCluster = "kubectl -n $namespace describe cluster.postgresql.cnpg.io $db"
 )
 
-func databaseAlerts(app *v1alpha1.Application) []rule {
-	const (
-		wasScraped = "max(last_over_time(cnpg_collector_up{$instances}[1d]))"
-		growVolume = "PostgreSQL stops when it is full. Raise spec.database.storage of Application $namespace/$app. " +
-			"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
-	)
-	return []rule{{
+// databaseDown returns the alert on a database without a primary. It pages nobody for a database that is only awaited: the
+// metrics that it misses are from an earlier database of the same name.
+func databaseDown(app *v1alpha1.Application, isAwaited bool) rule {
+	down := rule{
 		name: "DatabaseDown", severity: urgent(app), lasting: "5m",
 		expr: wasScraped + " unless max(cnpg_collector_up{$instances} == 1 unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1" +
 			" unless on (pod) cnpg_collector_fencing_on{$instances} == 1)", // a fenced instance keeps its last value of up
 		summary:     "database $db is down: no primary answers",
 		description: "See " + describeCluster + ".",
-	}, {
+	}
+	if isAwaited {
+		down.severity = warning
+		down.summary = "database $db is not up yet: its restore has not finished"
+	}
+	return down
+}
+
+func databaseAlerts(app *v1alpha1.Application) []rule {
+	const growVolume = "PostgreSQL stops when it is full. Raise spec.database.storage of Application $namespace/$app. " +
+		"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
+	return []rule{{
 		// Each crash is over before DatabaseDown fires. A former primary restarts once after a switchover.
 		name: "DatabaseRestarts", severity: warning, lasting: "5m",
 		expr:    `max by (pod) (increase(kube_pod_container_status_restarts_total{$instances,container="postgres"}[1h])) >= 2`,

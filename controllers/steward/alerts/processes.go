@@ -1,13 +1,15 @@
 package alerts
 
 import (
+	"slices"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // processAlerts returns the alerts on migration, workers and jobs.
 func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	for _, worker := range parts.Workers {
-		rules = append(rules, workerAlerts(app, worker)...)
+		rules = append(rules, workerAlerts(app, parts, worker)...)
 	}
 	if app.Spec.Suspended {
 		return rules
@@ -71,9 +73,21 @@ func mostlyDown(app *v1alpha1.Application, deployment string) rule {
 	return down
 }
 
-func workerAlerts(app *v1alpha1.Application, worker string) []rule {
+// unlessDraining returns the end of an expression that holds NoReadyPod back while an old pod finishes its work, or "" if
+// the Deployment may not drain. The deletion timestamp of a pod is the end of its grace period. A pod on a lost node does no work.
+func unlessDraining(parts Parts, deployment string) string {
+	if !slices.Contains(parts.MayDrain, deployment) {
+		return ""
+	}
+	pods := `kube_pod_info{namespace="$namespace",created_by_kind="ReplicaSet",created_by_name=~"` + deployment + `-[a-z0-9]+"}`
+	return ` unless on () (kube_pod_deletion_timestamp{namespace="$namespace"} > time()` +
+		" and on (pod) (" + pods + " unless on (node) " + nodeIsLost + "))"
+}
+
+func workerAlerts(app *v1alpha1.Application, parts Parts, worker string) []rule {
 	name, labels := "$app-"+worker, map[string]string{"worker": worker}
 	down := mostlyDown(app, name)
+	down.expr += unlessDraining(parts, app.Name+"-"+worker)
 	down.labels = labels
 	return []rule{down, podsDegraded(name, labels), {
 		name: "CrashLooping", severity: warning, labels: labels,

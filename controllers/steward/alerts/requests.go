@@ -165,7 +165,7 @@ func missingMetricsAlerts(app *v1alpha1.Application) []rule {
 	const hadMetrics = "last_over_time(" + requests + "{$self}[1d])"
 	return []rule{{
 		name: "MetricsDown", severity: urgent(app), lasting: "15m",
-		expr:        "max(up{$target}) == 0 and on() " + hadMetrics,
+		expr:        "max(up{$target}) == 0 and on() " + hadMetrics + unlessIdle,
 		summary:     "no pod of $app answers Prometheus any more",
 		description: "The pods may hang, and failed requests go unnoticed. The page of targets in Prometheus has the error.",
 	}, {

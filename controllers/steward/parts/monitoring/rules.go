@@ -8,6 +8,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -53,6 +54,7 @@ func watchedParts(
 		BackupStoreLost: database.HasArchive(app, snap) && !snap.BackupStoreExists,
 	}
 	parts.DatabaseApart = parts.Database && app.Spec.Database.AntiAffinity != v1alpha1.AntiAffinityPreferred
+	parts.DatabaseIsAwaited = isDatabaseAwaited(app, snap)
 	parts.FullDisk = database.FullDiskAlert(app, snap)
 	parts.FailoverGrace = backup.FailoverGrace(snap)
 	parts.Drill = drill.Alerts(app)
@@ -64,6 +66,7 @@ func watchedParts(
 			parts.Claims = append(parts.Claims, s.Name)
 		}
 	}
+	parts.MayDrain = drainingDeployments(app, snap, choice, running)
 	parts.VolumeBackups = backup.VolumeAlerts(app, snap)
 	parts.Migration = app.Spec.Migration != nil && !snap.Foreign.Has(spec.MigrationJob(app))
 	parts.MigrationFailed = parts.Migration && (choice.MigrationHasFailed(app, snap) || snap.Migration.Hangs != "")
@@ -88,6 +91,32 @@ func watchedParts(
 		}
 	}
 	return parts
+}
+
+// drainingDeployments returns the names of the Deployments for which the wait for an old pod is no outage.
+func drainingDeployments(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) (names []string) {
+	for _, p := range running {
+		if p.Kind == kinds.Deployment && !servesRequests(p) && process.Recreates(app, snap, choice, p) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// servesRequests reports whether a process has a port, other than the port at which a worker is only scraped.
+func servesRequests(p spec.Process) bool {
+	isScrapedOnly := func(port v1alpha1.Port) bool { return port.Name == metricsPort && !p.IsWorkload() && p.Path == "" }
+	return slices.ContainsFunc(spec.PortsOf(p), func(port v1alpha1.Port) bool { return !isScrapedOnly(port) })
+}
+
+// isDatabaseAwaited reports whether a restore fills a database that replaces no lost one, and that the workload does not have yet.
+func isDatabaseAwaited(app *v1alpha1.Application, snap *live.Snapshot) bool {
+	if guard.DatabaseSource(app, snap) == nil || cnpg.HasStarted(snap.Database) {
+		return false
+	}
+	isLost := slices.ContainsFunc(app.Status.Protected, func(data v1alpha1.ProtectedData) bool { return data.Kind == kinds.Cluster.Kind })
+	workload := snap.Workload.Deployment
+	return !isLost && (workload == nil || spec.DatabaseSecretOf(&workload.Spec.Template.Spec) != spec.Database(app).Secret)
 }
 
 // watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.

@@ -1,0 +1,248 @@
+package monitoring_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
+)
+
+// The series of these tests have one value a minute, for 45 minutes. A wait begins at minute 5, and most end at minute 35.
+const (
+	always = "1x45"
+	// paused is 0 during the wait, and away has no value then.
+	paused = "1x4 0x29 1x10"
+	away   = "1x4 stale _x29 1x10"
+	// never is 0 from the beginning of the wait.
+	never = "1x4 0x40"
+)
+
+// service has every part that has an urgent alert.
+const service = `
+tier: critical
+workload: {image: "shop:1", ports: [{name: http, containerPort: 80}]}
+route: {hostnames: [shop.example.com]}
+migration: {}
+workers: [{name: mail, terminationGracePeriodSeconds: 1800}]
+database: {}
+cache: {storage: 1Gi}
+queue: {}
+volume: {storage: 1Gi, paths: {uploads: /uploads}}
+observability: {objectives: {latencyP99: 300ms}}
+`
+
+// metrics has the values of series.
+type metrics map[string]string
+
+func (m metrics) deployment(name, wanted, ready string) {
+	m[`kube_deployment_spec_replicas{deployment="`+name+`"}`] = wanted
+	m[`kube_deployment_status_replicas_ready{deployment="`+name+`"}`] = ready
+}
+
+// oldPod adds a pod on node a that is deleted at minute 5, has a grace period of half an hour, and ends after some minutes.
+func (m metrics) oldPod(deployment string, minutes int) {
+	pod := fmt.Sprintf(`pod="%s-6d5f-abcde"`, deployment)
+	m[fmt.Sprintf(`kube_pod_info{%s,node="a",created_by_kind="ReplicaSet",created_by_name="%s-6d5f"}`, pod, deployment)] =
+		fmt.Sprintf("1x%d stale", 4+minutes)
+	m["kube_pod_deletion_timestamp{"+pod+"}"] = fmt.Sprintf("_x5 2100x%d stale", minutes-1)
+}
+
+// workload sets the pods of the workload, and what Prometheus and the prober see of them.
+func (m metrics) workload(wanted, ready, up string) {
+	m.deployment("shop", wanted, ready)
+	m[`up{job="shop"}`] = up
+	m[`probe_success{job="shop.route",instance="a"}`] = ready
+}
+
+// database sets whether the primary answers, and how many standbys stream.
+func (m metrics) database(up, standbys string) {
+	m[`cnpg_collector_up{pod="shop-db-1"}`] = up
+	m[`cnpg_pg_replication_in_recovery{pod="shop-db-1"}`] = strings.ReplaceAll(up, "1x", "0x")
+	m[`cnpg_pg_replication_streaming_replicas{pod="shop-db-1"}`] = standbys
+}
+
+// stop adds a stop of all processes, whose old pods take half an hour to end. The workload's pod has closed its port.
+func (m metrics) stop() {
+	m.workload(paused, "1x4 0x30 1x9", "1x4 0x29 stale 1x9")
+	m.deployment("shop-mail", paused, "1x4 0x30 1x9")
+	m.oldPod("shop", 30)
+	m.oldPod("shop-mail", 30)
+}
+
+func healthyMetrics() metrics {
+	m := metrics{
+		`up{job="shop.route",instance="a"}`:                                       always,
+		`http_requests_total{job="shop",code="200"}`:                              "0+100x45",
+		`kube_node_status_condition{node="a",condition="Ready",status="true"}`:    always,
+		`kube_statefulset_replicas{statefulset="shop-queue-server"}`:              "3x45",
+		`kube_statefulset_status_replicas_ready{statefulset="shop-queue-server"}`: "3x45",
+	}
+	m.workload(always, always, always)
+	m.deployment("shop-mail", always, always)
+	m.deployment("shop-cache", always, always)
+	m.database(always, "2x45")
+	return m
+}
+
+// TestDeliberateWaits gives Prometheus the rendered rules and the metrics of each wait, and compares all critical alerts that
+// have fired. docs/reference/alerts.md has the same table.
+func TestDeliberateWaits(t *testing.T) {
+	const restore = "database: {restore: {archive: prod.copy-db-20261203t091200-17}}"
+	drain := func(deployment string) func(metrics) {
+		return func(m metrics) {
+			m.deployment(deployment, always, paused)
+			m.oldPod(deployment, 29)
+		}
+	}
+	noDatabase := func(m metrics) { m.database(away, "2x4 stale _x29 2x10") }
+	for name, c := range map[string]struct {
+		// edit changes the spec, and given the state of the cluster.
+		edit    string
+		given   func(*stewardtest.Fixture)
+		metrics func(metrics)
+		pages   string
+	}{
+		"a single worker drains": {metrics: drain("shop-mail")},
+		"a worker with only a metrics port drains": {
+			edit: "workers: [{name: mail, ports: [{name: metrics, containerPort: 81}]}]", metrics: drain("shop-mail"),
+		},
+		"a workload without ports drains": {edit: "{workload: {ports: []}, route: null}", metrics: drain("shop")},
+		"a worker with a port drains": {
+			edit: "workers: [{name: mail, ports: [{name: http, containerPort: 81}]}]", metrics: drain("shop-mail"), pages: "NoReadyPod",
+		},
+		"a workload with a port drains": {pages: "NoReadyPod AddressDown MetricsDown", metrics: func(m metrics) {
+			m.workload(always, paused, paused)
+			m.oldPod("shop", 29)
+		}},
+		"a worker with several pods has none ready": {
+			edit: "workers: [{name: mail, replicas: 2}]", metrics: drain("shop-mail"), pages: "NoReadyPod",
+		},
+		"a drain outlasts its grace period": {pages: "NoReadyPod", metrics: func(m metrics) {
+			m.deployment("shop-mail", always, never)
+			m.oldPod("shop-mail", 41)
+		}},
+		"the new pod fails after a drain": {pages: "NoReadyPod", metrics: func(m metrics) {
+			m.deployment("shop-mail", always, never)
+			m.oldPod("shop-mail", 10)
+		}},
+		"the node of a draining worker is lost": {pages: "NoReadyPod DownOnLostNode", metrics: func(m metrics) {
+			drain("shop-mail")(m)
+			m[`kube_node_status_condition{node="a",condition="Ready",status="true"}`] = never
+		}},
+		"a worker is down while another process drains": {pages: "NoReadyPod", metrics: func(m metrics) {
+			m.deployment("shop-mail", always, paused)
+			m.oldPod("shop-mail-eu", 29)
+		}},
+		"a node is drained, and each part is back within three minutes": {metrics: func(m metrics) {
+			const briefly = "1x4 0x2 1x37"
+			m.workload(always, briefly, briefly)
+			m.deployment("shop-mail", always, briefly)
+			m.deployment("shop-cache", always, briefly)
+			m.database("1x4 stale 1x39", "2x4 stale 1x9 2x29")
+			m[`kube_statefulset_status_replicas_ready{statefulset="shop-queue-server"}`] = "3x4 2x2 3x37"
+		}},
+		"a switch of databases":   {edit: "database: {secretRef: {name: copy-db-app}}", metrics: metrics.stop},
+		"the writers are stopped": {edit: "{workload: {replicas: 0}, workers: [{name: mail, replicas: 0}]}", metrics: metrics.stop},
+		"a suspension": {edit: "suspended: true", metrics: func(m metrics) {
+			m.stop()
+			m.deployment("shop-cache", paused, paused)
+			noDatabase(m)
+		}},
+		"the end of a suspension": {metrics: func(m metrics) {
+			const stopped, starting = "0x4 1x40", "0x7 1x37"
+			m.workload(stopped, starting, "_x8 1x37")
+			m.deployment("shop-mail", stopped, starting)
+			m.deployment("shop-cache", stopped, starting)
+			m.database("1x1 stale _x3 1x39", "2x1 stale _x3 0 2x38")
+		}},
+		"a migration runs beside the old pods": {metrics: func(m metrics) {
+			m[`kube_pod_info{pod="shop-migration-abcde",node="a",created_by_kind="Job"}`] = "_x5 1x29 stale"
+		}},
+		"the restore of a volume": {edit: "volume: {restore: {repository: restic_prod.shop-data}}", metrics: metrics.stop},
+		"the restore of a copy": {edit: restore, metrics: func(m metrics) {
+			m.database("_x35 1x10", "_x35 0 0 1x8")
+		}},
+		"a restore under the name of a deleted database, while the service has another": {
+			metrics: noDatabase,
+			given: func(f *stewardtest.Fixture) {
+				f.Edit("database: {secretRef: {name: copy-db-app}}")
+				f.Snap.Workload.Deployment = workloadOf(f)
+				f.App.Spec.Database = nil
+				f.Edit(restore)
+			},
+		},
+		"the restore of a database that the workload has": {
+			metrics: noDatabase, pages: "DatabaseDown",
+			given: func(f *stewardtest.Fixture) {
+				f.Snap.Workload.Deployment = workloadOf(f)
+				f.Edit(restore)
+			},
+		},
+		"the restore of a lost database": {
+			edit: restore, metrics: noDatabase, pages: "DatabaseDown",
+			given: func(f *stewardtest.Fixture) {
+				f.App.Status.Protected = []v1alpha1.ProtectedData{{Kind: "Cluster", UID: "lost"}}
+			},
+		},
+		"a restored database fails later": {
+			edit: restore, metrics: noDatabase, pages: "DatabaseDown",
+			given: func(f *stewardtest.Fixture) {
+				f.Snap.Database = apply.As[cnpg.Cluster](f.Child("Cluster shop-db").Object)
+				f.Snap.Database.Status.CurrentPrimary = "shop-db-1"
+			},
+		},
+		"a short major upgrade": {metrics: func(m metrics) { m.database("1x4 stale _x3 1x36", "2x4 stale _x3 0 0 1x34") }},
+		"a long major upgrade":  {metrics: noDatabase, pages: "DatabaseDown"},
+		"a major upgrade fails requests": {pages: "ErrorBudgetBurnsFast", metrics: func(m metrics) {
+			m.database("1x4 stale _x3 1x36", "2x4 stale _x3 0 0 1x34")
+			m[`http_requests_total{job="shop",code="500"}`] = "0x4 100+100x3 400x36"
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, service)
+			f.Snap.Site.Prober = site.Prober{Address: "blackbox:9115", Domains: site.Domains{"example.com"}}
+			f.Edit(c.edit)
+			if c.given != nil {
+				c.given(f)
+			}
+			m := healthyMetrics()
+			c.metrics(m)
+			expectPages(f, m, strings.Fields(c.pages))
+		})
+	}
+}
+
+func workloadOf(f *stewardtest.Fixture) *appsv1.Deployment {
+	return apply.As[appsv1.Deployment](f.Child("Deployment shop").Object)
+}
+
+// expectPages has promtool compare the names of the critical alerts that fire at any time.
+func expectPages(f *stewardtest.Fixture, m metrics, names []string) {
+	var series, samples []string
+	for selector, values := range m {
+		series = append(series, fmt.Sprintf(`{series: '%s,namespace="prod"}', values: %s}`, strings.TrimSuffix(selector, "}"), values))
+	}
+	slices.Sort(series)
+	for _, name := range names {
+		samples = append(samples, fmt.Sprintf(`{labels: '{alertname=%q}', value: 1}`, name))
+	}
+	const test = `{rule_files: [rules.yaml], tests: [{interval: 1m, input_series: [%s], promql_expr_test: [{eval_time: 45m,
+  expr: 'group by (alertname) (count_over_time(ALERTS{alertstate="firing",severity="critical"}[1h]))', exp_samples: [%s]}]}]}`
+	file := filepath.Join(f.T.TempDir(), "test.yaml")
+	f.Expect(os.WriteFile(file, fmt.Appendf(nil, test, strings.Join(series, ", "), strings.Join(samples, ", ")), 0o600)).To(Succeed())
+	rules := apply.As[struct{ Spec json.RawMessage }](f.Child("PrometheusRule shop").Object)
+	promtool.Test(f.T, rules.Spec, file)
+}
