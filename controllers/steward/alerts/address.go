@@ -18,8 +18,8 @@ func addressRules(app *v1alpha1.Application) []rule {
 	const (
 		hasServed  = " and on (instance) " + addressServed + "{$self}"
 		address    = "{{ $labels.instance }}"
-		askForCert = "Renew it, or ask the platform team if it is that of their Gateway. " +
-			"If cert-manager issues it, its Certificate says what fails."
+		askForCert = "Renew the certificate, or ask the platform team if it belongs to their Gateway. " +
+			"If cert-manager issues it, the status of the Certificate shows why renewal fails."
 	)
 	probe := ProbeName("$app")
 	probed := `{namespace="$namespace",job="` + probe + `"}`
@@ -35,23 +35,23 @@ func addressRules(app *v1alpha1.Application) []rule {
 		// One success among failures must not restart the clock.
 		expr:    "max by (instance) (avg_over_time(probe_success" + probed + "[3m])) < 0.5" + hasServed + unlessIdle,
 		summary: address + " does not answer, or answers with an error",
-		description: "Request it yourself. If " + describeApplication + " shows no problem, look at the logs of the pods, " +
+		description: "Try the address yourself. If " + describeApplication + " shows no problem, look at the logs of the pods, " +
 			"and then at DNS, the certificate and the Gateway or Ingress controller.",
 	}, {
 		name: "AddressNeverAnswered", severity: warning, lasting: "1h",
 		expr:    "max by (instance) (probe_success" + probed + ") == 0 unless on (instance) " + addressServed + "{$self}" + unlessIdle,
-		summary: "nobody notices when " + address + " fails: it has never passed the check from outside",
+		summary: address + " has never passed the check from outside, so an outage would raise no alert",
 		description: "Check its DNS record and certificate. If this path is not meant to succeed, " +
 			"set spec.workload.healthCheck.path of Application $namespace/$app.",
 	}, {
 		name: "AddressNotChecked", severity: warning, lasting: "1h",
 		expr:        "absent(probe_success" + probed + ")",
-		summary:     "nobody notices when the route of $app fails: Prometheus has no results of its probe",
+		summary:     "Prometheus has no probe results for the route of $app, so an outage would raise no alert",
 		description: "Ask the platform team whether Prometheus selects Probe $namespace/" + probe + ", and reaches the blackbox exporter.",
 	}, {
 		name: "ProberFollowsRedirects", severity: warning,
 		expr:        "max by (instance) (probe_http_redirects" + probed + ") > 0",
-		summary:     "the check of " + address + " follows a redirect, and so judges another address",
+		summary:     "the check of " + address + " follows a redirect, so it tests a different address",
 		description: "Ask the platform team to set follow_redirects: false in the module of the blackbox exporter.",
 	}, {
 		name: "CertificateExpires", severity: urgent(app), lasting: "5m",

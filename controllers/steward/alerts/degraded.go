@@ -19,7 +19,7 @@ func podsDegraded(deployment string, labels map[string]string) rule {
 	return rule{
 		name: "PodsDegraded", severity: warning, lasting: degradedAfter, labels: labels,
 		expr:        "0 < max(kube_deployment_status_replicas_ready" + selector + ") < max(kube_deployment_spec_replicas" + selector + ")",
-		summary:     deployment + " serves with fewer pods than it should have",
+		summary:     deployment + " has fewer ready pods than it should",
 		description: describeApplication + " says why.",
 	}
 }
@@ -30,7 +30,7 @@ func statefulSetDegraded(alert, what, statefulSet string) rule {
 	return rule{
 		name: alert, severity: warning, lasting: degradedAfter,
 		expr:        "0.5 < " + readyShare + " < 1",
-		summary:     what + " serves with fewer instances than it should have",
+		summary:     what + " has fewer ready instances than it should",
 		description: describeApplication + " says why.",
 	}
 }
@@ -51,13 +51,13 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 		name: "DatabaseDegraded", severity: warning, lasting: degradedAfter, labels: map[string]string{"standbys": "some"},
 		expr:        fmt.Sprintf("0 < %s < %d", streaming, instances-1),
 		summary:     "database $db lacks a standby" + missing + ", and cannot lose another instance",
-		description: describeApplication + " says why. If it does not return, rebuild it as docs/operate/availability.md says.",
+		description: describeApplication + " says why. If the standby does not return, rebuild it: see docs/operate/availability.md.",
 	}, {
 		name: "DatabaseDegraded", severity: urgent(app), lasting: "3m", labels: map[string]string{"standbys": "none"},
 		expr:    streaming + " == 0",
 		summary: "database $db has no standby" + missing,
-		description: "Its writes wait for one, or have no copy if it has the settings of an earlier release. " +
-			describeApplication + " says why.",
+		description: "Writes are blocked until a standby returns. With the settings of an earlier release, they go on without " +
+			"replication instead. " + describeApplication + " says why.",
 	}}
 	if !apart {
 		return rules
@@ -66,16 +66,17 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 		name: "DatabaseSharesNode", severity: warning, lasting: degradedAfter,
 		expr:    `count by (node) (max by (node, pod) (kube_pod_info{$instances,node!=""})) > 1`,
 		summary: "instances of database $db share node {{ $labels.node }}",
-		description: "Its writes wait if that node is lost. Set spec.database.antiAffinity of Application $namespace/$app " +
-			"to Required if the cluster has three nodes, or to Preferred to accept that.",
+		description: "Losing that node would block writes. Set spec.database.antiAffinity of Application $namespace/$app " +
+			"to Required if the cluster has three nodes, or to Preferred to accept the risk.",
 	})
 }
 
 // nodeAlerts returns the alerts on nodes that do not answer. They fire sooner than those on parts that are
 // down, which leave time for a start: Kubernetes replaces the pods of a lost node only after five minutes.
 func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
-	const wayOut = "Jobs and pods with a volume wait for it. If it will not return, have the platform team power it off, and then " +
-		"delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
+	const wayOut = "Jobs and pods with a volume cannot move until the node is back or removed. If it will not return, " +
+		"have the platform team power it off, and then delete the Node " +
+		"or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
 	const hasEnded = `kube_pod_status_phase{namespace="$namespace",phase=~"Succeeded|Failed"} == 1`
 	var deployments, pods []string
 	if parts.Workload {
@@ -106,7 +107,7 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	rules = append(rules, rule{
 		name: "NodeLost", severity: warning, lasting: "1m",
 		expr:        "count by (node) (" + onLostNode(`pod=~"`+strings.Join(pods, "|")+`"`) + " unless on (pod) " + hasEnded + ")",
-		summary:     "node {{ $labels.node }} has pods of $app, and does not answer",
+		summary:     "node {{ $labels.node }}, which runs pods of $app, is not responding",
 		description: wayOut,
 	})
 	if len(deployments) == 0 {
@@ -119,7 +120,7 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 		expr: `count by (deployment, node) (label_replace(` + lost + `, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+"))` +
 			` and on (deployment) kube_deployment_status_replicas_ready{namespace="$namespace"} == 0` +
 			` and on (deployment) kube_deployment_spec_replicas{namespace="$namespace"} > 0`,
-		summary:     "{{ $labels.deployment }} is down, because node {{ $labels.node }} does not answer",
+		summary:     "{{ $labels.deployment }} is down, because node {{ $labels.node }} is not responding",
 		description: wayOut,
 	})
 }

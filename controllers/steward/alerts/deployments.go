@@ -31,8 +31,8 @@ func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
 		rules = append(rules, rule{
 			name: "ScaledToMaximum", severity: warning, lasting: "30m", labels: labels,
 			expr:    fmt.Sprintf("max("+replicas+") >= %d", name, s.MaxReplicas),
-			summary: name + " cannot get more pods",
-			description: "It has run with the largest number of pods for half an hour. Look at its load " +
+			summary: name + " is at its maximum number of pods",
+			description: "Its autoscaler has been at the limit for half an hour. Look at the load " +
 				"(kubectl -n $namespace describe hpa " + name + "), and raise " + field + ".maxReplicas if the load is real.",
 		})
 	}
@@ -41,7 +41,7 @@ func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
 		rules = append(rules, rule{
 			name: "CrashLooping", severity: warning, labels: labels,
 			expr:    fmt.Sprintf("max by (container) (increase("+restarts+"[30m])) >= 3", strings.Join(d.Sidecars, "|"), podsOf(name)),
-			summary: "sidecar {{ $labels.container }} of " + name + " ends again and again",
+			summary: "sidecar {{ $labels.container }} of " + name + " keeps restarting",
 			description: "It was restarted three times within half an hour. " +
 				"See kubectl -n $namespace logs deployment/" + name + " -c {{ $labels.container }} --previous.",
 		})

@@ -24,7 +24,7 @@ func drillAlerts(drill *Drill) (rules []rule) {
 		rules = append(rules, rule{
 			name: "RestoreDrillFailed", severity: warning, expr: "vector(1)",
 			summary:     "the last restore drill of database $db has failed",
-			description: "Its backups may be of no use. " + describe,
+			description: "Its backups may not be restorable. " + describe,
 		})
 	}
 	deadline := "Inf"
@@ -33,7 +33,7 @@ func drillAlerts(drill *Drill) (rules []rule) {
 	}
 	return append(rules, rule{
 		name: "RestoreDrillOverdue", severity: warning, lasting: "1h", expr: "vector(time()) > " + deadline,
-		summary:     "a restore drill of database $db is due, and has no result",
-		description: describe + " If that shows no cause, the operator may not run, or the Application is paused.",
+		summary:     "the restore drill of database $db is overdue",
+		description: describe + " If that shows no cause, check that the operator is running and the Application is not paused.",
 	})
 }

@@ -31,7 +31,7 @@ func podAlerts(app *v1alpha1.Application, parts Parts) []rule {
 		name: "CrashLooping", severity: warning,
 		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
 			`pod=~"$app-[a-z0-9]+-[a-z0-9]{5}"}[30m])) >= 3`,
-		summary: "a pod of $app ends again and again",
+		summary: "a pod of $app keeps restarting",
 		description: "It was restarted three times within half an hour. " +
 			"See kubectl terdut logs -n $namespace $app --process workload --previous.",
 	}}
@@ -64,7 +64,7 @@ func databaseDown(app *v1alpha1.Application, isAwaited bool) rule {
 }
 
 func databaseAlerts(app *v1alpha1.Application) []rule {
-	const growVolume = "PostgreSQL stops when it is full. Raise spec.database.storage of Application $namespace/$app. " +
+	const growVolume = "PostgreSQL stops when the volume is full. Raise spec.database.storage of Application $namespace/$app. " +
 		"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
 	return []rule{{
 		// Each crash is over before DatabaseDown fires. A former primary restarts once after a switchover.
@@ -77,24 +77,26 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 	}, {
 		name: "NoDatabaseMetrics", severity: warning, lasting: "5m",
 		expr:        databaseAge + " > 3600 unless " + wasScraped,
-		summary:     "nobody notices when database $db fails: Prometheus has no metrics of it",
+		summary:     "Prometheus has no metrics for database $db, so an outage would raise no alert",
 		description: "Check that Prometheus selects PodMonitor $namespace/$db, and see " + describeCluster + ".",
 	}, {
 		name: "DatabaseVolumeFull", severity: urgent(app), lasting: "1m",
 		expr:        freeShare + " < 0.05",
-		summary:     "less than 5 % of a volume of database $db is free",
+		summary:     "a volume of database $db has less than 5% free space",
 		description: growVolume,
 	}, {
 		name: "DatabaseVolumeNearlyFull", severity: warning, lasting: "5m",
 		expr:        freeShare + " < 0.15",
-		summary:     "less than 15 % of a volume of database $db is free",
+		summary:     "a volume of database $db has less than 15% free space",
 		description: growVolume,
 	}, {
 		name: "DatabaseConnectionsNearlyUsed", severity: warning, lasting: "5m",
 		expr: `max(sum by (pod) (cnpg_backends_total{$instances})` +
 			` / on (pod) cnpg_pg_settings_setting{$instances,name="max_connections"}) > 0.8`,
-		summary:     "more than 80 % of the connections of database $db are in use",
-		description: "PostgreSQL refuses new ones when all are. Each pod of $app holds a pool, and a rollout starts more pods: make the pool smaller, or lower spec.scaling.maxReplicas of Application $namespace/$app.",
+		summary:     "database $db uses more than 80% of its connections",
+		description: "At the limit, PostgreSQL refuses new connections. Each pod of $app has its own pool, and a rollout adds pods. " +
+			"Make the pools smaller, lower spec.scaling.maxReplicas, " +
+			"or raise spec.database.maxConnections of Application $namespace/$app, which restarts the database.",
 	}}
 }
 
@@ -109,9 +111,9 @@ func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 	}, {
 		name: "DatabaseBackupTooOld", severity: warning, lasting: "5m",
 		expr:    fmt.Sprintf("%s > %d * 3600 unless %s <= %[2]d * 3600", databaseAge, hours, backupAge),
-		summary: fmt.Sprintf("database $db has no backup of the last %d hours", hours),
-		description: "Look at the last ones: kubectl -n $namespace get backups.postgresql.cnpg.io, and describe the one that failed. " +
-			"Then take one with kubectl terdut backup -n $namespace $app.",
+		summary: fmt.Sprintf("database $db has not been backed up for %d hours", hours),
+		description: "List the backups with kubectl -n $namespace get backups.postgresql.cnpg.io, and describe any that failed. " +
+			"Then take a backup with kubectl terdut backup -n $namespace $app.",
 	}}
 }
 

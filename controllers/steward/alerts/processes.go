@@ -20,7 +20,7 @@ func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	for _, job := range parts.JobsNotStarted {
 		rules = append(rules, rule{
 			name: "JobNotStarted", severity: warning, lasting: "5m", expr: "vector(1)", labels: map[string]string{"cronjob": job},
-			summary:     "job " + job + " of $app is due, and cannot start",
+			summary:     "job " + job + " of $app is due but cannot start",
 			description: describeApplication + " says why.",
 		})
 	}
@@ -37,7 +37,7 @@ func migrationFailed(seen bool) rule {
 		name: "MigrationFailed", severity: warning,
 		expr:        `max(kube_job_failed{namespace="$namespace",job_name="$app-migration",condition="true"}) == 1`,
 		summary:     "the migration of $app has failed, and the new version is not rolled out",
-		description: describeApplication + " says why, and how to go on.",
+		description: describeApplication + " says why, and what to do next.",
 	}
 	if seen {
 		failed.expr = "vector(1)"
@@ -47,18 +47,18 @@ func migrationFailed(seen bool) rule {
 
 // rolloutAlerts returns the alerts on a revision that is wanted and does not run. If no pod serves, NoReadyPod is the urgent one.
 func rolloutAlerts(parts Parts) (rules []rule) {
-	const describe = "kubectl -n $namespace describe application.platform.steward.sh $app says why, and how to go on."
+	const describe = "kubectl -n $namespace describe application.platform.steward.sh $app says why, and what to do next."
 	if parts.RolloutFailed {
 		rules = append(rules, rule{
 			name: "RolloutFailed", severity: warning, expr: "vector(1)",
-			summary:     "the new pods of $app do not get ready",
+			summary:     "the new pods of $app are not becoming ready",
 			description: describe,
 		})
 	}
 	if parts.RolledBack {
 		rules = append(rules, rule{
 			name: "RolledBack", severity: warning, expr: "vector(1)",
-			summary:     "$app runs an earlier revision in place of that of its spec",
+			summary:     "$app is rolled back: it runs an earlier revision than its spec",
 			description: describe,
 		})
 	}
@@ -92,7 +92,7 @@ func workerAlerts(app *v1alpha1.Application, parts Parts, worker string) []rule 
 	return []rule{down, podsDegraded(name, labels), {
 		name: "CrashLooping", severity: warning, labels: labels,
 		expr:    `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="` + name + `"}[30m])) >= 3`,
-		summary: "a pod of " + name + " ends again and again",
+		summary: "a pod of " + name + " keeps restarting",
 		description: "It was restarted three times within half an hour. " +
 			"See kubectl terdut logs -n $namespace $app --process " + worker + " --previous.",
 	}}

@@ -16,14 +16,14 @@ func queueAlerts(app *v1alpha1.Application) []rule {
 	return []rule{{
 		name: "QueueDown", severity: urgent(app), lasting: "5m",
 		expr:        ready + " / max(kube_statefulset_replicas" + statefulSet + ") <= 0.5",
-		summary:     "queue $queue is down: it has no majority of ready instances",
+		summary:     "queue $queue is down: half or more of its instances are not ready",
 		description: "See kubectl -n $namespace describe rabbitmqcluster $queue.",
 	}, degraded, {
 		// An alarm of one instance blocks all. The range keeps a failed scrape from restarting the five minutes.
 		name: "QueueBlocked", severity: urgent(app), lasting: "5m",
 		expr:    "max(last_over_time(" + alarms + "[2m])) == 1",
 		summary: "queue $queue blocks all publishers: it lacks memory or disk space",
-		description: "Whatever publishes hangs until the consumers catch up, so check that they run. " +
+		description: "Publishers hang until the consumers catch up, so check that the consumers are running. " +
 			"For more memory, raise spec.queue.size of Application $namespace/$app. If QueueDiskNearlyFull fires too, " + growDisk,
 	}, {
 		// RabbitMQ blocks at 2 GB of free space, a fifth of its volume. The thresholds of other volumes would come too late.
@@ -31,11 +31,11 @@ func queueAlerts(app *v1alpha1.Application) []rule {
 		expr: "min(rabbitmq_disk_space_available_bytes{" + instances + "}" +
 			" / rabbitmq_disk_space_available_limit_bytes{" + instances + "}) < 1.5",
 		summary:     "a disk of queue $queue is nearly full",
-		description: "RabbitMQ blocks all publishers before it is full. Check that the consumers keep up, or " + growDisk,
+		description: "RabbitMQ blocks all publishers before the disk is full. Check that the consumers keep up, or " + growDisk,
 	}, {
 		name: "NoQueueMetrics", severity: warning, lasting: "1h",
 		expr:        ready + " > 0 unless count(" + alarms + ")",
-		summary:     "nobody notices when queue $queue blocks its publishers: Prometheus has no metrics of it",
-		description: "Check that Prometheus selects PodMonitor $namespace/$app.queue, and look for an error on its page of targets.",
+		summary:     "Prometheus has no metrics for queue $queue, so blocked publishers would raise no alert",
+		description: "Check that Prometheus selects PodMonitor $namespace/$app.queue, and look for an error on its Targets page.",
 	}}
 }

@@ -29,7 +29,7 @@ func failoverAlerts(app *v1alpha1.Application, grace time.Duration) []rule {
 	}
 	return []rule{{
 		name: "NoBackupSinceFailover", severity: urgent(app), lasting: fmt.Sprintf("%dm", grace/time.Minute), expr: "vector(1)",
-		summary:     "database $db has no backup since its primary changed",
+		summary:     "database $db has not been backed up since its primary changed",
 		description: "A restore may lack all writes since then. See the condition BackupReady in " + describeApplication + ".",
 	}}
 }

@@ -141,21 +141,21 @@ func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule
 		out = append(out, rule{
 			name: "ErrorBudgetBurnsFast", severity: urgent(app),
 			expr:        burns(objective, 14.4, "1h", "5m") + " or " + burns(objective, 6, "6h", "30m"),
-			summary:     "$app answers many requests with errors",
-			description: "At this rate, the failures that an availability of " + objective + " % allows in 30 days are used up within 5 days. " + look,
+			summary:     "many requests to $app are failing",
+			description: "At this rate, the 30-day error budget for " + objective + "% availability is spent within 5 days. " + look,
 		})
 	}
 	out = append(out, rule{
 		name: "ErrorBudgetBurnsSlowly", severity: warning,
 		expr:        burns(objective, 3, "1d", "2h") + " or " + burns(objective, 1, "3d", "6h"),
-		summary:     "$app has failed more requests for days than its objective allows",
-		description: "At this rate, an availability of " + objective + " % in 30 days is missed. " + look,
+		summary:     "the error rate of $app has been above its objective for a long time",
+		description: "At this rate, it will miss its 30-day objective of " + objective + "% availability. " + look,
 	}, rule{
 		// There is no short window here, which is empty most of the time if requests are rare.
 		name: "RequestsFail", severity: warning,
 		expr:        share("1d") + " > 0.05 and " + enough("1d"),
-		summary:     "$app failed more than 5 % of its requests within a day",
-		description: "This also counts where requests are rare. " + look,
+		summary:     "over 5% of requests to $app failed in the last day",
+		description: "Unlike the alerts on the error budget, this also fires for a service with little traffic. " + look,
 	})
 	return out
 }
@@ -166,12 +166,12 @@ func missingMetricsAlerts(app *v1alpha1.Application) []rule {
 	return []rule{{
 		name: "MetricsDown", severity: urgent(app), lasting: "15m",
 		expr:        "max(up{$target}) == 0 and on() " + hadMetrics + unlessIdle,
-		summary:     "no pod of $app answers Prometheus any more",
-		description: "The pods may hang, and failed requests go unnoticed. The page of targets in Prometheus has the error.",
+		summary:     "Prometheus can no longer scrape any pod of $app",
+		description: "The pods may be hanging, and failed requests raise no alert. The Targets page of Prometheus shows the error.",
 	}, {
 		name: "NoRequestMetrics", severity: warning, lasting: "1h",
 		expr:    "max(up{$target}) unless on() " + hadMetrics,
-		summary: "nobody notices when requests to $app fail: it has no metrics of them",
+		summary: "$app has no request metrics, so failed requests would raise no alert",
 		description: "Prometheus finds no request counter that it knows. " +
 			"Check port, path and requestCounter in spec.observability.metrics of Application $namespace/$app, " +
 			"or set enabled: false there. " +

@@ -19,7 +19,7 @@ func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
 	return []rule{down, {
 		name: "CacheNearlyFull", severity: urgent(app), lasting: "5m",
 		expr:        fmt.Sprintf(`max(container_memory_rss{namespace="$namespace",%s}) > 0.9 * %d`, servers, capacity),
-		summary:     "cache $cache is more than 90 % full",
+		summary:     "cache $cache is more than 90% full",
 		description: "It refuses new keys and jobs when it is full. Check that the workers keep up, or raise spec.cache.size of Application $namespace/$app.",
 	}}
 }
@@ -38,8 +38,8 @@ func cacheHasNoMaster(app *v1alpha1.Application) rule {
 			" or kube_endpointslice_endpoints{" + slices + `,ready="true"})` +
 			" unless " + noServerIsReady,
 		summary: "cache $cache is down: its Service leads to no master",
-		description: "The Redis operator moves the Service only while all servers and Sentinels run. " +
-			describeApplication + " says which does not.",
+		description: "The Redis operator moves the Service only while all servers and Sentinels are running. " +
+			describeApplication + " says which of them is down.",
 	}
 }
 
@@ -58,7 +58,7 @@ func volumeAlerts(app *v1alpha1.Application, claims []string) []rule {
 		return rule{
 			name: name, severity: severity, lasting: lasting,
 			expr:        fmt.Sprintf("100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes%s / kubelet_volume_stats_capacity_bytes%[1]s) < %d", selector, percent),
-			summary:     fmt.Sprintf("less than %d %% of volume {{ $labels.persistentvolumeclaim }} is free", percent),
+			summary:     fmt.Sprintf("volume {{ $labels.persistentvolumeclaim }} has less than %d%% free space", percent),
 			description: "Raise its storage in Application $namespace/$app.",
 		}
 	}
@@ -77,7 +77,7 @@ func lossAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 		rules = append(rules, rule{
 			name: "BackupStoreLost", severity: urgent(app), lasting: "5m", expr: "vector(1)",
 			summary:     "the backup store of database $db is gone",
-			description: "Without it, the database is neither backed up nor fails over. Create the ObjectStore in namespace $namespace again.",
+			description: "Without it, the database has no new backups and cannot fail over. Recreate the ObjectStore in namespace $namespace.",
 		})
 	}
 	return rules

@@ -23,7 +23,7 @@ func testAlerts(app *steward.Application, begin time.Time) []rule {
 		name: v1alpha1.TestAlertName(app.Name, begin), severity: Critical, labels: map[string]string{"test": "true"},
 		expr:    fmt.Sprintf("vector(time()) >= %d < %d", begin.Unix(), end.Unix()),
 		summary: "TEST: this is a test of the pager of $namespace/$app, and nothing is wrong",
-		description: "It was asked for with the command test-alert, and ends by itself at " + end.UTC().Format(time.TimeOnly) +
+		description: "Somebody ran the command test-alert. The alert ends by itself at " + end.UTC().Format(time.TimeOnly) +
 			" UTC. Acknowledge it, so that it does not escalate.",
 	}}
 }

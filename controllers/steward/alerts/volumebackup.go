@@ -27,14 +27,14 @@ func volumeBackupAlerts(backups *VolumeBackups) []rule {
 	rules := []rule{{
 		name: "VolumeBackupTooOld", severity: warning, lasting: "1h",
 		expr:        fmt.Sprintf("vector(time() - %d) > %d * 3600", backups.Since.Unix(), hours),
-		summary:     fmt.Sprintf("the volume of $app has no backup of the last %d hours", hours),
+		summary:     fmt.Sprintf("the volume of $app has not been backed up for %d hours", hours),
 		description: describe,
 	}}
 	if backups.NeedsRestart {
 		return append(rules, rule{
 			name: "VolumeBackupNeedsRestart", severity: warning, lasting: "10m", expr: "vector(1)",
 			summary: "the volume of $app is not backed up until its workload restarts",
-			description: "A backup would lock it out of the volume, because it has no SELinux level yet. " +
+			description: "The workload has no SELinux level yet, so a backup would lock it out of the volume. " +
 				"Run kubectl terdut restart -n $namespace $app.",
 		})
 	}

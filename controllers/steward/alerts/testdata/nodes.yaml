@@ -21,7 +21,7 @@ tests:
               summary: database payments-db lacks a standby (payments-db-3), and cannot lose another instance
               description: >-
                 kubectl -n shop describe application.platform.steward.sh payments says why.
-                If it does not return, rebuild it as docs/operate/availability.md says.
+                If the standby does not return, rebuild it: see docs/operate/availability.md.
     promql_expr_test:
       - expr: &firing count by (alertname, severity, node, deployment) (ALERTS{alertstate="firing"})
         eval_time: 15m
