@@ -93,7 +93,7 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 		name: "DatabaseConnectionsNearlyUsed", severity: warning, lasting: "5m",
 		expr: `max(sum by (pod) (cnpg_backends_total{$instances})` +
 			` / on (pod) cnpg_pg_settings_setting{$instances,name="max_connections"}) > 0.8`,
-		summary:     "database $db uses more than 80% of its connections",
+		summary: "database $db uses more than 80% of its connections",
 		description: "At the limit, PostgreSQL refuses new connections. Each pod of $app has its own pool, and a rollout adds pods. " +
 			"Make the pools smaller, lower spec.scaling.maxReplicas, " +
 			"or raise spec.database.maxConnections of Application $namespace/$app, which restarts the database.",

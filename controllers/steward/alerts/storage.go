@@ -76,8 +76,9 @@ func lossAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	if parts.BackupStoreLost {
 		rules = append(rules, rule{
 			name: "BackupStoreLost", severity: urgent(app), lasting: "5m", expr: "vector(1)",
-			summary:     "the backup store of database $db is gone",
-			description: "Without it, the database has no new backups and cannot fail over. Recreate the ObjectStore in namespace $namespace.",
+			summary: "the backup store of database $db is gone",
+			description: "Without it, the database has no new backups and cannot fail over. " +
+				"Recreate the ObjectStore in namespace $namespace.",
 		})
 	}
 	return rules

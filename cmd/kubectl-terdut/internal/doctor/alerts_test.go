@@ -43,7 +43,9 @@ func TestOtherMonitoring(t *testing.T) {
 			},
 			findings: []string{"PrometheusRule payments/shop"},
 		},
-		"a plain Alertmanager":                      {changes: map[string]string{"alertmanager": plain, "receiver": ""}, gaps: []string{receivers}},
+		"a plain Alertmanager": {
+			changes: map[string]string{"alertmanager": plain, "receiver": ""}, gaps: []string{receivers},
+		},
 		"a plain Alertmanager ignores our receiver": {changes: map[string]string{"alertmanager": plain}, findings: []string{"Alertmanager"}},
 	} {
 		t.Run(name, func(t *testing.T) {

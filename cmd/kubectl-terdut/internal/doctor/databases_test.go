@@ -40,8 +40,10 @@ func TestRetainedDatabase(t *testing.T) {
 			want:   "in use by Application web" + inUse + apply,
 		},
 		"its Application has switched to another database": {
-			others: []string{application("payments", "web", byReference), application("payments", "copy", "database: {secretRef: {name: a}}")},
-			want:   "in use by Application web" + inUse,
+			others: []string{
+				application("payments", "web", byReference), application("payments", "copy", "database: {secretRef: {name: a}}"),
+			},
+			want: "in use by Application web" + inUse,
 		},
 		"pods that have not switched yet": {others: []string{oldPods}, want: "in use by Deployment shop" + inUse + apply},
 		"Applications may not be read":    {forbidden: "Application", want: "Whether anything uses it was not checked"},
@@ -54,7 +56,8 @@ func TestRetainedDatabase(t *testing.T) {
 				objects[manifest] = manifest
 			}
 			findings := examineAll(t, objects, c.forbidden).Findings
-			g.Expect(findings).To(ConsistOf(And(HaveField("Resource", "Cluster payments/copy-db"), HaveField("Problem", HaveSuffix(c.want)))))
+			g.Expect(findings).To(ConsistOf(HaveField("Resource", "Cluster payments/copy-db")))
+			g.Expect(findings[0].Problem).To(HaveSuffix(c.want))
 			g.Expect(strings.Contains(findings[0].Command, "hibernation=on")).To(Equal(c.want == unused), findings[0].Command)
 		})
 	}

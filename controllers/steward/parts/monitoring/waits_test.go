@@ -41,7 +41,9 @@ database: {}
 cache: {storage: 1Gi}
 queue: {}
 volume: {storage: 1Gi, paths: {uploads: /uploads}}
-observability: {objectives: {latencyP99: 300ms}}
+observability:
+  objectives: {latencyP99: 300ms}
+  metrics: {requestCounter: http_requests_total, durationHistogram: http_request_duration_seconds} # fewer rules to evaluate
 `
 
 // metrics has the values of series.
