@@ -267,7 +267,7 @@ spec:
       annotations:
         description: It refuses new keys and jobs when it is full. Check that the
           workers keep up, or raise spec.cache.size of Application prod/shop.
-        summary: cache shop-cache is more than 90 % full
+        summary: cache shop-cache is more than 90% full
       expr: max(container_memory_rss{namespace="prod",pod=~"rfr-shop-cache-[0-9]",container="redis"})
         > 0.9 * 402653184
       for: 5m
@@ -280,7 +280,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: cache shop-cache serves with fewer instances than it should have
+        summary: cache shop-cache has fewer ready instances than it should
       expr: 0.5 < max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="rfr-shop-cache"})
         / max(kube_statefulset_replicas{namespace="prod",statefulset="rfr-shop-cache"})
         < 1
@@ -293,8 +293,8 @@ spec:
     - alert: CacheHasNoMaster
       annotations:
         description: The Redis operator moves the Service only while all servers and
-          Sentinels run. kubectl -n prod describe application.platform.steward.sh
-          shop says which does not.
+          Sentinels are running. kubectl -n prod describe application.platform.steward.sh
+          shop says which of them is down.
         summary: 'cache shop-cache is down: its Service leads to no master'
       expr: count(kube_endpoint_info{namespace="prod",endpoint="shop-cache"} or kube_endpointslice_info{namespace="prod",endpointslice=~"shop-cache-[a-z0-9]{5}"})
         unless count(kube_endpoint_address{namespace="prod",endpoint="shop-cache",ready="true"}
@@ -310,7 +310,8 @@ spec:
     - alert: VolumeFull
       annotations:
         description: Raise its storage in Application prod/shop.
-        summary: less than 5 % of volume {{ $labels.persistentvolumeclaim }} is free
+        summary: volume {{ $labels.persistentvolumeclaim }} has less than 5% free
+          space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"})
         < 5
@@ -323,7 +324,8 @@ spec:
     - alert: VolumeNearlyFull
       annotations:
         description: Raise its storage in Application prod/shop.
-        summary: less than 15 % of volume {{ $labels.persistentvolumeclaim }} is free
+        summary: volume {{ $labels.persistentvolumeclaim }} has less than 15% free
+          space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"data-rfr-shop-cache-0|data-rfr-shop-cache-1|data-rfr-shop-cache-2"})
         < 15
@@ -335,10 +337,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop-cache)-[a-z0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
@@ -351,11 +353,11 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
-          does not answer'
+          is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop-cache)-[a-z0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)

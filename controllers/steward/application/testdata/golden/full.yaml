@@ -692,11 +692,10 @@ spec:
       record: application:http_failures:increase1m
     - alert: ErrorBudgetBurnsFast
       annotations:
-        description: At this rate, the failures that an availability of 99 % allows
-          in 30 days are used up within 5 days. Look at what changed last (kubectl
-          terdut history -n prod shop) and at the errors in kubectl terdut logs -n
-          prod shop.
-        summary: shop answers many requests with errors
+        description: At this rate, the 30-day error budget for 99% availability is
+          spent within 5 days. Look at what changed last (kubectl terdut history -n
+          prod shop) and at the errors in kubectl terdut logs -n prod shop.
+        summary: many requests to shop are failing
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1h])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1h])
         > 14.4 * (1 - 99 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[5m])
@@ -715,10 +714,10 @@ spec:
         team: payments
     - alert: ErrorBudgetBurnsSlowly
       annotations:
-        description: At this rate, an availability of 99 % in 30 days is missed. Look
-          at what changed last (kubectl terdut history -n prod shop) and at the errors
-          in kubectl terdut logs -n prod shop.
-        summary: shop has failed more requests for days than its objective allows
+        description: At this rate, it will miss its 30-day objective of 99% availability.
+          Look at what changed last (kubectl terdut history -n prod shop) and at the
+          errors in kubectl terdut logs -n prod shop.
+        summary: the error rate of shop has been above its objective for a long time
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         > 3 * (1 - 99 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[2h])
@@ -737,10 +736,10 @@ spec:
         team: payments
     - alert: RequestsFail
       annotations:
-        description: This also counts where requests are rare. Look at what changed
-          last (kubectl terdut history -n prod shop) and at the errors in kubectl
-          terdut logs -n prod shop.
-        summary: shop failed more than 5 % of its requests within a day
+        description: Unlike the alerts on the error budget, this also fires for a
+          service with little traffic. Look at what changed last (kubectl terdut history
+          -n prod shop) and at the errors in kubectl terdut logs -n prod shop.
+        summary: over 5% of requests to shop failed in the last day
       expr: sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         > 0.05 and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
@@ -792,10 +791,10 @@ spec:
       record: application:http_slow_buckets:increase30m
     - alert: RequestsAreSlow
       annotations:
-        description: Within half an hour, more than 1 % of the requests took longer,
-          and at least ten. Look at the CPU of the pods (kubectl -n prod top pods),
-          and at the database and other services that shop calls.
-        summary: shop answers too many requests later than after 300ms
+        description: This covers the last half hour, in which at least ten requests
+          were slow. Look at the CPU of the pods (kubectl -n prod top pods), and at
+          the database and other services that shop calls.
+        summary: over 1% of requests to shop take longer than 300ms
       expr: (sum(sum_over_time(application:http_slow_requests:increase1m{namespace="prod",application="shop"}[30m]))
         >= 10) / max(application:http_slow_buckets:increase30m{namespace="prod",application="shop"})
         > 0.01
@@ -807,10 +806,12 @@ spec:
         team: payments
     - alert: MetricsDown
       annotations:
-        description: The pods may hang, and failed requests go unnoticed. The page
-          of targets in Prometheus has the error.
-        summary: no pod of shop answers Prometheus any more
+        description: The pods may be hanging, and failed requests raise no alert.
+          The Targets page of Prometheus shows the error.
+        summary: Prometheus can no longer scrape any pod of shop
       expr: max(up{namespace="prod",job="shop"}) == 0 and on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
+        unless on () kube_deployment_spec_replicas{namespace="prod",deployment="shop"}
+        == 0
       for: 15m
       labels:
         application: shop
@@ -823,8 +824,7 @@ spec:
           path and requestCounter in spec.observability.metrics of Application prod/shop,
           or set enabled: false there. If the program has dots in the names of its
           metrics and labels, write them there too.'
-        summary: 'nobody notices when requests to shop fail: it has no metrics of
-          them'
+        summary: shop has no request metrics, so failed requests would raise no alert
       expr: max(up{namespace="prod",job="shop"}) unless on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
       for: 1h
       labels:
@@ -850,7 +850,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop serves with fewer pods than it should have
+        summary: shop has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -863,7 +863,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process workload --previous.
-        summary: a pod of shop ends again and again
+        summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
       labels:
@@ -886,12 +886,26 @@ spec:
         namespace: prod
         severity: critical
         team: payments
+    - alert: DatabaseRestarts
+      annotations:
+        description: It has restarted at least twice within an hour. Look at its last
+          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
+          raise spec.database.size of Application prod/shop.
+        summary: instance {{ $labels.pod }} of database shop-db keeps restarting
+      expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
+        >= 2
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: NoDatabaseMetrics
       annotations:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'nobody notices when database shop-db fails: Prometheus has no metrics
-          of it'
+        summary: Prometheus has no metrics for database shop-db, so an outage would
+          raise no alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -902,11 +916,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 5 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.05
@@ -918,11 +932,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 15 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.15
@@ -934,10 +948,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: 'PostgreSQL refuses new ones when all are. Each pod of shop holds
-          a pool, and a rollout starts more pods: make the pool smaller, or lower
-          spec.scaling.maxReplicas of Application prod/shop.'
-        summary: more than 80 % of the connections of database shop-db are in use
+        description: At the limit, PostgreSQL refuses new connections. Each pod of
+          shop has its own pool, and a rollout adds pods. Make the pools smaller,
+          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
+          Application prod/shop, which restarts the database.
+        summary: database shop-db uses more than 80% of its connections
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -964,10 +979,10 @@ spec:
         team: payments
     - alert: DatabaseBackupTooOld
       annotations:
-        description: 'Look at the last ones: kubectl -n prod get backups.postgresql.cnpg.io,
-          and describe the one that failed. Then take one with kubectl terdut backup
-          -n prod shop.'
-        summary: database shop-db has no backup of the last 192 hours
+        description: List the backups with kubectl -n prod get backups.postgresql.cnpg.io,
+          and describe any that failed. Then take a backup with kubectl terdut backup
+          -n prod shop.
+        summary: database shop-db has not been backed up for 192 hours
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 192 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
         <= 192 * 3600
@@ -994,7 +1009,8 @@ spec:
     - alert: QueueDown
       annotations:
         description: See kubectl -n prod describe rabbitmqcluster shop-queue.
-        summary: 'queue shop-queue is down: it has no majority of ready instances'
+        summary: 'queue shop-queue is down: half or more of its instances are not
+          ready'
       expr: max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
         / max(kube_statefulset_replicas{namespace="prod",statefulset="shop-queue-server"})
         <= 0.5
@@ -1008,7 +1024,7 @@ spec:
       annotations:
         description: The classic queues of the missing instance are unavailable. kubectl
           -n prod describe application.platform.steward.sh shop says why.
-        summary: queue shop-queue serves with fewer instances than it should have
+        summary: queue shop-queue has fewer ready instances than it should
       expr: 0.5 < max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
         / max(kube_statefulset_replicas{namespace="prod",statefulset="shop-queue-server"})
         < 1
@@ -1020,10 +1036,10 @@ spec:
         team: payments
     - alert: QueueBlocked
       annotations:
-        description: Whatever publishes hangs until the consumers catch up, so check
-          that they run. For more memory, raise spec.queue.size of Application prod/shop.
-          If QueueDiskNearlyFull fires too, have the platform team raise spec.persistence.storage
-          of RabbitmqCluster prod/shop-queue.
+        description: Publishers hang until the consumers catch up, so check that the
+          consumers are running. For more memory, raise spec.queue.size of Application
+          prod/shop. If QueueDiskNearlyFull fires too, have the platform team raise
+          spec.persistence.storage of RabbitmqCluster prod/shop-queue.
         summary: 'queue shop-queue blocks all publishers: it lacks memory or disk
           space'
       expr: max(last_over_time({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark",namespace="prod",pod=~"shop-queue-server-[0-9]+"}[2m]))
@@ -1036,8 +1052,8 @@ spec:
         team: payments
     - alert: QueueDiskNearlyFull
       annotations:
-        description: RabbitMQ blocks all publishers before it is full. Check that
-          the consumers keep up, or have the platform team raise spec.persistence.storage
+        description: RabbitMQ blocks all publishers before the disk is full. Check
+          that the consumers keep up, or have the platform team raise spec.persistence.storage
           of RabbitmqCluster prod/shop-queue.
         summary: a disk of queue shop-queue is nearly full
       expr: min(rabbitmq_disk_space_available_bytes{namespace="prod",pod=~"shop-queue-server-[0-9]+"}
@@ -1052,9 +1068,9 @@ spec:
     - alert: NoQueueMetrics
       annotations:
         description: Check that Prometheus selects PodMonitor prod/shop.queue, and
-          look for an error on its page of targets.
-        summary: 'nobody notices when queue shop-queue blocks its publishers: Prometheus
-          has no metrics of it'
+          look for an error on its Targets page.
+        summary: Prometheus has no metrics for queue shop-queue, so blocked publishers
+          would raise no alert
       expr: max(kube_statefulset_status_replicas_ready{namespace="prod",statefulset="shop-queue-server"})
         > 0 unless count({__name__=~"rabbitmq_alarms_(memory_used|free_disk_space)_watermark",namespace="prod",pod=~"shop-queue-server-[0-9]+"})
       for: 1h
@@ -1065,10 +1081,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+|shop-queue-server-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
@@ -1081,11 +1097,11 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
-          does not answer'
+          is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-cache)-[a-z0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)

@@ -385,11 +385,10 @@ spec:
       record: application:http_failures:increase1m
     - alert: ErrorBudgetBurnsFast
       annotations:
-        description: At this rate, the failures that an availability of 99.9 % allows
-          in 30 days are used up within 5 days. Look at what changed last (kubectl
-          terdut history -n prod shop) and at the errors in kubectl terdut logs -n
-          prod shop.
-        summary: shop answers many requests with errors
+        description: At this rate, the 30-day error budget for 99.9% availability
+          is spent within 5 days. Look at what changed last (kubectl terdut history
+          -n prod shop) and at the errors in kubectl terdut logs -n prod shop.
+        summary: many requests to shop are failing
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1h])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1h])
         > 14.4 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[5m])
@@ -408,10 +407,10 @@ spec:
         team: payments
     - alert: ErrorBudgetBurnsSlowly
       annotations:
-        description: At this rate, an availability of 99.9 % in 30 days is missed.
+        description: At this rate, it will miss its 30-day objective of 99.9% availability.
           Look at what changed last (kubectl terdut history -n prod shop) and at the
           errors in kubectl terdut logs -n prod shop.
-        summary: shop has failed more requests for days than its objective allows
+        summary: the error rate of shop has been above its objective for a long time
       expr: (sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         > 3 * (1 - 99.9 / 100) and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[2h])
@@ -430,10 +429,10 @@ spec:
         team: payments
     - alert: RequestsFail
       annotations:
-        description: This also counts where requests are rare. Look at what changed
-          last (kubectl terdut history -n prod shop) and at the errors in kubectl
-          terdut logs -n prod shop.
-        summary: shop failed more than 5 % of its requests within a day
+        description: Unlike the alerts on the error budget, this also fires for a
+          service with little traffic. Look at what changed last (kubectl terdut history
+          -n prod shop) and at the errors in kubectl terdut logs -n prod shop.
+        summary: over 5% of requests to shop failed in the last day
       expr: sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
         / sum_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
         > 0.05 and sum_over_time(application:http_failures:increase1m{namespace="prod",application="shop"}[1d])
@@ -445,10 +444,12 @@ spec:
         team: payments
     - alert: MetricsDown
       annotations:
-        description: The pods may hang, and failed requests go unnoticed. The page
-          of targets in Prometheus has the error.
-        summary: no pod of shop answers Prometheus any more
+        description: The pods may be hanging, and failed requests raise no alert.
+          The Targets page of Prometheus shows the error.
+        summary: Prometheus can no longer scrape any pod of shop
       expr: max(up{namespace="prod",job="shop"}) == 0 and on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
+        unless on () kube_deployment_spec_replicas{namespace="prod",deployment="shop"}
+        == 0
       for: 15m
       labels:
         application: shop
@@ -461,8 +462,7 @@ spec:
           path and requestCounter in spec.observability.metrics of Application prod/shop,
           or set enabled: false there. If the program has dots in the names of its
           metrics and labels, write them there too.'
-        summary: 'nobody notices when requests to shop fail: it has no metrics of
-          them'
+        summary: shop has no request metrics, so failed requests would raise no alert
       expr: max(up{namespace="prod",job="shop"}) unless on() last_over_time(application:http_requests:increase1m{namespace="prod",application="shop"}[1d])
       for: 1h
       labels:
@@ -488,7 +488,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop serves with fewer pods than it should have
+        summary: shop has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -501,7 +501,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process workload --previous.
-        summary: a pod of shop ends again and again
+        summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
       labels:
@@ -511,10 +511,10 @@ spec:
         team: payments
     - alert: ScaledToMaximum
       annotations:
-        description: It has run with the largest number of pods for half an hour.
-          Look at its load (kubectl -n prod describe hpa shop), and raise spec.scaling.maxReplicas
+        description: Its autoscaler has been at the limit for half an hour. Look at
+          the load (kubectl -n prod describe hpa shop), and raise spec.scaling.maxReplicas
           if the load is real.
-        summary: shop cannot get more pods
+        summary: shop is at its maximum number of pods
       expr: max(kube_horizontalpodautoscaler_status_current_replicas{namespace="prod",horizontalpodautoscaler="shop"})
         >= 12
       for: 30m
@@ -538,12 +538,26 @@ spec:
         namespace: prod
         severity: critical
         team: payments
+    - alert: DatabaseRestarts
+      annotations:
+        description: It has restarted at least twice within an hour. Look at its last
+          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
+          raise spec.database.size of Application prod/shop.
+        summary: instance {{ $labels.pod }} of database shop-db keeps restarting
+      expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
+        >= 2
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: NoDatabaseMetrics
       annotations:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'nobody notices when database shop-db fails: Prometheus has no metrics
-          of it'
+        summary: Prometheus has no metrics for database shop-db, so an outage would
+          raise no alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -554,11 +568,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 5 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.05
@@ -570,11 +584,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 15 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.15
@@ -586,10 +600,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: 'PostgreSQL refuses new ones when all are. Each pod of shop holds
-          a pool, and a rollout starts more pods: make the pool smaller, or lower
-          spec.scaling.maxReplicas of Application prod/shop.'
-        summary: more than 80 % of the connections of database shop-db are in use
+        description: At the limit, PostgreSQL refuses new connections. Each pod of
+          shop has its own pool, and a rollout adds pods. Make the pools smaller,
+          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
+          Application prod/shop, which restarts the database.
+        summary: database shop-db uses more than 80% of its connections
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -601,9 +616,8 @@ spec:
         team: payments
     - alert: DatabaseDegraded
       annotations:
-        description: kubectl -n prod describe application.platform.steward.sh shop
-          says why. If it does not return, rebuild it as docs/operate/availability.md
-          says.
+        description: 'kubectl -n prod describe application.platform.steward.sh shop
+          says why. If the standby does not return, rebuild it: see docs/operate/availability.md.'
         summary: database shop-db lacks a standby{{ range query `max by (pod) (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
           "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
           == 0 or cnpg_pg_replication_is_wal_receiver_up{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -621,9 +635,9 @@ spec:
         team: payments
     - alert: DatabaseDegraded
       annotations:
-        description: Its writes wait for one, or have no copy if it has the settings
-          of an earlier release. kubectl -n prod describe application.platform.steward.sh
-          shop says why.
+        description: Writes are blocked until a standby returns. With the settings
+          of an earlier release, they go on without replication instead. kubectl -n
+          prod describe application.platform.steward.sh shop says why.
         summary: database shop-db has no standby{{ range query `max by (pod) (label_replace(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"},
           "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
           == 0 or cnpg_pg_replication_is_wal_receiver_up{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -640,9 +654,9 @@ spec:
         team: payments
     - alert: DatabaseSharesNode
       annotations:
-        description: Its writes wait if that node is lost. Set spec.database.antiAffinity
+        description: Losing that node would block writes. Set spec.database.antiAffinity
           of Application prod/shop to Required if the cluster has three nodes, or
-          to Preferred to accept that.
+          to Preferred to accept the risk.
         summary: instances of database shop-db share node {{ $labels.node }}
       expr: count by (node) (max by (node, pod) (kube_pod_info{namespace="prod",pod=~"shop-db-[0-9]+",node!=""}))
         > 1
@@ -669,10 +683,10 @@ spec:
         team: payments
     - alert: DatabaseBackupTooOld
       annotations:
-        description: 'Look at the last ones: kubectl -n prod get backups.postgresql.cnpg.io,
-          and describe the one that failed. Then take one with kubectl terdut backup
-          -n prod shop.'
-        summary: database shop-db has no backup of the last 26 hours
+        description: List the backups with kubectl -n prod get backups.postgresql.cnpg.io,
+          and describe any that failed. Then take a backup with kubectl terdut backup
+          -n prod shop.
+        summary: database shop-db has not been backed up for 26 hours
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 26 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
         <= 26 * 3600
@@ -684,10 +698,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
@@ -700,11 +714,11 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
-          does not answer'
+          is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop)-[a-z0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)

@@ -101,7 +101,7 @@ spec:
     - alert: DatabaseDown
       annotations:
         description: See kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'database shop-db is down: no primary answers'
+        summary: 'database shop-db is not up yet: its restore has not finished'
       expr: max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
         unless max(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"} == 1
         unless on (pod) cnpg_pg_replication_in_recovery{namespace="prod",pod=~"shop-db-[0-9]+"}
@@ -113,12 +113,26 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: DatabaseRestarts
+      annotations:
+        description: It has restarted at least twice within an hour. Look at its last
+          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
+          raise spec.database.size of Application prod/shop.
+        summary: instance {{ $labels.pod }} of database shop-db keeps restarting
+      expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
+        >= 2
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: NoDatabaseMetrics
       annotations:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'nobody notices when database shop-db fails: Prometheus has no metrics
-          of it'
+        summary: Prometheus has no metrics for database shop-db, so an outage would
+          raise no alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -129,11 +143,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 5 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.05
@@ -145,11 +159,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 15 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.15
@@ -161,10 +175,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: 'PostgreSQL refuses new ones when all are. Each pod of shop holds
-          a pool, and a rollout starts more pods: make the pool smaller, or lower
-          spec.scaling.maxReplicas of Application prod/shop.'
-        summary: more than 80 % of the connections of database shop-db are in use
+        description: At the limit, PostgreSQL refuses new connections. Each pod of
+          shop has its own pool, and a rollout adds pods. Make the pools smaller,
+          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
+          Application prod/shop, which restarts the database.
+        summary: database shop-db uses more than 80% of its connections
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -191,10 +206,10 @@ spec:
         team: payments
     - alert: DatabaseBackupTooOld
       annotations:
-        description: 'Look at the last ones: kubectl -n prod get backups.postgresql.cnpg.io,
-          and describe the one that failed. Then take one with kubectl terdut backup
-          -n prod shop.'
-        summary: database shop-db has no backup of the last 26 hours
+        description: List the backups with kubectl -n prod get backups.postgresql.cnpg.io,
+          and describe any that failed. Then take a backup with kubectl terdut backup
+          -n prod shop.
+        summary: database shop-db has not been backed up for 26 hours
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 26 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
         <= 26 * 3600
@@ -206,10 +221,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"shop-db-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}

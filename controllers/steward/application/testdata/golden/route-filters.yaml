@@ -241,7 +241,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop serves with fewer pods than it should have
+        summary: shop has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -254,7 +254,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process workload --previous.
-        summary: a pod of shop ends again and again
+        summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
       labels:
@@ -264,10 +264,10 @@ spec:
         team: ""
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop)-[a-z0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
@@ -280,11 +280,11 @@ spec:
         team: ""
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
-          does not answer'
+          is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop)-[a-z0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)

@@ -418,7 +418,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop serves with fewer pods than it should have
+        summary: shop has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -431,7 +431,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process workload --previous.
-        summary: a pod of shop ends again and again
+        summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
       labels:
@@ -446,7 +446,10 @@ spec:
         summary: 'shop-tiles is down: none of its pods is ready'
       expr: max(quantile_over_time(0.5, kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-tiles"}[2m]))
         < 1 and max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-tiles"})
-        > 0
+        > 0 unless on () (kube_pod_deletion_timestamp{namespace="prod"} > time() and
+        on (pod) (kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"shop-tiles-[a-z0-9]+"}
+        unless on (node) kube_node_status_condition{condition="Ready",status="true"}
+        == 0))
       for: 5m
       labels:
         application: shop
@@ -458,7 +461,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop-tiles serves with fewer pods than it should have
+        summary: shop-tiles has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-tiles"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-tiles"})
       for: 15m
@@ -472,7 +475,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process tiles --previous.
-        summary: a pod of shop-tiles ends again and again
+        summary: a pod of shop-tiles keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-tiles"}[30m]))
         >= 3
       labels:
@@ -496,12 +499,26 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: DatabaseRestarts
+      annotations:
+        description: It has restarted at least twice within an hour. Look at its last
+          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
+          raise spec.database.size of Application prod/shop.
+        summary: instance {{ $labels.pod }} of database shop-db keeps restarting
+      expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
+        >= 2
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: NoDatabaseMetrics
       annotations:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'nobody notices when database shop-db fails: Prometheus has no metrics
-          of it'
+        summary: Prometheus has no metrics for database shop-db, so an outage would
+          raise no alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -512,11 +529,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 5 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.05
@@ -528,11 +545,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 15 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.15
@@ -544,10 +561,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: 'PostgreSQL refuses new ones when all are. Each pod of shop holds
-          a pool, and a rollout starts more pods: make the pool smaller, or lower
-          spec.scaling.maxReplicas of Application prod/shop.'
-        summary: more than 80 % of the connections of database shop-db are in use
+        description: At the limit, PostgreSQL refuses new connections. Each pod of
+          shop has its own pool, and a rollout adds pods. Make the pools smaller,
+          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
+          Application prod/shop, which restarts the database.
+        summary: database shop-db uses more than 80% of its connections
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -559,10 +577,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop|shop-tiles)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
@@ -575,11 +593,11 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
-          does not answer'
+          is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-tiles)-[a-z0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)

@@ -1490,7 +1490,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop serves with fewer pods than it should have
+        summary: shop has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -1503,7 +1503,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process workload --previous.
-        summary: a pod of shop ends again and again
+        summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
       labels:
@@ -1530,7 +1530,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop-jobs serves with fewer pods than it should have
+        summary: shop-jobs has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-jobs"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-jobs"})
       for: 15m
@@ -1544,7 +1544,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process jobs --previous.
-        summary: a pod of shop-jobs ends again and again
+        summary: a pod of shop-jobs keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-jobs"}[30m]))
         >= 3
       labels:
@@ -1572,7 +1572,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop-stream serves with fewer pods than it should have
+        summary: shop-stream has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-stream"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-stream"})
       for: 15m
@@ -1586,7 +1586,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process stream --previous.
-        summary: a pod of shop-stream ends again and again
+        summary: a pod of shop-stream keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-stream"}[30m]))
         >= 3
       labels:
@@ -1612,7 +1612,7 @@ spec:
     - alert: MigrationFailed
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
-          says why, and how to go on.
+          says why, and what to do next.
         summary: the migration of shop has failed, and the new version is not rolled
           out
       expr: max(kube_job_failed{namespace="prod",job_name="shop-migration",condition="true"})
@@ -1637,12 +1637,26 @@ spec:
         namespace: prod
         severity: warning
         team: payments
+    - alert: DatabaseRestarts
+      annotations:
+        description: It has restarted at least twice within an hour. Look at its last
+          state in kubectl -n prod describe pod {{ $labels.pod }}. If that is OOMKilled,
+          raise spec.database.size of Application prod/shop.
+        summary: instance {{ $labels.pod }} of database shop-db keeps restarting
+      expr: max by (pod) (increase(kube_pod_container_status_restarts_total{namespace="prod",pod=~"shop-db-[0-9]+",container="postgres"}[1h]))
+        >= 2
+      for: 5m
+      labels:
+        application: shop
+        namespace: prod
+        severity: warning
+        team: payments
     - alert: NoDatabaseMetrics
       annotations:
         description: Check that Prometheus selects PodMonitor prod/shop-db, and see
           kubectl -n prod describe cluster.postgresql.cnpg.io shop-db.
-        summary: 'nobody notices when database shop-db fails: Prometheus has no metrics
-          of it'
+        summary: Prometheus has no metrics for database shop-db, so an outage would
+          raise no alert
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 3600 unless max(last_over_time(cnpg_collector_up{namespace="prod",pod=~"shop-db-[0-9]+"}[1d]))
       for: 5m
@@ -1653,11 +1667,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 5 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 5% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.05
@@ -1669,11 +1683,11 @@ spec:
         team: payments
     - alert: DatabaseVolumeNearlyFull
       annotations:
-        description: 'PostgreSQL stops when it is full. Raise spec.database.storage
+        description: 'PostgreSQL stops when the volume is full. Raise spec.database.storage
           of Application prod/shop. If the volume fills quickly, look for a missing
           standby, or WAL that is not archived: kubectl -n prod describe cluster.postgresql.cnpg.io
           shop-db.'
-        summary: less than 15 % of a volume of database shop-db is free
+        summary: a volume of database shop-db has less than 15% free space
       expr: min(kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         < 0.15
@@ -1685,10 +1699,11 @@ spec:
         team: payments
     - alert: DatabaseConnectionsNearlyUsed
       annotations:
-        description: 'PostgreSQL refuses new ones when all are. Each pod of shop holds
-          a pool, and a rollout starts more pods: make the pool smaller, or lower
-          spec.scaling.maxReplicas of Application prod/shop.'
-        summary: more than 80 % of the connections of database shop-db are in use
+        description: At the limit, PostgreSQL refuses new connections. Each pod of
+          shop has its own pool, and a rollout adds pods. Make the pools smaller,
+          lower spec.scaling.maxReplicas, or raise spec.database.maxConnections of
+          Application prod/shop, which restarts the database.
+        summary: database shop-db uses more than 80% of its connections
       expr: max(sum by (pod) (cnpg_backends_total{namespace="prod",pod=~"shop-db-[0-9]+"})
         / on (pod) cnpg_pg_settings_setting{namespace="prod",pod=~"shop-db-[0-9]+",name="max_connections"})
         > 0.8
@@ -1715,10 +1730,10 @@ spec:
         team: payments
     - alert: DatabaseBackupTooOld
       annotations:
-        description: 'Look at the last ones: kubectl -n prod get backups.postgresql.cnpg.io,
-          and describe the one that failed. Then take one with kubectl terdut backup
-          -n prod shop.'
-        summary: database shop-db has no backup of the last 26 hours
+        description: List the backups with kubectl -n prod get backups.postgresql.cnpg.io,
+          and describe any that failed. Then take a backup with kubectl terdut backup
+          -n prod shop.
+        summary: database shop-db has not been backed up for 26 hours
       expr: time() - min(kube_persistentvolumeclaim_created{namespace="prod",persistentvolumeclaim=~"shop-db-[0-9]+"})
         > 26 * 3600 unless time() - max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp{namespace="prod",pod=~"shop-db-[0-9]+"})
         <= 26 * 3600
@@ -1746,7 +1761,7 @@ spec:
       annotations:
         description: It refuses new keys and jobs when it is full. Check that the
           workers keep up, or raise spec.cache.size of Application prod/shop.
-        summary: cache shop-cache is more than 90 % full
+        summary: cache shop-cache is more than 90% full
       expr: max(container_memory_rss{namespace="prod",pod=~"shop-cache-[a-z0-9]+-[a-z0-9]{5}",container="cache"})
         > 0.9 * 402653184
       for: 5m
@@ -1758,7 +1773,8 @@ spec:
     - alert: VolumeFull
       annotations:
         description: Raise its storage in Application prod/shop.
-        summary: less than 5 % of volume {{ $labels.persistentvolumeclaim }} is free
+        summary: volume {{ $labels.persistentvolumeclaim }} has less than 5% free
+          space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-cache|shop-data"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-cache|shop-data"})
         < 5
@@ -1771,7 +1787,8 @@ spec:
     - alert: VolumeNearlyFull
       annotations:
         description: Raise its storage in Application prod/shop.
-        summary: less than 15 % of volume {{ $labels.persistentvolumeclaim }} is free
+        summary: volume {{ $labels.persistentvolumeclaim }} has less than 15% free
+          space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-cache|shop-data"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-cache|shop-data"})
         < 15
@@ -1783,10 +1800,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"rfr-shop-cache-[0-9]|(shop|shop-jobs|shop-stream|shop-cache)-[a-z0-9]+-[a-z0-9]{5}|shop-db-[0-9]+|shop-tidy-[0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
@@ -1799,11 +1816,11 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
-          does not answer'
+          is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-jobs|shop-stream|shop-cache)-[a-z0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)

@@ -744,7 +744,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop serves with fewer pods than it should have
+        summary: shop has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop"})
       for: 15m
@@ -757,7 +757,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process workload --previous.
-        summary: a pod of shop ends again and again
+        summary: a pod of shop keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
       labels:
@@ -769,7 +769,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           -n prod logs deployment/shop -c {{ $labels.container }} --previous.
-        summary: sidecar {{ $labels.container }} of shop ends again and again
+        summary: sidecar {{ $labels.container }} of shop keeps restarting
       expr: max by (container) (increase(kube_pod_init_container_status_restarts_total{namespace="prod",container=~"nginx",pod=~"shop-[a-z0-9]+-[a-z0-9]{5}"}[30m]))
         >= 3
       labels:
@@ -779,10 +779,10 @@ spec:
         team: payments
     - alert: ScaledToMaximum
       annotations:
-        description: It has run with the largest number of pods for half an hour.
-          Look at its load (kubectl -n prod describe hpa shop-mail), and raise spec.workers[mail].scaling.maxReplicas
+        description: Its autoscaler has been at the limit for half an hour. Look at
+          the load (kubectl -n prod describe hpa shop-mail), and raise spec.workers[mail].scaling.maxReplicas
           if the load is real.
-        summary: shop-mail cannot get more pods
+        summary: shop-mail is at its maximum number of pods
       expr: max(kube_horizontalpodautoscaler_status_current_replicas{namespace="prod",horizontalpodautoscaler="shop-mail"})
         >= 8
       for: 30m
@@ -811,7 +811,7 @@ spec:
       annotations:
         description: kubectl -n prod describe application.platform.steward.sh shop
           says why.
-        summary: shop-mail serves with fewer pods than it should have
+        summary: shop-mail has fewer ready pods than it should
       expr: 0 < max(kube_deployment_status_replicas_ready{namespace="prod",deployment="shop-mail"})
         < max(kube_deployment_spec_replicas{namespace="prod",deployment="shop-mail"})
       for: 15m
@@ -825,7 +825,7 @@ spec:
       annotations:
         description: It was restarted three times within half an hour. See kubectl
           terdut logs -n prod shop --process mail --previous.
-        summary: a pod of shop-mail ends again and again
+        summary: a pod of shop-mail keeps restarting
       expr: max(increase(kube_pod_container_status_restarts_total{namespace="prod",container="shop-mail"}[30m]))
         >= 3
       labels:
@@ -851,7 +851,8 @@ spec:
     - alert: VolumeFull
       annotations:
         description: Raise its storage in Application prod/shop.
-        summary: less than 5 % of volume {{ $labels.persistentvolumeclaim }} is free
+        summary: volume {{ $labels.persistentvolumeclaim }} has less than 5% free
+          space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-data"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-data"})
         < 5
@@ -864,7 +865,8 @@ spec:
     - alert: VolumeNearlyFull
       annotations:
         description: Raise its storage in Application prod/shop.
-        summary: less than 15 % of volume {{ $labels.persistentvolumeclaim }} is free
+        summary: volume {{ $labels.persistentvolumeclaim }} has less than 15% free
+          space
       expr: 100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes{namespace="prod",persistentvolumeclaim=~"shop-data"}
         / kubelet_volume_stats_capacity_bytes{namespace="prod",persistentvolumeclaim=~"shop-data"})
         < 15
@@ -876,10 +878,10 @@ spec:
         team: payments
     - alert: NodeLost
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
-        summary: node {{ $labels.node }} has pods of shop, and does not answer
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        summary: node {{ $labels.node }}, which runs pods of shop, is not responding
       expr: count by (node) (kube_pod_info{namespace="prod",pod=~"(shop|shop-mail)-[a-z0-9]+-[a-z0-9]{5}|shop-tidy-[0-9]+-[a-z0-9]{5}"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0 unless on (pod) kube_pod_status_phase{namespace="prod",phase=~"Succeeded|Failed"}
@@ -892,11 +894,11 @@ spec:
         team: payments
     - alert: DownOnLostNode
       annotations:
-        description: Jobs and pods with a volume wait for it. If it will not return,
-          have the platform team power it off, and then delete the Node or run kubectl
-          taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
+        description: Jobs and pods with a volume cannot move until the node is back
+          or removed. If it will not return, have the platform team power it off,
+          and then delete the Node or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute.
         summary: '{{ $labels.deployment }} is down, because node {{ $labels.node }}
-          does not answer'
+          is not responding'
       expr: count by (deployment, node) (label_replace(kube_pod_info{namespace="prod",created_by_kind="ReplicaSet",created_by_name=~"(shop|shop-mail)-[a-z0-9]+"}
         and on (node) kube_node_status_condition{condition="Ready",status="true"}
         == 0, "deployment", "$1", "created_by_name", "(.+)-[a-z0-9]+")) and on (deployment)
