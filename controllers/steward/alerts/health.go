@@ -7,6 +7,9 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
+// unlessIdle ends an expression that does not apply while the workload is stopped on purpose.
+const unlessIdle = ` unless on () kube_deployment_spec_replicas{namespace="$namespace",deployment="$app"} == 0`
+
 // deploymentDown returns an alert on a Deployment that should have pods. One that is scaled to zero is idle.
 func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
@@ -18,16 +21,17 @@ func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 	}
 }
 
-func podAlerts(app *v1alpha1.Application) []rule {
+func podAlerts(app *v1alpha1.Application, parts Parts) []rule {
 	down := deploymentDown(app, "NoReadyPod", "$app")
 	if len(app.Spec.Workload.AllPorts()) == 0 {
 		down = mostlyDown(app, "$app")
 	}
+	down.expr += unlessDraining(parts, app.Name)
 	return []rule{down, podsDegraded("$app", nil), {
 		name: "CrashLooping", severity: warning,
 		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
 			`pod=~"$app-[a-z0-9]+-[a-z0-9]{5}"}[30m])) >= 3`,
-		summary: "a pod of $app ends again and again",
+		summary: "a pod of $app keeps restarting",
 		description: "It was restarted three times within half an hour. " +
 			"See kubectl terdut logs -n $namespace $app --process workload --previous.",
 	}}
@@ -37,43 +41,62 @@ const (
 	volumes     = `{namespace="$namespace",persistentvolumeclaim=~"$db-[0-9]+"}`
 	freeShare   = "min(kubelet_volume_stats_available_bytes" + volumes + " / kubelet_volume_stats_capacity_bytes" + volumes + ")"
 	databaseAge = "time() - min(kube_persistentvolumeclaim_created" + volumes + ")"
+	wasScraped  = "max(last_over_time(cnpg_collector_up{$instances}[1d]))"
 
 	describeCluster = "kubectl -n $namespace describe cluster.postgresql.cnpg.io $db"
 )
 
-func databaseAlerts(app *v1alpha1.Application) []rule {
-	const (
-		wasScraped = "max(last_over_time(cnpg_collector_up{$instances}[1d]))"
-		growVolume = "PostgreSQL stops when it is full. Raise spec.database.storage of Application $namespace/$app. " +
-			"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
-	)
-	return []rule{{
+// databaseDown returns the alert on a database without a primary. It pages nobody for a database that is only awaited: the
+// metrics that it misses are from an earlier database of the same name.
+func databaseDown(app *v1alpha1.Application, isAwaited bool) rule {
+	down := rule{
 		name: "DatabaseDown", severity: urgent(app), lasting: "5m",
 		expr: wasScraped + " unless max(cnpg_collector_up{$instances} == 1 unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1" +
 			" unless on (pod) cnpg_collector_fencing_on{$instances} == 1)", // a fenced instance keeps its last value of up
 		summary:     "database $db is down: no primary answers",
 		description: "See " + describeCluster + ".",
+	}
+	if isAwaited {
+		down.severity = warning
+		down.summary = "database $db is not up yet: its restore has not finished"
+	}
+	return down
+}
+
+func databaseAlerts(app *v1alpha1.Application) []rule {
+	const growVolume = "PostgreSQL stops when the volume is full. Raise spec.database.storage of Application $namespace/$app. " +
+		"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
+	return []rule{{
+		// Each crash is over before DatabaseDown fires. A former primary restarts once after a switchover.
+		name: "DatabaseRestarts", severity: warning, lasting: "5m",
+		expr:    `max by (pod) (increase(kube_pod_container_status_restarts_total{$instances,container="postgres"}[1h])) >= 2`,
+		summary: "instance {{ $labels.pod }} of database $db keeps restarting",
+		description: "It has restarted at least twice within an hour. Look at its last state in " +
+			"kubectl -n $namespace describe pod {{ $labels.pod }}. " +
+			"If that is OOMKilled, raise spec.database.size of Application $namespace/$app.",
 	}, {
 		name: "NoDatabaseMetrics", severity: warning, lasting: "5m",
 		expr:        databaseAge + " > 3600 unless " + wasScraped,
-		summary:     "nobody notices when database $db fails: Prometheus has no metrics of it",
+		summary:     "Prometheus has no metrics for database $db, so an outage would raise no alert",
 		description: "Check that Prometheus selects PodMonitor $namespace/$db, and see " + describeCluster + ".",
 	}, {
 		name: "DatabaseVolumeFull", severity: urgent(app), lasting: "1m",
 		expr:        freeShare + " < 0.05",
-		summary:     "less than 5 % of a volume of database $db is free",
+		summary:     "a volume of database $db has less than 5% free space",
 		description: growVolume,
 	}, {
 		name: "DatabaseVolumeNearlyFull", severity: warning, lasting: "5m",
 		expr:        freeShare + " < 0.15",
-		summary:     "less than 15 % of a volume of database $db is free",
+		summary:     "a volume of database $db has less than 15% free space",
 		description: growVolume,
 	}, {
 		name: "DatabaseConnectionsNearlyUsed", severity: warning, lasting: "5m",
 		expr: `max(sum by (pod) (cnpg_backends_total{$instances})` +
 			` / on (pod) cnpg_pg_settings_setting{$instances,name="max_connections"}) > 0.8`,
-		summary:     "more than 80 % of the connections of database $db are in use",
-		description: "PostgreSQL refuses new ones when all are. Each pod of $app holds a pool, and a rollout starts more pods: make the pool smaller, or lower spec.scaling.maxReplicas of Application $namespace/$app.",
+		summary: "database $db uses more than 80% of its connections",
+		description: "At the limit, PostgreSQL refuses new connections. Each pod of $app has its own pool, and a rollout adds pods. " +
+			"Make the pools smaller, lower spec.scaling.maxReplicas, " +
+			"or raise spec.database.maxConnections of Application $namespace/$app, which restarts the database.",
 	}}
 }
 
@@ -88,9 +111,9 @@ func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 	}, {
 		name: "DatabaseBackupTooOld", severity: warning, lasting: "5m",
 		expr:    fmt.Sprintf("%s > %d * 3600 unless %s <= %[2]d * 3600", databaseAge, hours, backupAge),
-		summary: fmt.Sprintf("database $db has no backup of the last %d hours", hours),
-		description: "Look at the last ones: kubectl -n $namespace get backups.postgresql.cnpg.io, and describe the one that failed. " +
-			"Then take one with kubectl terdut backup -n $namespace $app.",
+		summary: fmt.Sprintf("database $db has not been backed up for %d hours", hours),
+		description: "List the backups with kubectl -n $namespace get backups.postgresql.cnpg.io, and describe any that failed. " +
+			"Then take a backup with kubectl terdut backup -n $namespace $app.",
 	}}
 }
 

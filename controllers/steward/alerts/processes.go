@@ -1,13 +1,15 @@
 package alerts
 
 import (
+	"slices"
+
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
 // processAlerts returns the alerts on migration, workers and jobs.
 func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	for _, worker := range parts.Workers {
-		rules = append(rules, workerAlerts(app, worker)...)
+		rules = append(rules, workerAlerts(app, parts, worker)...)
 	}
 	if app.Spec.Suspended {
 		return rules
@@ -18,7 +20,7 @@ func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	for _, job := range parts.JobsNotStarted {
 		rules = append(rules, rule{
 			name: "JobNotStarted", severity: warning, lasting: "5m", expr: "vector(1)", labels: map[string]string{"cronjob": job},
-			summary:     "job " + job + " of $app is due, and cannot start",
+			summary:     "job " + job + " of $app is due but cannot start",
 			description: describeApplication + " says why.",
 		})
 	}
@@ -35,7 +37,7 @@ func migrationFailed(seen bool) rule {
 		name: "MigrationFailed", severity: warning,
 		expr:        `max(kube_job_failed{namespace="$namespace",job_name="$app-migration",condition="true"}) == 1`,
 		summary:     "the migration of $app has failed, and the new version is not rolled out",
-		description: describeApplication + " says why, and how to go on.",
+		description: describeApplication + " says why, and what to do next.",
 	}
 	if seen {
 		failed.expr = "vector(1)"
@@ -45,18 +47,18 @@ func migrationFailed(seen bool) rule {
 
 // rolloutAlerts returns the alerts on a revision that is wanted and does not run. If no pod serves, NoReadyPod is the urgent one.
 func rolloutAlerts(parts Parts) (rules []rule) {
-	const describe = "kubectl -n $namespace describe application.platform.steward.sh $app says why, and how to go on."
+	const describe = "kubectl -n $namespace describe application.platform.steward.sh $app says why, and what to do next."
 	if parts.RolloutFailed {
 		rules = append(rules, rule{
 			name: "RolloutFailed", severity: warning, expr: "vector(1)",
-			summary:     "the new pods of $app do not get ready",
+			summary:     "the new pods of $app are not becoming ready",
 			description: describe,
 		})
 	}
 	if parts.RolledBack {
 		rules = append(rules, rule{
 			name: "RolledBack", severity: warning, expr: "vector(1)",
-			summary:     "$app runs an earlier revision in place of that of its spec",
+			summary:     "$app is rolled back: it runs an earlier revision than its spec",
 			description: describe,
 		})
 	}
@@ -71,14 +73,26 @@ func mostlyDown(app *v1alpha1.Application, deployment string) rule {
 	return down
 }
 
-func workerAlerts(app *v1alpha1.Application, worker string) []rule {
+// unlessDraining returns the end of an expression that holds NoReadyPod back while an old pod finishes its work, or "" if
+// the Deployment may not drain. The deletion timestamp of a pod is the end of its grace period. A pod on a lost node does no work.
+func unlessDraining(parts Parts, deployment string) string {
+	if !slices.Contains(parts.MayDrain, deployment) {
+		return ""
+	}
+	pods := `kube_pod_info{namespace="$namespace",created_by_kind="ReplicaSet",created_by_name=~"` + deployment + `-[a-z0-9]+"}`
+	return ` unless on () (kube_pod_deletion_timestamp{namespace="$namespace"} > time()` +
+		" and on (pod) (" + pods + " unless on (node) " + nodeIsLost + "))"
+}
+
+func workerAlerts(app *v1alpha1.Application, parts Parts, worker string) []rule {
 	name, labels := "$app-"+worker, map[string]string{"worker": worker}
 	down := mostlyDown(app, name)
+	down.expr += unlessDraining(parts, app.Name+"-"+worker)
 	down.labels = labels
 	return []rule{down, podsDegraded(name, labels), {
 		name: "CrashLooping", severity: warning, labels: labels,
 		expr:    `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="` + name + `"}[30m])) >= 3`,
-		summary: "a pod of " + name + " ends again and again",
+		summary: "a pod of " + name + " keeps restarting",
 		description: "It was restarted three times within half an hour. " +
 			"See kubectl terdut logs -n $namespace $app --process " + worker + " --previous.",
 	}}

@@ -50,7 +50,7 @@ func (s *cluster) findings() []Finding {
 		out = append(out, s.unreported(r)...)
 	}
 	for _, check := range []func() []Finding{
-		s.unavailable, s.outdated, s.unattended, s.conflicts, s.stopped, s.storage, s.databases, s.delivery, s.unselected,
+		s.unavailable, s.outdated, s.unattended, s.conflicts, s.stopped, s.storage, s.databases, s.unmanaged, s.delivery, s.unselected,
 	} {
 		out = append(out, check()...)
 	}
@@ -86,10 +86,11 @@ func (s *cluster) gaps(version string) []string {
 		if r.IsOutdated() || r.IsNew() {
 			out = append(out, "not checked, because the operator has not handled its last change: "+r.Key())
 		}
-		if r.Is(resource.Server) && isExternal(r) {
-			out = append(out, "not checked, because it is external: whether "+r.Key()+" has an ntfy server")
+		if r.Is(resource.Server) {
+			out = append(out, serverGaps(r)...)
 		}
 	}
+	out = append(out, s.deliveryGaps()...)
 	if slices.ContainsFunc(s.resources, isRoutedBySite) {
 		out = append(out, "not checked, because only a test alert shows it: where Alertmanager sends critical alerts")
 	}
