@@ -21,42 +21,6 @@ type step struct {
 	pause time.Duration
 }
 
-func (s step) String() string {
-	return fmt.Sprintf("%s @%s", strings.TrimSpace(s.verb+" "+strings.Join(s.args, "; ")), s.pause)
-}
-
-func (h history) String() string {
-	var lines []string
-	for _, s := range h {
-		lines = append(lines, s.String())
-	}
-	return strings.Join(lines, "\n")
-}
-
-// parse reads a printed history. Lines that begin with # are comments.
-func parse(text string) (h history, err error) {
-	for line := range strings.Lines(text) {
-		line = strings.TrimSpace(line)
-		if strings.HasPrefix(line, "#") {
-			continue
-		}
-		at := strings.LastIndex(line, " @")
-		verb, args, _ := strings.Cut(line[:max(at, 0)], " ")
-		if actions[verb] == nil {
-			return nil, fmt.Errorf("%q is no step: write a verb, its arguments and a pause, as in delete Job shop-migration @5s", line)
-		}
-		s := step{verb: verb}
-		if args != "" {
-			s.args = strings.Split(args, "; ")
-		}
-		if s.pause, err = time.ParseDuration(line[at+len(" @"):]); err != nil {
-			return nil, err
-		}
-		h = append(h, s)
-	}
-	return h, nil
-}
-
 // blocks are what a new Application may have, and what an edit adds.
 var blocks = []string{
 	"database: {}", "database: {version: '17'}", "cache: {}", "queue: {}", "migration: {args: [migrate]}",

@@ -1,4 +1,4 @@
-package histories
+package search
 
 import (
 	"fmt"
@@ -8,21 +8,25 @@ import (
 	"testing"
 )
 
-// knownFile has the failures that are not mended. Its first paragraph describes the format.
-const knownFile = "testdata/known.txt"
+const (
+	// knownFile has the failures that are not mended. Its first paragraph describes the format.
+	knownFile = "testdata/known.txt"
+	// foundFile has the failures that are mended.
+	foundFile = "testdata/found.txt"
+)
 
 // knownFailure is a shrunk history that still breaks rules.
 type knownFailure struct {
 	reason string
 	// rules are sorted.
 	rules   []string
-	history history
+	history History
 }
 
-func readKnown(t *testing.T) (all []knownFailure) {
+func (s *Suite) readKnown(t *testing.T) (all []knownFailure) {
 	t.Helper()
 	for _, text := range readParagraphs(t, knownFile)[1:] {
-		h, err := parse(text)
+		h, err := s.Parse(text)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -44,7 +48,7 @@ func readKnown(t *testing.T) (all []knownFailure) {
 }
 
 // isKnown reports whether a history that breaks a rule shrinks to a known failure. The rule alone would excuse other faults.
-func isKnown(t *testing.T, known []knownFailure, h history, rule string) bool {
+func (s *Suite) isKnown(t *testing.T, known []knownFailure, h History, rule string) bool {
 	t.Helper()
 	var candidates []string
 	for _, failure := range known {
@@ -52,14 +56,15 @@ func isKnown(t *testing.T, known []knownFailure, h history, rule string) bool {
 			candidates = append(candidates, failure.history.String())
 		}
 	}
-	return len(candidates) > 0 && slices.Contains(candidates, shrinkFor(t, h, rule).String())
+	return len(candidates) > 0 && slices.Contains(candidates, s.shrinkFor(t, h, rule).String())
 }
 
-// TestKnownFailures checks that each known failure still breaks its rules, and no others.
-func TestKnownFailures(t *testing.T) {
-	for i, failure := range readKnown(t) {
+// CheckKnown checks that each known failure still breaks its rules, and no others.
+func (s *Suite) CheckKnown(t *testing.T) {
+	t.Helper()
+	for i, failure := range s.readKnown(t) {
 		t.Run(fmt.Sprint(i+1), func(t *testing.T) {
-			broken := play(t, failure.history).oracle.broken
+			broken := s.Play(t, failure.history).Broken
 			switch {
 			case len(broken) == 0:
 				t.Errorf("this history passes now: move it from %s to found.txt\n%s", knownFile, failure.history)
