@@ -60,6 +60,8 @@ type kind struct {
 	namespaced bool
 	// defaults are those of a custom resource of ours.
 	defaults *defaults
+	// validator returns the checks of its spec. It is nil for other kinds.
+	validator func() *validator
 	// object and status are the field managers of the two resources.
 	object, status *managedfields.FieldManager
 }
@@ -95,6 +97,7 @@ var known = sync.OnceValue(func() *catalogue {
 		c.add(&kind{
 			GroupVersionKind: schema.GroupVersionKind{Group: d.Spec.Group, Version: version.Name, Kind: d.Spec.Names.Kind},
 			namespaced:       d.Spec.Scope == apiextensionsv1.NamespaceScoped, defaults: defaultsOf(version.Schema.OpenAPIV3Schema),
+			validator: sync.OnceValue(func() *validator { return newValidator(version.Schema.OpenAPIV3Schema.Properties["spec"]) }),
 		}, deduced)
 	}
 	return c
