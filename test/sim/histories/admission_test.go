@@ -2,22 +2,12 @@ package histories
 
 import (
 	"maps"
-	"sync"
 
-	"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning"
-	"k8s.io/apiextensions-apiserver/pkg/apiserver/validation"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
 	errs "k8s.io/apimachinery/pkg/util/validation/field"
-	celconfig "k8s.io/apiserver/pkg/apis/cel"
 
-	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
@@ -30,7 +20,7 @@ func admit(before, after *unstructured.Unstructured) error {
 	var wrong errs.ErrorList
 	switch kind := after.GetKind(); {
 	case kind == "Application":
-		wrong = applicationRules()(before, after)
+		wrong = world.ValidateSpec(before, after)
 	case kind == "Cluster" && field[string](after, "spec", "imageName") == "":
 		spec := maps.Clone(field[map[string]any](after, "spec"))
 		spec["imageName"] = cnpg.DefaultImage
@@ -79,35 +69,3 @@ func bytesOf(size string) int64 {
 	quantity, _ := resource.ParseQuantity(size)
 	return quantity.Value()
 }
-
-// applicationRules returns a check of a spec against the schema and the CEL rules of its definition.
-var applicationRules = sync.OnceValue(func() func(before, after *unstructured.Unstructured) errs.ErrorList {
-	all, err := crd.All()
-	must(err)
-	props := &apiextensions.JSONSchemaProps{}
-	for _, o := range all {
-		if field[string](o, "spec", "names", "kind") == "Application" {
-			definition := &apiextensionsv1.CustomResourceDefinition{}
-			must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, definition))
-			spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
-			must(apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(&spec, props, nil))
-		}
-	}
-	schema, err := structural.NewStructural(props)
-	must(err)
-	validator, _, err := validation.NewSchemaValidator(props)
-	must(err)
-	rules := cel.NewValidator(schema, false, celconfig.PerCallLimit)
-	return func(before, after *unstructured.Unstructured) errs.ErrorList {
-		path := errs.NewPath("spec")
-		spec := runtime.DeepCopyJSONValue(after.Object["spec"])
-		wrong := validation.ValidateCustomResource(path, spec, validator)
-		for _, unknown := range pruning.PruneWithOptions(spec, schema, false, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}) {
-			wrong = append(wrong, errs.Forbidden(path.Child(unknown), "unknown field"))
-		}
-		if len(wrong) == 0 {
-			wrong, _ = rules.Validate(ctx, path, schema, spec, field[any](before, "spec"), celconfig.RuntimeCELCostBudget)
-		}
-		return wrong
-	}
-})
