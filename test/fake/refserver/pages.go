@@ -62,7 +62,7 @@ func (s *Server) notify(topic, message string) error {
 	if s.options.NtfyURL == "" || topic == "" {
 		return errors.New("there is no ntfy server, or the user has no topic")
 	}
-	ntfy := http.Client{Timeout: 5 * time.Second}
+	ntfy := http.Client{Timeout: 5 * time.Second, Transport: s.options.NtfyTransport}
 	resp, err := ntfy.Post(s.options.NtfyURL+"/"+topic, "text/plain", strings.NewReader(message))
 	if err != nil {
 		return err

@@ -26,6 +26,8 @@ type Options struct {
 	Database string
 	// NtfyURL is the server for pages.
 	NtfyURL string
+	// NtfyTransport replaces the network towards that server. It may be nil.
+	NtfyTransport http.RoundTripper
 	// FallbackTopic is paged in place of a person without a topic, unless the team's policy has its own.
 	FallbackTopic string
 	// StaleAfter is the time after which an alert that was not repeated expires; 0 is six hours.

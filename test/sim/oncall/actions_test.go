@@ -1,0 +1,173 @@
+package oncall
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// actions are what the steps do, by their verbs. A step about something that does not exist does nothing, so that any step can
+// be dropped.
+var actions = map[string]func(r *run, args []string){
+	// In the cluster. The first argument is an object such as rule/ops, and the others are fields of its spec.
+	"create": (*run).create,
+	"edit":   (*run).edit,
+	"delete": (*run).delete,
+	"rotate": (*run).rotate,
+
+	// On the server, by its administrator.
+	"users":   (*run).addUsers,
+	"make":    (*run).makeByHand,
+	"remove":  (*run).removeByHand,
+	"copy":    (*run).copyKey,
+	"revoke":  (*run).revokeOperatorKeys,
+	"lend":    (*run).lendKey,
+	"backup":  (*run).scheduleBackup,
+	"restore": (*run).restoreBackup,
+	"empty":   func(r *run, _ []string) { r.restore([]byte("{}")) },
+
+	// Faults, and time.
+	"down":    func(r *run, args []string) { r.faults.outage = args[0] },
+	"up":      func(r *run, _ []string) { r.faults.outage = "" },
+	"crash":   func(r *run, args []string) { r.faults.crashIn = countdown(atoi(args[0])) },
+	"lose":    func(r *run, args []string) { r.faults.loseIn = countdown(atoi(args[0])) },
+	"shuffle": func(r *run, args []string) { r.faults.order = rand.New(rand.NewPCG(uint64(atoi(args[0])), 0)) },
+	"wait":    func(*run, []string) {},
+}
+
+var kinds = map[string]string{
+	"server": serverKind, "team": teamKind, "rule": ruleKind, "switch": switchKind, "source": sourceKind, "secret": "Secret",
+}
+
+// firstUser is the user that the operator creates on a new server. No rule names it.
+const firstUser = "root"
+
+// specs are those of new resources. NAME is the name of the resource, TEAM its team, and PERSON the user whom it pages.
+var specs = map[string]string{
+	serverKind: `{database: {dsn: "postgres://terdut@db:5432/terdut"}, notify: {ntfyURL: "http://ntfy.invalid"},
+		bootstrap: {firstUser: {username: ` + firstUser + `, email: root@example.com}}, allowedTeams: {namespaces: {from: All}}}`,
+	teamKind:   `{serverRef: {namespace: ` + home + `, name: terdut}, displayName: NAME}`,
+	ruleKind:   `{teamRef: {name: TEAM}, levels: [{timeout: 5m, targets: [{kind: user, username: PERSON}]}]}`,
+	switchKind: `{teamRef: {name: TEAM}, name: NAME, matcher: "alertname=Watchdog,of=NAME", timeout: 5m, severity: critical}`,
+	sourceKind: `{teamRef: {name: TEAM}, name: NAME, kind: alertmanager}`,
+}
+
+// idOf returns the ID of an object such as rule/ops.
+func idOf(object string) world.ID {
+	kind, name, _ := strings.Cut(object, "/")
+	id := world.ID{Kind: kinds[kind], NamespacedName: client.ObjectKey{Namespace: tenant, Name: name}}
+	if id.Kind == serverKind {
+		id.Namespace = home
+	}
+	return id
+}
+
+// create creates a resource. Those named dev belong to the team dev, and the others to ops. The rule ops pages alice, the rule
+// dev bob, and any other carol.
+func (r *run) create(args []string) {
+	id := idOf(args[0])
+	if r.world.Object(id) != nil {
+		return
+	}
+	team, person := "ops", "carol"
+	switch id.Name {
+	case "ops":
+		person = "alice"
+	case "dev":
+		team, person = "dev", "bob"
+	}
+	o := &unstructured.Unstructured{}
+	o.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(id.Kind))
+	o.SetNamespace(id.Namespace)
+	o.SetName(id.Name)
+	spec := strings.NewReplacer("NAME", id.Name, "TEAM", team, "PERSON", person, "\t", " ").Replace(specs[id.Kind])
+	for _, fields := range []string{spec, "{" + strings.Join(args[1:], ", ") + "}"} {
+		var parsed map[string]any
+		must(yaml.Unmarshal([]byte(fields), &parsed))
+		for name, value := range parsed {
+			must(unstructured.SetNestedField(o.Object, value, "spec", name))
+		}
+	}
+	must(r.user.Create(ctx, o))
+}
+
+func (r *run) edit(args []string) { r.patch(args[0], "spec: {"+strings.Join(args[1:], ", ")+"}") }
+
+// rotate asks for a new key of a source or of the operator.
+func (r *run) rotate(args []string) {
+	r.patch(args[0], fmt.Sprintf("metadata: {annotations: {%s: '%d'}}", v1alpha1.AnnotationRotate, r.changes))
+}
+
+// patch is kubectl patch --type=merge, with a patch in YAML. The API server must admit it.
+func (r *run) patch(object, merge string) {
+	o := r.world.Object(idOf(object))
+	if o == nil {
+		return
+	}
+	data, err := yaml.YAMLToJSON([]byte(merge))
+	must(err)
+	must(r.user.Patch(ctx, o.DeepCopy(), client.RawPatch(types.MergePatchType, data)))
+}
+
+func (r *run) delete(args []string) {
+	if o := r.world.Object(idOf(args[0])); o != nil {
+		must(r.user.Delete(ctx, o.DeepCopy()))
+	}
+}
+
+// writeSecret creates or replaces a Secret of people.
+func (r *run) writeSecret(namespace, name string, data map[string]string) {
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, StringData: data}
+	must(client.IgnoreNotFound(r.user.Delete(ctx, secret)))
+	must(r.user.Create(ctx, secret))
+}
+
+// scheduleBackup backs the server up at once, or after a number of the operator's writes to it.
+func (r *run) scheduleBackup(args []string) {
+	if len(args) == 0 {
+		r.backup()
+		return
+	}
+	r.faults.backupIn = countdown(atoi(args[0]))
+}
+
+func (r *run) backup() {
+	r.log("backup %d", len(r.backups)+1)
+	backup, err := r.server.Backup()
+	must(err)
+	r.backups = append(r.backups, backup)
+}
+
+// restoreBackup restores the newest backup, or skips a number of backups.
+func (r *run) restoreBackup(args []string) {
+	newest := len(r.backups) - 1
+	if len(args) > 0 {
+		newest = max(newest-atoi(args[0]), 0)
+	}
+	r.restore(r.backups[newest])
+}
+
+// restore replaces the database. That takes a few seconds, in which the operator happens to send no request.
+func (r *run) restore(backup []byte) {
+	sleep(5 * time.Second)
+	must(r.server.Restore(backup))
+	r.seen.bootstrapped = false
+}
+
+func atoi(text string) int {
+	n, err := strconv.Atoi(text)
+	must(err)
+	return n
+}

@@ -1,0 +1,155 @@
+package oncall
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// This file has what the server's administrator does without the operator.
+
+// people are the users of the server. Each has the ntfy topic of their name.
+var people = []string{"alice", "bob", "carol"}
+
+// copiedKey is the Secret into which people copy the key of an integration.
+const copiedKey = "copied"
+
+// addUsers creates the missing users, each with an API key. The named ones come first, so that they get other IDs than before.
+func (r *run) addUsers(first []string) {
+	for _, name := range slices.Concat(first, people) {
+		if r.userID(name) != 0 {
+			continue
+		}
+		user, _, err := r.server.AddUser(name)
+		must(err)
+		must(r.server.Admin().SetUserNotify(ctx, user.ID, name))
+	}
+}
+
+// userID returns the ID of a user, or 0.
+func (r *run) userID(name string) int64 {
+	for _, user := range r.server.Users() {
+		if user.Username == name {
+			return user.ID
+		}
+	}
+	return 0
+}
+
+// teamID returns the ID of a team on the server, or 0.
+func (r *run) teamID(name string) int64 {
+	for _, team := range r.server.Teams() {
+		if team.Name == name {
+			return team.ID
+		}
+	}
+	return 0
+}
+
+// makeByHand creates a team with a policy, a switch and an integration, as in "make team; legacy". It creates one object in an
+// existing team for "make switch; ops; legacy" and "make integration; ops; legacy".
+func (r *run) makeByHand(args []string) {
+	admin, team := r.server.Admin(), r.teamID(args[1])
+	var err error
+	switch what := args[0]; {
+	case what == "team" && team == 0:
+		r.makeTeam(args[1])
+	case what == "switch" && team != 0:
+		request := terdutapi.DeadmanSwitchRequest{Name: args[2], Matcher: "alertname=ByHand", Timeout: "1h", Severity: "warning"}
+		_, err = admin.CreateDeadmanSwitch(ctx, team, request)
+	case what == "integration" && team != 0:
+		var made *terdutapi.CreatedIntegration
+		made, err = admin.CreateIntegration(ctx, team, integrationNamed(args[2]))
+		if err == nil {
+			r.ledger.shown = append(r.ledger.shown, *made)
+		}
+	}
+	if !errors.Is(err, terdutapi.ErrConflict) {
+		must(err)
+	}
+}
+
+func integrationNamed(name string) terdutapi.CreateIntegrationRequest {
+	return terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: name}
+}
+
+func (r *run) makeTeam(name string) {
+	team, err := r.server.Admin().CreateTeam(ctx, name)
+	must(err)
+	level := terdutapi.EscalationLevel{Timeout: "1h", Targets: []terdutapi.EscalationTarget{{Kind: terdutapi.TargetKind(v1alpha1.TargetOnCall)}}}
+	policy := terdutapi.EscalationPolicy{FallbackTopic: "by-hand", Levels: []terdutapi.EscalationLevel{level}}
+	_, err = r.server.Admin().PutEscalation(ctx, team.ID, policy)
+	must(err)
+	r.makeByHand([]string{"switch", name, "legacy"})
+	r.makeByHand([]string{"integration", name, "legacy"})
+}
+
+// removeByHand deletes a team, or its policy, switches or integrations, as in "remove switches; ops".
+func (r *run) removeByHand(args []string) {
+	admin, team := r.server.Admin(), r.teamID(args[1])
+	if team == 0 {
+		return
+	}
+	switch args[0] {
+	case "team":
+		must(admin.DeleteTeam(ctx, team))
+	case "policy":
+		_, err := admin.PutEscalation(ctx, team, terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{}})
+		must(err)
+	case "switches":
+		for _, s := range r.server.Switches(team) {
+			must(admin.DeleteDeadmanSwitch(ctx, team, s.ID))
+		}
+	case "integrations":
+		for _, i := range r.server.Integrations(team) {
+			must(admin.DeleteIntegration(ctx, team, i.ID))
+		}
+	}
+}
+
+// copyKey copies URL and key of the newest integration that was made by hand into a Secret, rightly or with a mistake.
+func (r *run) copyKey(args []string) {
+	shown := r.ledger.shown
+	if len(shown) == 0 {
+		return
+	}
+	made := shown[len(shown)-1]
+	address, key := "https://terdut.example.com"+made.URL, made.Key
+	switch args[0] {
+	case "with-newline":
+		address, key = address+"\n", key+"\n"
+	case "wrong-key":
+		key = strings.Repeat("0", len(key))
+		address = strings.Replace(address, made.Key, key, 1)
+	case "short-url":
+		address = address[:len(address)-1]
+	case "of-another":
+		key = shown[0].Key
+		address = strings.Replace(address, made.Key, key, 1)
+	}
+	r.writeSecret(tenant, copiedKey, map[string]string{v1alpha1.URLKey: address, v1alpha1.KeyKey: key})
+}
+
+// revokeOperatorKeys revokes all API keys of the operator.
+func (r *run) revokeOperatorKeys([]string) {
+	operator := r.userID(v1alpha1.ManagedBy)
+	for _, key := range r.server.LiveKeys() {
+		if key.UserID == operator {
+			must(r.server.Admin().DeleteAPIKey(ctx, operator, key.ID))
+		}
+	}
+}
+
+// lendKey gives the operator the API key of alice, as the condition KeyRejected advises.
+func (r *run) lendKey([]string) {
+	alice := r.userID("alice")
+	for _, key := range r.server.LiveKeys() {
+		if key.UserID == alice && r.ledger.isOfPeople(key) {
+			r.writeSecret(home, "admin", map[string]string{v1alpha1.KeyKey: key.Key})
+			r.edit([]string{"server/terdut", "bootstrap: {adminKeySecretRef: {name: admin}}"})
+		}
+	}
+}

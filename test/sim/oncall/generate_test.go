@@ -1,0 +1,257 @@
+package oncall
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/search"
+)
+
+// settled is more than any change takes that meets no fault.
+const settled = 30 * time.Second
+
+// pauses end before a change, in the middle of it, after it, after a resync, and after the grace period of a key.
+var pauses = []time.Duration{0, time.Second, 2 * time.Second, settled, settled, settled, settled, settled, afterResync, afterGrace}
+
+// matchers are the admitted spellings of a matcher.
+var matchers = []string{
+	`alertname=Watchdog`, `alertname=Heartbeat,cluster=prod`, `cluster=prod,alertname=Heartbeat`, `alertname=Heartbeat, cluster=prod`,
+	`alertname="Watchdog"`, `alertname="Heartbeat", cluster="prod"`, `alertname = Watchdog`, ` alertname = "Watchdog" `,
+	`alertname=Watchdog ,cluster=prod `, `alertname="Always firing"`, `alertname=Watchdog,cluster=""`, `alertname=Watchdog,cluster=`,
+}
+
+var durations = []string{"5m", "300s", "5m0s", "0.25h", "90s", "1m30s", "120000ms"}
+
+// generator draws the steps of one history.
+type generator struct{ *rand.Rand }
+
+// generate returns the history of a seed: a few episodes, each of which is a step or a procedure of several.
+func generate(seed uint64) search.History {
+	g := generator{rand.New(rand.NewPCG(seed, 0))}
+	var h search.History
+	if g.IntN(2) == 0 {
+		h = append(h, do("edit", "server/terdut", "allowedTeams: {adopt: [{namespace: "+tenant+"}]}"))
+	}
+	if g.IntN(2) == 0 {
+		h = append(h, do("shuffle", g.number(3)))
+	}
+	if g.IntN(4) == 0 { // while the teams are created
+		h = append(h, do(pick(g, "backup", "backup", "crash", "lose"), g.number(14)))
+	}
+	h = append(h, search.Step{Verb: "wait", Pause: settled})
+	if g.IntN(3) > 0 {
+		h = append(h, do("backup"))
+	}
+	for range 3 + g.IntN(5) {
+		if g.IntN(3) == 0 { // it happens in the episode that follows
+			h = append(h, do(pick(g, "backup", "backup", "crash", "lose"), g.number(5)))
+		}
+		for _, s := range g.episode() {
+			s.Pause = pick(g, pauses...)
+			h = append(h, s)
+		}
+	}
+	return h
+}
+
+func do(verb string, args ...string) search.Step { return search.Step{Verb: verb, Args: args} }
+
+func steps(all ...search.Step) search.History { return all }
+
+func pick[T any](g generator, among ...T) T { return among[g.IntN(len(among))] }
+
+// number returns a number from 1 to most.
+func (g generator) number(most int) string { return fmt.Sprint(1 + g.IntN(most)) }
+
+// name returns the name of a resource, or of its object on the server.
+func (g generator) name() string { return pick(g, "ops", "ops", "dev", "dev", "extra") }
+
+// twoTeams returns the two teams in any order.
+func (g generator) twoTeams() (one, other string) {
+	if g.IntN(2) == 0 {
+		return "ops", "dev"
+	}
+	return "dev", "ops"
+}
+
+func (g generator) memberKind() string { return pick(g, "rule", "switch", "source") }
+
+func teamRef(name string) string { return "teamRef: {name: " + name + "}" }
+
+func (g generator) episode() search.History {
+	return pick(g,
+		g.edit, g.edit, g.edit, g.move, g.move, g.rename, g.rename, g.rotate, g.rotate, g.recreate, g.add, g.merge, g.handOver,
+		g.adopt, g.byHand, g.outage, g.restore, g.restore, g.undo, g.undo, g.undo, g.empty, g.rejectKey,
+	)()
+}
+
+func (g generator) edit() search.History {
+	name := g.name()
+	return steps(pick(g,
+		do("edit", "rule/"+name, g.levels()),
+		do("edit", "rule/"+name, g.levels(), "repeatCount: "+g.number(3)),
+		do("edit", "switch/"+name, "matcher: '"+pick(g, matchers...)+"'"),
+		do("edit", "switch/"+name, "matcher: '"+pick(g, matchers...)+"'", "timeout: "+pick(g, durations...)),
+		do("edit", "switch/"+name, "timeout: "+pick(g, durations...), "severity: "+pick(g, "critical", "Critical", "warning")),
+		do("edit", "source/"+name, "webhookSecretName: "+pick(g, "null", "''", name+"-webhook", name+"-terdut-webhook")),
+		do("edit", "source/"+name, "rotationGrace: "+pick(g, "0s", "10m", "null")),
+		do("edit", "team/"+name, "oidc: "+pick(g, "{memberGroup: staff}", "{}", "null")),
+	))
+}
+
+// levels returns the levels of a rule. The server has no user dave.
+func (g generator) levels() string {
+	user := func(name string) string { return "{kind: user, username: " + name + "}" }
+	one := user(pick(g, "alice", "bob", "carol", "carol", "dave"))
+	targets := pick(g, one, one, "{kind: oncall}, "+one, user("bob")+", "+user("alice"))
+	levels := fmt.Sprintf("{timeout: %s, targets: [%s]}", pick(g, durations...), targets)
+	if g.IntN(4) == 0 {
+		levels += ", {timeout: 15m, targets: [" + user("carol") + "]}"
+	}
+	return "levels: [" + levels + "]"
+}
+
+// move gives a member another team, and sometimes takes that back.
+func (g generator) move() search.History {
+	from, to := g.twoTeams()
+	member := g.memberKind() + "/" + from
+	h := steps(do("edit", member, teamRef(pick(g, to, to, to, "extra"))))
+	if g.IntN(3) == 0 {
+		h = append(h, do("edit", member, teamRef(from)))
+	}
+	return h
+}
+
+// rename changes a name on the server, also to a name that is taken.
+func (g generator) rename() search.History {
+	name := pick(g, "renamed", "renamed", "legacy", g.name())
+	if g.IntN(3) == 0 {
+		return steps(do("edit", "team/"+g.name(), "displayName: "+name))
+	}
+	return steps(do("edit", pick(g, "switch/", "source/")+g.name(), "name: "+name))
+}
+
+func (g generator) rotate() search.History {
+	name := g.name()
+	return steps(pick(g,
+		do("rotate", "source/"+name), do("rotate", "source/"+name), do("rotate", "server/terdut"),
+		do("delete", "secret/"+name+"-terdut-webhook"),
+	))
+}
+
+// recreate deletes a resource, with or without its object, and mostly creates it again.
+func (g generator) recreate() (h search.History) {
+	object := pick(g, "team", g.memberKind(), g.memberKind()) + "/" + g.name()
+	if g.IntN(3) == 0 {
+		h = append(h, do("edit", object, "deletionPolicy: Orphan"))
+	}
+	h = append(h, do("delete", object))
+	if g.IntN(4) > 0 {
+		h = append(h, do("create", object))
+	}
+	return h
+}
+
+// add creates a third resource of a kind, which may want what another has.
+func (g generator) add() search.History {
+	team, _ := g.twoTeams()
+	return steps(pick(g,
+		do("create", "team/extra", "displayName: "+pick(g, "extra", team), "adoptionPolicy: "+pick(g, "Auto", "Never")),
+		do("create", "rule/extra", teamRef(team)),
+		do("create", "switch/extra", teamRef(team), "name: "+pick(g, "extra", team), "matcher: '"+pick(g, matchers...)+"'"),
+		do("create", "source/extra", teamRef(team), "name: "+pick(g, "extra", team)),
+	))
+}
+
+// merge deletes a team and gives its members to the other, in any order.
+func (g generator) merge() search.History {
+	from, to := g.twoTeams()
+	h := append(moveAll(from, to), do("delete", "team/"+from))
+	g.Shuffle(len(h), func(i, j int) { h[i], h[j] = h[j], h[i] })
+	return h
+}
+
+// handOver renames a TerdutTeam as the manual says.
+func (g generator) handOver() search.History {
+	from, _ := g.twoTeams()
+	return slices.Concat(steps(do("create", "team/extra", "displayName: "+from)), moveAll(from, "extra"), steps(do("delete", "team/"+from)))
+}
+
+func moveAll(from, to string) (h search.History) {
+	for _, kind := range []string{"rule", "switch", "source"} {
+		h = append(h, do("edit", kind+"/"+from, teamRef(to)))
+	}
+	return h
+}
+
+// adopt takes over what people have made, with a right or a wrong key.
+func (g generator) adopt() search.History {
+	team, _ := g.twoTeams()
+	h := steps(do("make", "integration", team, "legacy"))
+	if g.IntN(3) == 0 {
+		team = "extra"
+		h = steps(
+			do("make", "team", "legacy"),
+			do("create", "team/extra", "displayName: legacy"),
+			do("create", pick(g, "rule/extra", "switch/extra"), teamRef(team)),
+		)
+	}
+	h = append(h,
+		do("copy", pick(g, "right", "with-newline", "wrong-key", "short-url")),
+		do("create", "source/extra", teamRef(team), "name: legacy", "existingKeySecretRef: {name: "+copiedKey+"}"),
+	)
+	if g.IntN(3) == 0 {
+		h = append(h, pick(g, do("copy", "right"), do("delete", "source/extra"), do("edit", "source/extra", "existingKeySecretRef: null")))
+	}
+	return h
+}
+
+// byHand makes or deletes something on the server.
+func (g generator) byHand() search.History {
+	team, _ := g.twoTeams()
+	return steps(pick(g,
+		do("make", "team", pick(g, "legacy", team)),
+		do("make", pick(g, "switch", "integration"), team, pick(g, "legacy", "renamed", team)),
+		do("remove", pick(g, "team", "policy", "switches", "integrations"), team),
+	))
+}
+
+// outage has another episode happen while the server is down.
+func (g generator) outage() search.History {
+	return slices.Concat(steps(do("down", pick(g, refusing, badGateway, noPods))), g.episode(), steps(do("up")))
+}
+
+// restore restores a backup. Sometimes people are faster than the operator, and their objects get the IDs of lost ones.
+func (g generator) restore() search.History {
+	h := steps(pick(g, do("restore"), do("restore"), do("restore", g.number(2))))
+	if g.IntN(4) == 0 {
+		return slices.Concat(steps(do("down", refusing)), h, g.byHand(), steps(do("up")))
+	}
+	return h
+}
+
+// undo restores the server to the time before a change, or to the middle of it.
+func (g generator) undo() search.History {
+	backup := pick(g, do("backup"), do("backup", g.number(4)))
+	change := pick(g, g.edit, g.move, g.rename, g.rotate, g.rotate, g.recreate, g.adopt)()
+	return slices.Concat(steps(backup), change, steps(do("wait"), do("restore")))
+}
+
+// empty empties the database. Mostly the users come back, before or after the operator has bootstrapped the server.
+func (g generator) empty() search.History {
+	if g.IntN(4) == 0 {
+		return steps(do("empty"))
+	}
+	return steps(do("empty"), do("users", pick(g, people...)))
+}
+
+// rejectKey has the server reject the operator's key, and sometimes cures that.
+func (g generator) rejectKey() search.History {
+	h := pick(g, steps(do("revoke")), steps(do("rotate", "server/terdut"), do("rotate", "server/terdut"), do("restore")))
+	if g.IntN(3) > 0 {
+		h = append(h, do("lend"))
+	}
+	return h
+}

@@ -1,0 +1,241 @@
+package oncall
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// This file checks the first and the third invariant. It sends what Alertmanager would, and looks at incidents and pages.
+// A condition excuses only what it is about: a rule that is not Ready does not explain a refused alert.
+
+// judge tries each source and each switch. It then undoes that on the server, so that the operator finds nothing of it.
+func (r *run) judge() {
+	r.log("JUDGE")
+	before, err := r.server.Backup()
+	must(err)
+	r.checkFirstUser()
+	for _, source := range all[v1alpha1.TerdutAlertSource](r, sourceKind) {
+		r.checkSource(source)
+	}
+	r.checkSwitches()
+	must(r.server.Restore(before))
+}
+
+// workingTeam returns the TerdutTeam of a member, or nil if the member or the team says why nothing works.
+func (r *run) workingTeam(member resource, ref v1alpha1.LocalRef) *v1alpha1.TerdutTeam {
+	team := view[v1alpha1.TerdutTeam](r, teamKind, ref.Name)
+	switch {
+	case member.GetDeletionTimestamp() != nil, complains(member):
+		return nil
+	case team == nil:
+		r.breaks("1 says nothing of a missing team", "%T %s refers to %s", member, member.GetName(), ref.Name)
+		return nil
+	case team.DeletionTimestamp != nil, complains(team), r.blamesServer(team):
+		return nil
+	}
+	return team
+}
+
+// blamesServer reports whether a team says that it may not page because of its server, and the TerdutServer agrees.
+func (r *run) blamesServer(team *v1alpha1.TerdutTeam) bool {
+	c := conditionOf(team, v1alpha1.ConditionCannotPage)
+	if c.Reason == "" || c.Reason == v1alpha1.ReasonNobodyToPage || c.Reason == v1alpha1.ReasonUnmanagedPolicy {
+		return false
+	}
+	if r.serverIsReady() {
+		r.breaks("1 blames a server that works", "team %s says %s: %s", team.Name, c.Reason, c.Message)
+	}
+	return true
+}
+
+func (r *run) serverIsReady() bool {
+	return isReady(world.View[v1alpha1.TerdutServer](r.world, idOf("server/terdut")))
+}
+
+// checkSource posts an alert to each address that a source has published.
+func (r *run) checkSource(source *v1alpha1.TerdutAlertSource) {
+	r.checkHealed(source)
+	team := r.workingTeam(source, source.Spec.TeamRef)
+	if team == nil {
+		return
+	}
+	secret := view[corev1.Secret](r, "Secret", source.WebhookSecret())
+	if secret == nil {
+		r.breaks("1 publishes no address"+r.circumstance(), "source %s has no Secret", source.Name)
+		return
+	}
+	for _, entry := range []string{v1alpha1.URLKey, v1alpha1.InternalURLKey} {
+		r.pages = nil
+		name := source.Name + " " + entry
+		if !r.post(string(secret.Data[entry]), map[string]string{"alertname": name}) {
+			r.breaks("1 an alert is refused"+r.circumstance(), "the %s of source %s does not work", entry, source.Name)
+			return
+		}
+		if r.incident(team, name) == nil {
+			r.breaks("1 an alert reaches another team"+r.circumstance(), "source %s opens no incident of team %s", source.Name, team.Name)
+			return
+		}
+		r.checkPages(team)
+	}
+}
+
+// circumstance tells the failures of an operator that cannot work from the others, so that each sort is shrunk.
+func (r *run) circumstance() string {
+	if r.serverIsReady() {
+		return ""
+	}
+	return " while the server is not Ready"
+}
+
+// checkPages checks who was paged for an alert of a team.
+func (r *run) checkPages(team *v1alpha1.TerdutTeam) {
+	paged := slices.Sorted(slices.Values(r.pages))
+	cannotPage := conditionOf(team, v1alpha1.ConditionCannotPage)
+	rule := r.ruleOf(team)
+	switch {
+	case len(paged) > 0 && cannotPage.Status == metav1.ConditionTrue:
+		r.breaks("1 pages although it says that it cannot"+r.circumstance(), "team %s pages %v: %s", team.Name, paged, cannotPage.Message)
+	case rule != nil && !slices.Equal(paged, namedBy(rule)):
+		r.breaks("1 pages others than the rule names"+r.circumstance(),
+			"team %s pages %v, and rule %s names %v", team.Name, paged, rule.Name, namedBy(rule))
+	case rule == nil && len(paged) == 0 && cannotPage.Status != metav1.ConditionTrue && cannotPage.Status != metav1.ConditionUnknown:
+		r.breaks("1 pages nobody"+r.circumstance(), "team %s has no rule that is applied, and does not say CannotPage", team.Name)
+	}
+}
+
+// ruleOf returns the rule that has to decide for a team, or nil if there is none or it says why it does not.
+func (r *run) ruleOf(team *v1alpha1.TerdutTeam) *v1alpha1.TerdutEscalationRule {
+	for _, rule := range all[v1alpha1.TerdutEscalationRule](r, ruleKind) {
+		if rule.Spec.TeamRef.Name == team.Name && rule.DeletionTimestamp == nil && !complains(rule) {
+			return rule
+		}
+	}
+	return nil
+}
+
+// namedBy returns the users of a rule's first level, sorted. Nobody is on call, and the reference server does not escalate.
+func namedBy(rule *v1alpha1.TerdutEscalationRule) (names []string) {
+	for _, target := range rule.Spec.Levels[0].Targets {
+		if target.Kind == v1alpha1.TargetUser {
+			names = append(names, target.Username)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// checkSwitches sends one heartbeat for each switch. Its incident must open at its timeout, and not before.
+func (r *run) checkSwitches() {
+	type watch struct {
+		*v1alpha1.TerdutDeadmanSwitch
+		team    *v1alpha1.TerdutTeam
+		timeout time.Duration
+	}
+	var watches []watch
+	for _, deadman := range all[v1alpha1.TerdutDeadmanSwitch](r, switchKind) {
+		if team := r.workingTeam(deadman, deadman.Spec.TeamRef); team != nil {
+			timeout, err := time.ParseDuration(string(deadman.Spec.Timeout))
+			must(err)
+			watches = append(watches, watch{deadman, team, timeout})
+			r.sendHeartbeat(deadman, team)
+		}
+	}
+	slices.SortStableFunc(watches, func(a, b watch) int { return cmp.Compare(a.timeout, b.timeout) })
+	sent := time.Now()
+	for _, w := range watches {
+		sleep(time.Until(sent.Add(w.timeout)))
+		if r.incident(w.team, w.Spec.Name) != nil && time.Since(sent) == w.timeout {
+			r.breaks("1 a switch fires early"+r.circumstance(), "switch %s has an incident before %s", w.Name, w.timeout)
+		}
+		sleep(time.Millisecond)
+		if incident := r.incident(w.team, w.Spec.Name); incident == nil || !strings.EqualFold(incident.Severity, w.Spec.Severity) {
+			r.breaks("1 a stopped heartbeat opens no incident"+r.circumstance(),
+				"switch %s with the matcher %s has no %s incident after %s", w.Name, w.Spec.Matcher, w.Spec.Severity, w.timeout)
+		}
+	}
+}
+
+// sendHeartbeat posts the alert that a switch waits for. It uses an integration of its own, because the team may have no source.
+func (r *run) sendHeartbeat(deadman *v1alpha1.TerdutDeadmanSwitch, team *v1alpha1.TerdutTeam) {
+	if id := r.teamID(team.Spec.DisplayName); id != 0 {
+		integration, err := r.server.Admin().CreateIntegration(ctx, id, integrationNamed("heartbeat of "+deadman.Name))
+		must(err)
+		r.post("http://"+serverHost+integration.URL, labelsOf(deadman.Spec.Matcher))
+	}
+}
+
+var aPair = regexp.MustCompile(`(\w+) *= *("(?:[^"\\]|\\.)*"|[^,]*)`)
+
+// labelsOf returns the labels that a matcher asks for, as Alertmanager reads it.
+func labelsOf(matcher string) map[string]string {
+	labels := map[string]string{}
+	for _, pair := range aPair.FindAllStringSubmatch(matcher, -1) {
+		value := strings.TrimSpace(pair[2])
+		if unquoted, err := strconv.Unquote(value); err == nil {
+			value = unquoted
+		}
+		labels[pair[1]] = value
+	}
+	return labels
+}
+
+// post sends a firing alert to an address, and reports whether the server has accepted it.
+func (r *run) post(address string, labels map[string]string) bool {
+	alert := terdutapi.AlertmanagerAlert{Status: terdutapi.AlertFiring, Labels: labels, StartsAt: time.Now()}
+	body, err := json.Marshal(terdutapi.AlertmanagerWebhook{
+		Status: terdutapi.AlertFiring, GroupKey: fmt.Sprint(labels), Alerts: []terdutapi.AlertmanagerAlert{alert},
+	})
+	must(err)
+	req, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(body))
+	if err != nil || req.URL.Host != serverHost {
+		return false
+	}
+	resp, err := r.server.Transport().RoundTrip(req)
+	must(err)
+	must(resp.Body.Close())
+	return resp.StatusCode < http.StatusMultipleChoices
+}
+
+// incident returns the open incident with a title in the team that has the display name of a TerdutTeam, or nil.
+func (r *run) incident(team *v1alpha1.TerdutTeam, title string) *terdutapi.Incident {
+	incidents, err := r.server.Admin().ListIncidents(ctx, nil)
+	must(err)
+	id := r.teamID(team.Spec.DisplayName)
+	for i := range incidents {
+		if *incidents[i].TeamID == id && incidents[i].Title == title {
+			return &incidents[i]
+		}
+	}
+	return nil
+}
+
+// checkHealed checks that a source that has worked is Ready again, if its team and its server are.
+func (r *run) checkHealed(source *v1alpha1.TerdutAlertSource) {
+	team := view[v1alpha1.TerdutTeam](r, teamKind, source.Spec.TeamRef.Name)
+	if r.seen.worked[source.Name] && r.serverIsReady() && isReady(team) && !isReady(source) {
+		ready := conditionOf(source, v1alpha1.ConditionReady)
+		r.breaks("3 a source stays without a webhook: "+ready.Reason, "source %s says: %s", source.Name, ready.Message)
+	}
+}
+
+// checkFirstUser checks that somebody can sign in to a server that the operator has bootstrapped.
+func (r *run) checkFirstUser() {
+	if r.seen.bootstrapped && r.serverIsReady() && len(r.server.Users()) == 1 {
+		r.breaks("3 a new server has no first user", "the server has only the operator's user")
+	}
+}

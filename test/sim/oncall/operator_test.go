@@ -1,0 +1,181 @@
+package oncall
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"strings"
+
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+// The kinds of the module.
+const (
+	serverKind = "TerdutServer"
+	teamKind   = "TerdutTeam"
+	ruleKind   = "TerdutEscalationRule"
+	switchKind = "TerdutDeadmanSwitch"
+	sourceKind = "TerdutAlertSource"
+)
+
+// serverHost is the address of the server's Service.
+const serverHost = "terdut." + home + ".svc:8080"
+
+// The forms of an outage.
+const (
+	refusing   = "refusing"
+	badGateway = "bad-gateway"
+	noPods     = "no-pods"
+)
+
+// faults are what goes wrong between the operator and its two servers.
+type faults struct {
+	// outage is the form of the current outage, or "".
+	outage string
+	// crashIn and loseIn count the operator's writes down to a crash, and to a lost answer. backupIn counts its writes to the
+	// server down to a backup.
+	crashIn, loseIn, backupIn countdown
+	// order shuffles the reconciles of each round. With nil, they go by kind and name.
+	order *rand.Rand
+}
+
+// countdown is a number of writes, or 0 for never.
+type countdown int
+
+// tick counts a write, and reports whether it was the last.
+func (c *countdown) tick() bool {
+	last := *c == 1
+	*c = max(*c-1, 0)
+	return last
+}
+
+// endFaults ends the outage, and the faults that have not happened yet.
+func (r *run) endFaults() {
+	r.log("THE FAULTS END")
+	r.faults = faults{order: r.faults.order}
+}
+
+var (
+	errEnded   = errors.New("the process has ended")
+	errLost    = errors.New("the connection was closed")
+	errRefused = errors.New("connection refused")
+)
+
+// operator is one process of the operator.
+type operator struct {
+	*world.Manager
+	run *run
+	// reconciling is the resource of the current reconcile.
+	reconciling world.ID
+	// asleep has the resources that have asked for no requeue, with the number of changes at that time.
+	asleep  map[world.ID]int64
+	crashed bool
+}
+
+func (r *run) startOperator() {
+	o := &operator{run: r, asleep: map[world.ID]int64{}}
+	options := controllers.Options{Resync: resync, Transport: o}
+	o.Manager = r.world.Start(ctx, options, o.send, func(event string) { r.log("          event: %s", event) })
+	r.operator = o
+}
+
+// round reconciles each resource once. If the process crashes, the next one starts.
+func (o *operator) round() {
+	r := o.run
+	var due []world.ID
+	for _, kind := range []string{serverKind, teamKind, ruleKind, switchKind, sourceKind} {
+		due = append(due, r.world.IDs(kind)...)
+	}
+	if r.faults.order != nil {
+		r.faults.order.Shuffle(len(due), func(i, j int) { due[i], due[j] = due[j], due[i] })
+	}
+	for _, id := range due {
+		if o.asleep[id] != r.changes {
+			o.reconcile(id)
+		}
+		if o.crashed {
+			r.log("operator: crashes")
+			r.startOperator()
+			return
+		}
+	}
+}
+
+func (o *operator) reconcile(id world.ID) {
+	o.reconciling = id
+	o.run.ledger.readOrders(id)
+	before := o.run.changes
+	result, err := o.Controllers[strings.ToLower(id.Kind)].Reconcile(ctx, reconcile.Request{NamespacedName: id.NamespacedName})
+	if err != nil {
+		o.run.log("%s: %v", id, err)
+	} else if result.IsZero() {
+		o.asleep[id] = before
+	}
+}
+
+// send carries out a request to the API server.
+func (o *operator) send(_ context.Context, request string, do func() error) error {
+	switch {
+	case o.crashed:
+		return errEnded
+	case world.IsRead(request):
+		return do()
+	}
+	o.run.log("operator: %s", request)
+	return o.wrote(do())
+}
+
+// wrote counts a write, and returns the error that the operator sees.
+func (o *operator) wrote(err error) error {
+	o.crashed = o.run.faults.crashIn.tick()
+	if o.run.faults.loseIn.tick() || o.crashed {
+		return errLost
+	}
+	return err
+}
+
+var aKey = regexp.MustCompile(`[0-9a-f]{63,}`)
+
+// RoundTrip carries out a request to the terdut-server.
+func (o *operator) RoundTrip(req *http.Request) (*http.Response, error) {
+	r := o.run
+	switch {
+	case o.crashed:
+		return nil, errEnded
+	case req.URL.Host != serverHost:
+		r.breaks("2 calls another host", "%s sends a request to %s", o.reconciling, req.URL.Host)
+		return nil, errRefused
+	case r.faults.outage == badGateway:
+		answer := httptest.NewRecorder()
+		refserver.BadGateway(answer, req, nil)
+		return answer.Result(), nil
+	case r.faults.outage != "":
+		return nil, errRefused
+	case req.Method == http.MethodGet:
+		return r.server.Transport().RoundTrip(req)
+	}
+	before := r.inventory()
+	resp, err := r.server.Transport().RoundTrip(req)
+	must(err)
+	r.log("%s: %s %s: %d", o.reconciling, req.Method, aKey.ReplaceAllString(req.URL.Path, "KEY"), resp.StatusCode)
+	if r.ledger.checkWrite(o.reconciling, req, before) {
+		r.changes++
+		if r.faults.backupIn.tick() {
+			r.backup()
+		}
+	}
+	if req.URL.Path == "/api/bootstrap" && resp.StatusCode < http.StatusMultipleChoices {
+		r.seen.bootstrapped = true
+	}
+	if err = o.wrote(nil); err != nil {
+		return nil, errors.Join(err, resp.Body.Close())
+	}
+	return resp, nil
+}

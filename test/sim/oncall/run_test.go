@@ -1,0 +1,204 @@
+package oncall
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/go-logr/logr"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	logf "sigs.k8s.io/controller-runtime/pkg/log"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/search"
+	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
+)
+
+const (
+	// home is the namespace of the server, and tenant the namespace of the teams.
+	home   = "oncall"
+	tenant = "shop"
+
+	resync = 10 * time.Minute
+	// afterResync is a resync with its jitter, and the time for what that begins.
+	afterResync = resync + 3*time.Minute
+	// afterGrace is longer than a replaced key works.
+	afterGrace = 90 * time.Minute
+	// busyRounds in a row that each change something are a loop.
+	busyRounds = 60
+)
+
+var ctx = logf.IntoContext(context.Background(), logr.Discard())
+
+// run is one play of a history. It uses the clock of a bubble of testing/synctest.
+type run struct {
+	world *world.World
+	// user is the client of people.
+	user     client.Client
+	server   *refserver.Server
+	operator *operator
+	faults   faults
+	// backups are those of the server's database, the oldest first.
+	backups [][]byte
+	// pages are the topics that ntfy was sent to.
+	pages ntfy
+
+	ledger *ledger
+	seen   *observations
+	// broken has a description for each broken rule.
+	broken map[string]string
+
+	// changes counts the steps, and the writes on both sides.
+	changes int64
+	// trace has the steps, and what the operator did.
+	trace []string
+	began time.Time
+}
+
+// newRun installs a server with three users, and creates the teams ops and dev with a rule, a switch and a source each. The
+// operator has not seen these yet.
+func newRun() *run {
+	w := world.New()
+	r := &run{world: w, user: &world.Client{World: w, Manager: "kubectl"}, broken: map[string]string{}, began: time.Now()}
+	var err error
+	r.server, err = refserver.New(refserver.Options{
+		Capabilities: &refserver.Capabilities{Me: true, CreatedAt: true}, SkipValidation: true,
+		NtfyURL: "http://ntfy.invalid", NtfyTransport: &r.pages,
+	})
+	must(err)
+	r.ledger = newLedger(r)
+	r.seen = newObservations(r)
+	w.Admit = admit
+	w.Watch = r.changed
+	r.startOperator()
+	for _, name := range []string{home, tenant} {
+		must(r.user.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}))
+	}
+	r.take(search.Step{Verb: "create", Args: []string{"server/terdut"}, Pause: 5 * time.Second})
+	r.take(do("users"))
+	r.take(do("backup"))
+	for _, team := range []string{"ops", "dev"} {
+		for _, kind := range []string{"team", "rule", "switch", "source"} {
+			r.take(do("create", kind+"/"+team))
+		}
+	}
+	return r
+}
+
+// admit validates each new spec as the API server does.
+func admit(before, after *unstructured.Unstructured) error {
+	if before != nil && world.Equal(before.Object["spec"], after.Object["spec"]) {
+		return nil
+	}
+	if wrong := world.ValidateSpec(before, after); len(wrong) > 0 {
+		return apierrors.NewInvalid(after.GroupVersionKind().GroupKind(), after.GetName(), wrong)
+	}
+	return nil
+}
+
+// changed is called for each change on the API server.
+func (r *run) changed(before, after *unstructured.Unstructured) {
+	r.changes++
+	r.seen.update(before, after)
+}
+
+// take takes a step, and lets its pause pass.
+func (r *run) take(s search.Step) {
+	r.log("STEP %s", s)
+	actions[s.Verb](r, s.Args)
+	r.changes++
+	r.pass(s.Pause)
+}
+
+// pass lets the operator and Kubernetes work for a time. Each takes one turn a second while anything changes. Turns that find
+// nothing get rarer, whatever requeue the operator has asked for: that saves most reconciles, and leaves out the jitter.
+func (r *run) pass(d time.Duration) {
+	end := time.Now().Add(d)
+	lastChange := time.Now()
+	busy := 0
+	for time.Now().Before(end) {
+		before := r.changes
+		r.runKubernetes()
+		r.operator.round()
+		if r.changes == before {
+			busy = 0
+		} else {
+			busy++
+			lastChange = time.Now()
+		}
+		if busy > busyRounds {
+			r.breaks("1 does not come to rest", "the operator has written in each of %d rounds", busy)
+			return
+		}
+		wait := max(5*time.Since(lastChange), time.Second)
+		if lastLook := time.Until(end) - time.Minute; lastLook > 0 {
+			wait = min(wait, lastLook)
+		}
+		sleep(min(wait, time.Until(end)))
+	}
+}
+
+// runKubernetes collects garbage, and runs the pods of the server.
+func (r *run) runKubernetes() {
+	r.world.Step()
+	for _, id := range r.world.IDs("Deployment") {
+		status := workload.RolledOut(world.View[appsv1.Deployment](r.world, id))
+		if r.faults.outage == noPods {
+			status.ReadyReplicas = 0
+			status.AvailableReplicas = 0
+		}
+		r.world.Report(id, &status)
+	}
+}
+
+// breaks records the first breach of a rule.
+func (r *run) breaks(rule, format string, args ...any) {
+	r.log("BROKEN %s: %s", rule, fmt.Sprintf(format, args...))
+	if r.broken[rule] == "" {
+		r.broken[rule] = fmt.Sprintf(format, args...)
+	}
+}
+
+func (r *run) log(format string, args ...any) {
+	if *search.ReplayFlag != "" {
+		r.trace = append(r.trace, fmt.Sprintf("%8s  %s", time.Since(r.began), fmt.Sprintf(format, args...)))
+	}
+}
+
+// ntfy accepts each page, and keeps its topic.
+type ntfy []string
+
+// RoundTrip implements http.RoundTripper.
+func (n *ntfy) RoundTrip(req *http.Request) (*http.Response, error) {
+	*n = append(*n, strings.TrimPrefix(req.URL.Path, "/"))
+	return &http.Response{StatusCode: http.StatusOK, Body: http.NoBody}, nil
+}
+
+// view returns an object in the namespace of the teams, or nil. It is read only.
+func view[T any](r *run, kind, name string) *T {
+	return world.View[T](r.world, world.ID{Kind: kind, NamespacedName: client.ObjectKey{Namespace: tenant, Name: name}})
+}
+
+// all returns the objects of a kind. They are read only.
+func all[T any](r *run, kind string) (objects []*T) {
+	for _, id := range r.world.IDs(kind) {
+		objects = append(objects, world.View[T](r.world, id))
+	}
+	return objects
+}
+
+func sleep(d time.Duration) { time.Sleep(d) } //nolint:forbidigo // the clock is fake
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
