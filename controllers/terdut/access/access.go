@@ -36,6 +36,8 @@ type Target struct {
 	*terdut.Server
 	// TeamID is the team that the object belongs to. It is 0 if the object is a team.
 	TeamID int64
+	// Team is the record of that team, or nil if the object is a team or is being cleaned up.
+	Team *v1alpha1.RemoteIdentity
 }
 
 // Place returns the target as a status records it.
@@ -92,7 +94,7 @@ func (r *Resolver) resolveTeam(ctx context.Context, key types.NamespacedName) (*
 	if recorded == nil {
 		return nil, waiting(v1alpha1.ReasonWaitingForTeam, "TerdutTeam %q has no team on the server yet", key.Name)
 	}
-	at.TeamID = recorded.ID
+	at.TeamID, at.Team = recorded.ID, recorded
 	for _, fresh := range []bool{false, true} { // the shared list may be older than the record
 		teams, listErr := at.Teams(ctx, fresh)
 		if listErr != nil || record.IsListed(recorded, teams) {

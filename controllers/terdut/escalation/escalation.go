@@ -41,7 +41,7 @@ func (*Kind) Member(w *status.Writer, rule *v1alpha1.TerdutEscalationRule, at *a
 	return &member{Recorder: record.Recorder{Resource: rule, Place: at.Place(), Cache: w.Client}, w: w, rule: rule, at: at}
 }
 
-// member implements lifecycle.Member for one rule. The policy has no ID of its own, so the rule records the ID of the team.
+// member implements lifecycle.Member for one rule. The policy has no ID of its own, so the rule records the team.
 type member struct {
 	record.Recorder
 	w    *status.Writer
@@ -58,7 +58,7 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 		return nil, err
 	}
 	_, differs, err := m.compare(ctx, m.w.Forced())
-	if err == nil && (differs || record.PlaceOf(m.rule) != m.Place) {
+	if err == nil && (differs || !record.HasPolicyOf(m.rule, m.at.Team)) {
 		err = m.replace(ctx)
 	}
 	if err != nil {
@@ -70,11 +70,12 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 	}, nil
 }
 
-// checkTurn returns an error if another rule of the team comes first.
+// checkTurn returns an error if another rule of the team comes first. A rule that waits has no policy, so it drops its record.
 func (m *member) checkTurn(ctx context.Context) error {
 	rules, err := record.List(ctx, m.Cache, m.rule, record.InTeam(record.TeamOf(m.rule)))
 	for _, other := range rules {
-		if other.UID != m.rule.UID && precedes(other, m.rule) {
+		if other.UID != m.rule.UID && precedes(other, m.rule, m.at.Team) {
+			m.Store(remote.State{})
 			return status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonWaitingForRule,
 				"TerdutEscalationRule %q has the policy of team %q: delete one of the two", other.Name, m.rule.Spec.TeamRef.Name)
 		}
@@ -127,7 +128,7 @@ func (m *member) replace(ctx context.Context) error {
 		return err
 	}
 	// The record is written before the policy, because the clean-up follows the record.
-	m.Store(remote.State{Current: &remote.Record{ID: m.at.TeamID}})
+	m.Store(remote.State{Current: &remote.Record{ID: m.at.TeamID, CreatedAt: record.Time(m.at.Team.CreatedAt)}})
 	if err = m.w.Save(ctx); err != nil || !differs {
 		return err
 	}

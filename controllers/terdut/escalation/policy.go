@@ -59,15 +59,40 @@ func namesUsers(rule *v1alpha1.TerdutEscalationRule) bool {
 	return slices.ContainsFunc(rule.Spec.Levels, hasUser)
 }
 
-// precedes reports whether another rule of the team has the better right to its policy. The rule that has recorded the policy
-// comes first, and otherwise the older rule.
-func precedes(other, rule *v1alpha1.TerdutEscalationRule) bool {
-	otherHolds, ruleHolds := record.Of(other) != nil, record.Of(rule) != nil
+// claim is the right of a rule to the policy of the team that it refers to. The greater claim wins.
+type claim int
+
+const (
+	noClaim claim = iota
+	// lost means that the rule had the policy before its team was created again.
+	lost
+	// changed means that the rule has recorded the policy, and was edited since. It may have left the team and returned.
+	changed
+	// holding means that the policy comes from the rule's present spec.
+	holding
+)
+
+func claimOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity) claim {
+	isHere, isApplied := record.HasPolicyOf(rule, team), rule.Status.ObservedGeneration == rule.Generation
 	switch {
-	case !otherHolds && other.DeletionTimestamp != nil:
+	case isHere && isApplied:
+		return holding
+	case isHere:
+		return changed
+	case isApplied && record.Of(rule) != nil:
+		return lost
+	}
+	return noClaim
+}
+
+// precedes reports whether another rule has the better right to the policy of a team. Of two equal claims, the older rule's wins.
+func precedes(other, rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity) bool {
+	theirs, ours := claimOf(other, team), claimOf(rule, team)
+	switch {
+	case theirs == noClaim && other.DeletionTimestamp != nil:
 		return false
-	case otherHolds != ruleHolds:
-		return otherHolds
+	case theirs != ours:
+		return theirs > ours
 	}
 	return remote.Older(other, rule)
 }

@@ -19,7 +19,7 @@ func (m *member) Remove(ctx context.Context) error {
 	if record.Of(m.rule) == nil || m.rule.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
 		return nil
 	}
-	teams, err := m.ownTeams(ctx)
+	teams, err := m.ownTeams(ctx, *m.Load().Current)
 	if err != nil {
 		return err
 	}
@@ -32,8 +32,8 @@ func (m *member) Remove(ctx context.Context) error {
 }
 
 // RemoveFormer clears the policy of a team that the rule has left, if that team still belongs to the rule's namespace.
-func (m *member) RemoveFormer(ctx context.Context, _ remote.Record) error {
-	teams, err := m.ownTeams(ctx)
+func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
+	teams, err := m.ownTeams(ctx, former)
 	if err != nil || len(teams) == 0 {
 		return err
 	}
@@ -41,8 +41,12 @@ func (m *member) RemoveFormer(ctx context.Context, _ remote.Record) error {
 }
 
 // ownTeams returns the TerdutTeams of the rule's namespace that have recorded the team. There are two during a handover.
-func (m *member) ownTeams(ctx context.Context) ([]*v1alpha1.TerdutTeam, error) {
-	return record.List(ctx, m.Cache, &v1alpha1.TerdutTeam{}, record.At(m.Place), client.InNamespace(m.rule.Namespace))
+func (m *member) ownTeams(ctx context.Context, recorded remote.Record) ([]*v1alpha1.TerdutTeam, error) {
+	teams, err := record.List(ctx, m.Cache, &v1alpha1.TerdutTeam{}, record.At(m.Place), client.InNamespace(m.rule.Namespace))
+	hasOnlyTheID := func(team *v1alpha1.TerdutTeam) bool {
+		return !remote.SameTime(record.Time(record.Of(team).CreatedAt), recorded.CreatedAt)
+	}
+	return slices.DeleteFunc(teams, hasOnlyTheID), err
 }
 
 // clear removes the policy, unless another rule waits for one of the teams and will replace it.

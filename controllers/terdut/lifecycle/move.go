@@ -26,7 +26,8 @@ const formerRetry = time.Minute
 // still has a former object, that becomes the current one again.
 func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, member Member, to record.Place) error {
 	from := record.PlaceOf(resource)
-	if w.IsApplied() || from == to {
+	isTeamCreatedAgain := w.IsApplied() && (from == record.Place{} || from.Server == to.Server)
+	if from == to || isTeamCreatedAgain {
 		return nil
 	}
 	if record.Of(resource) != nil {
@@ -35,9 +36,10 @@ func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, 
 		if err != nil {
 			return err
 		}
-		// Without a TerdutTeam the old team is gone or was orphaned, and its ID may be another tenant's by now.
 		if len(teams) > 0 {
 			leave(resource, member, from)
+		} else { // the old team is gone or was orphaned, and its ID may be another tenant's by now
+			forget(member)
 		}
 	}
 	returnTo(resource, member, to)
@@ -62,6 +64,13 @@ func leave(resource record.Resource, member Member, from record.Place) {
 	}
 	add(before.Current, time.Time{})
 	member.Store(empty)
+}
+
+// forget drops the record of the current object, which must not stand for an object in another team.
+func forget(member Member) {
+	state := member.Load()
+	state.Current = nil
+	member.Store(state)
 }
 
 // returnTo makes the latest former object in a team the current one, if there is any.

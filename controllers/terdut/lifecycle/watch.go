@@ -138,7 +138,7 @@ func holderState(holder record.Resource) string {
 // ruleState is what a TerdutTeam reads of a rule.
 func ruleState(rule *v1alpha1.TerdutEscalationRule) string {
 	ready := record.Ready(rule)
-	return fmt.Sprint(rule.Spec.TeamRef.Name, ready.Reason, ready.ObservedGeneration, rule.Status.ObservedGeneration)
+	return fmt.Sprint(rule.Spec.TeamRef.Name, ready.Reason, ready.ObservedGeneration, rule.Status.ObservedGeneration, identity(rule))
 }
 
 // sourceState is what a TerdutTeam reads of a source.
@@ -154,9 +154,13 @@ func serverState(server *v1alpha1.TerdutServer) string {
 
 // teamState is what members and the TerdutServer read of a TerdutTeam.
 func teamState(team *v1alpha1.TerdutTeam) string {
-	createdAt := ptr.Deref(record.Of(team), v1alpha1.RemoteIdentity{}).CreatedAt
 	cannotPage := ptr.Deref(paging.Current(team), metav1.Condition{})
 	return fmt.Sprint(
-		record.Key(team), record.Time(createdAt).Unix(), record.Ready(team).Reason,
-		team.DeletionTimestamp.IsZero(), record.IsCleaningUp(team), cannotPage.Message)
+		identity(team), record.Ready(team).Reason, team.DeletionTimestamp.IsZero(), record.IsCleaningUp(team), cannotPage.Message)
+}
+
+// identity is the object that a resource has recorded, with its creation time.
+func identity(resource record.Resource) string {
+	createdAt := ptr.Deref(record.Of(resource), v1alpha1.RemoteIdentity{}).CreatedAt
+	return fmt.Sprint(record.Key(resource), "@", record.Time(createdAt).Unix())
 }

@@ -10,6 +10,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -41,6 +42,8 @@ func ntfyInExtraEnv(f *facts) {
 
 func leaving(f *facts) { f.ruleIsLeaving = true }
 
+func createdAgain(f *facts) { f.team.Status.Remote.ID++ }
+
 func unreadable(f *facts) { f.policy = nil }
 
 func reported(f *facts) {
@@ -66,6 +69,8 @@ func rule(reason string, targets ...string) fact {
 		if reason == v1alpha1.ReasonReady {
 			ready.Status = metav1.ConditionTrue
 			r.Status.ObservedGeneration = 1
+			team := record.Of(f.team)
+			r.Status.Remote = &v1alpha1.RemoteIdentity{OwnerUID: r.UID, Server: team.Server, TeamID: team.ID}
 		}
 		if reason != "" {
 			r.Status.Conditions = []metav1.Condition{ready}
@@ -115,16 +120,18 @@ func TestCondition(t *testing.T) {
 		"an unknown user":                {[]fact{rule("UserNotFound"), policy(alice, carol)}, unmanaged, "of UserNotFound"},
 		"the only user left, external":   {[]fact{external, rule("UserNotFound"), policy(carol)}, cannotPage, "of UserNotFound"},
 
-		"a user with a topic":            {[]fact{rule("Ready", "bob", "alice")}, "", ""},
-		"a user without a topic":         {[]fact{rule("Ready", "bob")}, cannotPage, "spec.fallbackTopic of TerdutEscalationRule policy"},
-		"the rule has a fallback":        {[]fact{rule("Ready", "bob"), ruleFallback}, "", ""},
-		"the server has a fallback":      {[]fact{rule("Ready", "bob"), serverFallback}, "", ""},
-		"the server may have one":        {[]fact{rule("Ready", "bob"), external}, "", ""},
-		"somebody may be on call":        {[]fact{rule("Ready", "oncall")}, "", ""},
-		"nobody on call has a topic":     {[]fact{rule("Ready", "oncall"), noTopics}, cannotPage, "no user with an ntfy topic"},
-		"a second rule waits":            {[]fact{rule("WaitingForRule", "bob"), rule("Ready", "alice")}, "", ""},
-		"the server refuses the rule":    {[]fact{rule("Invalid", "alice")}, cannotPage, "is not applied"},
-		"the rule is paused at once":     {[]fact{rule("Paused", "alice")}, cannotPage, "is not applied"},
+		"a user with a topic":              {[]fact{rule("Ready", "bob", "alice")}, "", ""},
+		"a user without a topic":           {[]fact{rule("Ready", "bob")}, cannotPage, "spec.fallbackTopic of TerdutEscalationRule policy"},
+		"the rule has a fallback":          {[]fact{rule("Ready", "bob"), ruleFallback}, "", ""},
+		"the server has a fallback":        {[]fact{rule("Ready", "bob"), serverFallback}, "", ""},
+		"the server may have one":          {[]fact{rule("Ready", "bob"), external}, "", ""},
+		"somebody may be on call":          {[]fact{rule("Ready", "oncall")}, "", ""},
+		"nobody on call has a topic":       {[]fact{rule("Ready", "oncall"), noTopics}, cannotPage, "no user with an ntfy topic"},
+		"a second rule waits":              {[]fact{rule("WaitingForRule", "bob"), rule("Ready", "alice")}, "", ""},
+		"the server refuses the rule":      {[]fact{rule("Invalid", "alice")}, cannotPage, "is not applied"},
+		"the rule is paused at once":       {[]fact{rule("Paused", "alice")}, cannotPage, "is not applied"},
+		"a rule of the team that was lost": {[]fact{rule("Ready", "alice"), createdAgain}, cannotPage, "that is not applied"},
+
 		"a policy that reaches a user":   {[]fact{policy(bob, alice)}, unmanaged, "The server has an escalation policy"},
 		"a policy that reaches nobody":   {[]fact{policy(bob, carol)}, cannotPage, "its policy on the server has no user"},
 		"a policy with only a schedule":  {[]fact{policy(0)}, cannotTell, "only a test alert"},
@@ -136,6 +143,7 @@ func TestCondition(t *testing.T) {
 				server: &v1alpha1.TerdutServer{Spec: v1alpha1.TerdutServerSpec{Notify: &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com"}}},
 				users:  []terdutapi.User{{ID: alice, Username: "alice", NtfyTopic: "a"}, {ID: bob, Username: "bob"}},
 			}
+			f.team.Status.Remote = &v1alpha1.RemoteIdentity{OwnerUID: f.team.UID, Server: "home/pager", ID: 1}
 			for _, change := range c.facts {
 				change(f)
 			}

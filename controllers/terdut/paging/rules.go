@@ -9,10 +9,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// appliedRule returns the rule whose spec the server has, or nil.
+// appliedRule returns the rule whose spec is the policy of this team on the server, or nil.
 func (f *facts) appliedRule() *v1alpha1.TerdutEscalationRule {
 	for _, rule := range f.rules {
-		if record.Ready(rule).Status == metav1.ConditionTrue && rule.Status.ObservedGeneration == rule.Generation {
+		isReady := record.Ready(rule).Status == metav1.ConditionTrue && rule.Status.ObservedGeneration == rule.Generation
+		if isReady && record.HasPolicyOf(rule, record.Of(f.team)) {
 			return rule
 		}
 	}

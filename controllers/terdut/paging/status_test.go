@@ -63,7 +63,7 @@ func TestObserveAndCopyToSource(t *testing.T) {
 	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
 	f.Expect(f.Remote.Calls("GET")).To(BeEmpty(), "a team without a policy costs no request at a resync")
 
-	applied := &facts{}
+	applied := &facts{team: team}
 	rule("Ready", v1alpha1.ManagedBy)(applied)
 	applied.rules[0].Spec.TeamRef.Name = "ops"
 	f.Create(applied.rules[0])

@@ -71,6 +71,16 @@ func IsListed(recorded *v1alpha1.RemoteIdentity, teams []terdutapi.Team) bool {
 	return team != nil && remote.SameTime(Time(recorded.CreatedAt), Created(team.CreatedAt))
 }
 
+// HasPolicyOf reports whether a rule has recorded the policy of a team, which may be nil. A policy has no identity of its own,
+// so the rule records the team's ID and creation time.
+func HasPolicyOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity) bool {
+	recorded := Of(rule)
+	if recorded == nil || team == nil {
+		return false
+	}
+	return recorded.Server == team.Server && recorded.TeamID == team.ID && remote.SameTime(Time(recorded.CreatedAt), Time(team.CreatedAt))
+}
+
 // Recorder reads and changes the record of one resource. It is the part of remote.Kind that all kinds share.
 type Recorder struct {
 	Resource Resource

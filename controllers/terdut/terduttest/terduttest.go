@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/onsi/gomega"
@@ -70,6 +71,36 @@ func New(t *testing.T) *Fixture {
 		f.Server,
 	)
 	return f
+}
+
+// Run runs a subtest with a fixture and a fake clock, which the server sees too.
+func Run(t *testing.T, name string, test func(*Fixture)) {
+	t.Helper()
+	t.Run(name, func(t *testing.T) {
+		synctest.Test(t, func(t *testing.T) { test(New(t)) })
+	})
+}
+
+// Sleep lets time pass in a test that Run has started.
+func (f *Fixture) Sleep(d time.Duration) { f.Now = <-time.After(d) }
+
+// Context returns the context of the test.
+func (f *Fixture) Context() context.Context { return f.t.Context() }
+
+// Backup returns the state of the server, for its Restore.
+func (f *Fixture) Backup() []byte {
+	f.t.Helper()
+	backup, err := f.Remote.Backup()
+	f.Must(err)
+	return backup
+}
+
+// TakeEvents returns the Events since the last call, as "Type Reason message".
+func (f *Fixture) TakeEvents() (all []string) {
+	for len(f.Events.Events) > 0 {
+		all = append(all, <-f.Events.Events)
+	}
+	return all
 }
 
 func (f *Fixture) newCluster() client.Client {
