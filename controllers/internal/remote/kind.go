@@ -18,6 +18,8 @@ type Object struct {
 	CreatedAt time.Time
 	// Differs names the fields, except the name, that are not as desired.
 	Differs []string
+	// Respelled is true if the object was created as desired, in a spelling that is not sent any more. That is no drift.
+	Respelled bool
 	// Ours is true for an object that belongs to the resource, whether it is recorded or not.
 	Ours bool
 	// KeyLost is true if the object has a key that we do not have: it must be replaced.

@@ -438,15 +438,18 @@ func (r *reconciler) update(ctx context.Context) error {
 	if r.taken() {
 		name = r.current.Name
 	}
-	created := r.current.Name == r.desired.Provisional
+	before := *r.current
 	if err := r.change(ctx, r.current, name); err != nil {
 		return err
 	}
 	r.named = name == r.desired.Name
 	switch {
-	case created:
-	case r.w.IsApplied():
+	case before.Name == r.desired.Provisional:
+	case r.w.IsApplied() && !before.Respelled:
 		r.w.Warning("DriftCorrected", "somebody changed %s %q on the server: restored %s", r.desired.Noun, r.desired.Name, strings.Join(fields, ", "))
+	case r.current.ID != before.ID:
+		r.w.Event("Updated", "updated %s of %s %q by replacing it (ID %d, before %d)",
+			strings.Join(fields, ", "), r.desired.Noun, r.desired.Name, r.current.ID, before.ID)
 	default:
 		r.w.Event("Updated", "updated %s of %s %q", strings.Join(fields, ", "), r.desired.Noun, r.desired.Name)
 	}

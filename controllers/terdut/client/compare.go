@@ -36,7 +36,7 @@ func (d diff) unless(same bool, property string) diff {
 // SwitchDiff returns the properties, except the name, in which a switch is not as requested.
 func SwitchDiff(want terdutapi.DeadmanSwitchRequest, got *terdutapi.DeadmanSwitch) []string {
 	return diff{}.
-		unless(slices.Equal(matchers(want.Matcher), matchers(got.Matcher)), "matcher").
+		unless(sameMatcher(want.Matcher, got.Matcher), "matcher").
 		unless(sameDuration(want.Timeout, got.Timeout), "timeout").
 		unless(strings.EqualFold(want.Severity, got.Severity), "severity")
 }
@@ -65,20 +65,6 @@ func targets(level terdutapi.EscalationLevel) []string {
 	}
 	slices.Sort(all)
 	return slices.Compact(all)
-}
-
-// matchers returns the sorted label=value pairs of a=b,c=d, which Prometheus writes as {a="b", c="d"}.
-func matchers(text string) []string {
-	if inner, braces := strings.CutPrefix(text, "{"); braces {
-		text = strings.TrimSuffix(inner, "}")
-	}
-	pairs := strings.Split(text, ",")
-	for i, pair := range pairs {
-		label, value, _ := strings.Cut(pair, "=")
-		pairs[i] = strings.TrimSpace(label) + "=" + strings.Trim(value, ` "`)
-	}
-	slices.Sort(pairs)
-	return pairs
 }
 
 func sameDuration(a, b string) bool {

@@ -69,8 +69,12 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 		return []metav1.Condition{resolved}, err
 	}
 	m.sw.Status.Applied = new(specOf(m.sw))
-	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the switch on the server is as the spec asks")
-	return []metav1.Condition{resolved, synced}, nil
+	message := "the switch on the server is as the spec asks"
+	if terdut.NeedsQuotes(m.sw.Spec.Matcher) {
+		message += ". A value of its matcher needs quotes, which the server may not understand: " +
+			"the switch may then never fire, so test it, or match another label"
+	}
+	return []metav1.Condition{resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, message)}, nil
 }
 
 // Remove deletes the switch, and what a replacement has left.
@@ -108,6 +112,9 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 	m.standIn = nil
 	for i := range switches {
 		o := m.object(&switches[i])
+		if len(o.Differs) == 0 && m.hasOldSpelling(&switches[i]) {
+			o.Differs, o.Respelled = []string{"matcher"}, true
+		}
 		if named >= 0 && named != i { // its replacement could not get the name, so it stays as it is
 			o.Differs = nil
 		}
@@ -130,12 +137,26 @@ func (m *member) object(s *terdutapi.DeadmanSwitch) remote.Object {
 	return o
 }
 
+// hasOldSpelling reports whether the matcher of a switch was sent in another form than it would be now, such as with needless
+// quotes. The record decides: a server may show every matcher with quotes, and the switch would be replaced for ever. Only a switch
+// that is being adopted has no record, and its replacement has one.
+func (m *member) hasOldSpelling(s *terdutapi.DeadmanSwitch) bool {
+	sent := s.Matcher
+	if recorded, applied := record.Of(m.sw), m.sw.Status.Applied; recorded != nil && recorded.ID == s.ID && applied != nil {
+		sent = applied.Matcher
+	}
+	return !terdut.SameSpelling(sent, specOf(m.sw).Matcher)
+}
+
 func request(s v1alpha1.AppliedSwitch) terdutapi.DeadmanSwitchRequest {
 	return terdutapi.DeadmanSwitchRequest{Name: s.Name, Matcher: s.Matcher, Timeout: string(s.Timeout), Severity: s.Severity}
 }
 
+// specOf returns the spec as it is sent to the server.
 func specOf(sw *v1alpha1.TerdutDeadmanSwitch) v1alpha1.AppliedSwitch {
-	return v1alpha1.AppliedSwitch{Name: sw.Spec.Name, Matcher: sw.Spec.Matcher, Timeout: sw.Spec.Timeout, Severity: sw.Spec.Severity}
+	return v1alpha1.AppliedSwitch{
+		Name: sw.Spec.Name, Matcher: terdut.BareMatcher(sw.Spec.Matcher), Timeout: sw.Spec.Timeout, Severity: sw.Spec.Severity,
+	}
 }
 
 // Create creates the switch. If the server refuses it and nothing stands in, the previous one is
@@ -145,9 +166,9 @@ func (m *member) Create(ctx context.Context, _ string) (remote.Object, error) {
 	made, err := m.at.CreateSwitch(ctx, m.at.TeamID, request(spec))
 	failure, explained := errors.AsType[*status.Error](err)
 	switch {
-	case err == nil:
+	case made != nil:
 		m.sw.Status.Applied = &spec
-	case made == nil && m.standIn != nil && explained:
+	case m.standIn != nil && explained:
 		failure.Message += fmt.Sprintf(". Meanwhile the switch %q does its work", m.standIn.Name)
 	case errors.Is(err, terdutapi.ErrInvalid) && previous != nil && *previous != spec:
 		restored, previousErr := m.at.CreateSwitch(ctx, m.at.TeamID, request(*previous))

@@ -86,3 +86,26 @@ func TestUserOfZalandoComesFromItsSecret(t *testing.T) {
 		}
 	}
 }
+
+func TestBareMatchersComeWithARestart(t *testing.T) {
+	const written = `alertname="Watchdog"`
+	for name, c := range map[string]struct {
+		change func(in *Inputs)
+		want   string
+	}{
+		"an upgrade":      {func(*Inputs) {}, written},
+		"a new image":     {func(in *Inputs) { in.Spec.Image = &v1alpha1.ServerImage{Tag: "v1"} }, "alertname=Watchdog"},
+		"another matcher": {func(in *Inputs) { in.Spec.Deadman.Matchers = `alertname="Other"` }, "alertname=Other"},
+	} {
+		in := &Inputs{Namespace: "oncall", Name: "terdut", WrittenMatchers: true}
+		in.Spec.Deadman = &v1alpha1.ServerDeadman{Matchers: written}
+		live := apply.As[appsv1.Deployment](deployment(in))
+		c.change(in)
+		for range 2 { // the choice stays once it is applied
+			in.WrittenMatchers = keepsWrittenMatchers(live, in)
+			live = apply.As[appsv1.Deployment](deployment(in))
+			NewWithT(t).Expect(live.Spec.Template.Spec.Containers[0].Env).
+				To(ContainElement(corev1.EnvVar{Name: matchersVariable, Value: c.want}), name)
+		}
+	}
+}

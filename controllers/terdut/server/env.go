@@ -33,7 +33,7 @@ var settings = []setting{
 	{variable: "TERDUT_STALE_AFTER", field: "spec.sweeper.staleAfter", text: sweeper(func(s *v1alpha1.ServerSweeper) string { return string(s.StaleAfter) })},
 	{variable: "TERDUT_ARCHIVE_AFTER", field: "spec.sweeper.archiveAfter", text: sweeper(func(s *v1alpha1.ServerSweeper) string { return string(s.ArchiveAfter) })},
 
-	{variable: "TERDUT_DEADMAN_MATCHERS", field: "spec.deadman.matchers", text: deadman(func(d *v1alpha1.ServerDeadman) string { return d.Matchers })},
+	{variable: matchersVariable, field: "spec.deadman.matchers", text: deadmanMatchers},
 	{variable: "TERDUT_DEADMAN_TIMEOUT", field: "spec.deadman.timeout", text: deadman(func(d *v1alpha1.ServerDeadman) string { return string(d.Timeout) })},
 	{variable: "TERDUT_DEADMAN_SEVERITY", field: "spec.deadman.severity", text: deadman(func(d *v1alpha1.ServerDeadman) string { return d.Severity })},
 
@@ -134,6 +134,18 @@ func deadman(get func(*v1alpha1.ServerDeadman) string) func(*Inputs) string {
 		}
 		return get(in.Spec.Deadman)
 	}
+}
+
+const matchersVariable = "TERDUT_DEADMAN_MATCHERS"
+
+func deadmanMatchers(in *Inputs) string {
+	switch {
+	case in.Spec.Deadman == nil:
+		return ""
+	case in.WrittenMatchers:
+		return in.Spec.Deadman.Matchers
+	}
+	return terdut.BareMatcher(in.Spec.Deadman.Matchers)
 }
 
 func notify(get func(*v1alpha1.ServerNotify) string) func(*Inputs) string {

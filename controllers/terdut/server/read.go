@@ -54,6 +54,7 @@ func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs
 	}
 	err = r.hashSecrets(ctx, server, &in)
 	in.OldDefaults = keepsOldDefaults(live, &in)
+	in.WrittenMatchers = keepsWrittenMatchers(live, &in)
 	if in.Spec.Database.CNPGClusterRef != nil {
 		err = status.RetryAfter(err, missingKindPause) // a Secret that only the Cluster names is not watched
 	}

@@ -51,6 +51,8 @@ type Inputs struct {
 	Selector *metav1.LabelSelector
 	// OldDefaults is true if the pods keep the defaults of the release that started them.
 	OldDefaults bool
+	// WrittenMatchers is true if the pods keep spec.deadman.matchers as they are written, and not in the bare form.
+	WrittenMatchers bool
 }
 
 // Database is the connection of the server.
