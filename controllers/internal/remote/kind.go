@@ -51,6 +51,9 @@ type Desired struct {
 	Name string
 	// Provisional is the name for a new object; empty for a kind that cannot be renamed.
 	Provisional string
+	// NameIsOptional is true if the object works under any name. One that is lost or rotated is then created again although its
+	// name is taken, and keeps the provisional name until the other object is gone.
+	NameIsOptional bool
 	// Rotate asks for a new object each time it changes.
 	Rotate string
 	// Grace is how long an object still works after it was replaced.

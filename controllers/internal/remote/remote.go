@@ -261,6 +261,8 @@ func (r *reconciler) next() func(context.Context) error {
 		return r.recordUnfinished
 	case r.current != nil:
 		return r.nextForCurrent()
+	case r.createsBeside():
+		return r.create
 	case r.taken() && r.holder != nil:
 		return nil
 	case r.taken():
@@ -311,7 +313,7 @@ func (r *reconciler) result(ctx context.Context) error {
 	if r.state.Retiring != nil {
 		r.w.RequeueAfter(r.state.DeleteAfter.Sub(r.w.Now()))
 	}
-	if r.taken() && (r.current == nil || r.renamed()) {
+	if r.taken() && (r.current == nil || r.renamed()) && !r.staysBeside() {
 		return r.conflict()
 	}
 	if r.current != nil && r.state.Current.Name != r.current.Name {

@@ -6,8 +6,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -73,8 +76,23 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 		return []metav1.Condition{resolved}, err
 	}
 	m.observeTestAlert(ctx)
-	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the integration is on the server, and its key in the Secret")
-	return []metav1.Condition{resolved, synced}, nil
+	message := "the integration is on the server, and its key in the Secret" + m.warnOfOlderKey()
+	return []metav1.Condition{resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, message)}, nil
+}
+
+// warnOfOlderKey returns the warning for the condition Synced while an older integration has the name of the source, or "". It
+// records an Event if the warning is new.
+func (m *member) warnOfOlderKey() string {
+	if recorded := record.Of(m.source); recorded == nil || recorded.Name != m.Provisional() {
+		return ""
+	}
+	warning := fmt.Sprintf("an older integration has the name %q, so this one is called %q. If the server was restored from a backup, "+
+		"a key that was replaced is valid again: delete the older integration on the server", m.source.Spec.Name, m.Provisional())
+	synced := meta.FindStatusCondition(m.source.Status.Conditions, v1alpha1.ConditionSynced)
+	if synced == nil || !strings.Contains(synced.Message, warning) {
+		m.w.Warning(v1alpha1.ReasonNameConflict, "%s", warning)
+	}
+	return status.WarningSeparator + warning
 }
 
 func (m *member) syncIntegration(ctx context.Context) error {
@@ -132,7 +150,7 @@ func (m *member) Desired() remote.Desired {
 	// A missing annotation is no request.
 	rotate := cmp.Or(v1alpha1.Token(m.source, v1alpha1.AnnotationRotate), m.source.Status.Rotated)
 	return remote.Desired{
-		Noun: "integration", Name: m.source.Spec.Name, Provisional: m.Provisional(), Grace: m.Grace(),
+		Noun: "integration", Name: m.source.Spec.Name, Provisional: m.Provisional(), NameIsOptional: true, Grace: m.Grace(),
 		Rotate: rotate, Keep: m.source.Spec.DeletionPolicy == v1alpha1.DeletionOrphan,
 	}
 }

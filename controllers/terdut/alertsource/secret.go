@@ -3,10 +3,7 @@ package alertsource
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"net/url"
 	"strings"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -141,12 +138,7 @@ func (m *member) moveSecret(ctx context.Context) error {
 // addresses returns the content of the Secret. The server gives a path where it does not
 // know its address; an external one may know a better address than we do.
 func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]byte {
-	path := given
-	if i := strings.Index(given, "/api/"); i >= 0 {
-		path = given[i:]
-	} else if u, err := url.Parse(given); err == nil {
-		path = u.RequestURI()
-	}
+	path := terdut.WebhookPath(given)
 	public := terdut.PublicURL(server) + path
 	if server.Spec.External != nil && strings.Contains(given, "://") {
 		public = given
@@ -163,39 +155,4 @@ func (m *member) keepSecret(ctx context.Context) error {
 		_, err = m.outbox.Write(ctx, secret, m.withKeyOf(secret.Name, secret))
 	}
 	return err
-}
-
-// Adopt takes over an existing integration if somebody has kept its key.
-func (m *member) Adopt(ctx context.Context, o remote.Object) error {
-	ref := m.source.Spec.ExistingKeySecretRef
-	if ref == nil {
-		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyUnknown,
-			"the team has an integration %q already, and the server does not show its key again: "+
-				"name a Secret with its url and key in spec.existingKeySecretRef, choose another name, "+
-				"or delete the integration on the server", o.Name)
-	}
-	m.w.RequeueAfter(time.Minute) // this Secret is not watched
-	kept := &corev1.Secret{}
-	err := m.w.Live.Get(ctx, types.NamespacedName{Namespace: m.source.Namespace, Name: ref.Name}, kept)
-	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read Secret %s/%s: %w", m.source.Namespace, ref.Name, err)
-	}
-	address, key := strings.TrimSpace(string(kept.Data[v1alpha1.URLKey])), strings.TrimSpace(string(kept.Data[v1alpha1.KeyKey]))
-	u, parseErr := url.Parse(address)
-	switch {
-	case err != nil:
-		return status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonSecretNotFound,
-			"spec.existingKeySecretRef: Secret %q does not exist: create it with url and key of the integration", ref.Name)
-	case address == "" || key == "":
-		return status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonSecretKeyMissing,
-			"spec.existingKeySecretRef: Secret %q needs the keys %q and %q", ref.Name, v1alpha1.URLKey, v1alpha1.KeyKey)
-	case parseErr != nil || u.User != nil || secrets.IsMalformed(key):
-		return status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
-			"spec.existingKeySecretRef: Secret %q has no usable URL and key: copy them as the server has shown them", ref.Name)
-	}
-	secret, err := m.prepareSecret(ctx)
-	if err != nil {
-		return err
-	}
-	return m.publish(ctx, secret, o, address, key)
 }

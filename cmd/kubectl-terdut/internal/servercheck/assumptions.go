@@ -38,6 +38,7 @@ var assumptions = []assumption{
 	{"names of integrations are unique, and kinds need not be", integrationID, (*Check).secondIntegration},
 	{"an integration can be renamed", integrationID, (*Check).renameIntegration},
 	{"the webhook accepts a notification without alerts", integrationID, (*Check).notify},
+	{"the webhook answers 401 to a wrong key", integrationID, (*Check).notifyWithWrongKey},
 	{"an escalation policy is stored as sent, and can be cleared", teamID, (*Check).policy},
 	{"a team can have a service account", teamID, (*Check).createAccount},
 	{"names of service accounts are unique", accountID, (*Check).duplicateAccount},
@@ -200,14 +201,32 @@ func (c *Check) renameIntegration(ctx context.Context) {
 func (c *Check) notify(ctx context.Context) {
 	if c.webhook == "" {
 		c.result.SkipReason = "the integration has no usable key and URL"
-	} else if !c.wantSuccess(c.sendNoAlerts(ctx)).ok() {
+	} else if !c.wantSuccess(c.sendNoAlerts(ctx, c.webhook)).ok() {
 		c.webhook = ""
 	}
 }
 
-// sendNoAlerts calls the webhook with a notification that cannot open an incident.
-func (c *Check) sendNoAlerts(ctx context.Context) answer {
-	return c.sendTo(ctx, "", c.operations["ReceiveAlertmanager"], c.webhook, terdutapi.AlertmanagerWebhook{
+// notifyWithWrongKey tolerates every difference: the operator then adopts a key that it has not checked, as it would without asking.
+func (c *Check) notifyWithWrongKey(ctx context.Context) {
+	if c.webhook == "" {
+		c.result.SkipReason = "the integration has no webhook that works"
+		return
+	}
+	const effect = "the operator cannot see that a webhook's key is wrong"
+	op := c.operations["ReceiveAlertmanager"]
+	prefix := strings.TrimSuffix(op.path, "{integrationKey}")
+	if !strings.HasPrefix(c.webhook, prefix) {
+		c.tolerate(answer{operation: op}, "", "the webhook has another path; "+effect)
+		return
+	}
+	if a := c.sendNoAlerts(ctx, prefix+strings.Repeat("0", 64)); !errors.Is(a.err, terdutapi.ErrUnauthorized) {
+		c.tolerate(a, "", "no JSON 401 for a wrong key; "+effect)
+	}
+}
+
+// sendNoAlerts calls a webhook with a notification that cannot open an incident.
+func (c *Check) sendNoAlerts(ctx context.Context, path string) answer {
+	return c.sendTo(ctx, "", c.operations["ReceiveAlertmanager"], path, terdutapi.AlertmanagerWebhook{
 		Version: "4", GroupKey: c.name, Status: terdutapi.AlertResolved, Alerts: []terdutapi.AlertmanagerAlert{},
 	})
 }
@@ -297,7 +316,7 @@ func (c *Check) deleteTeam(ctx context.Context) {
 	}
 	c.wantError(c.send(ctx, "GetEscalation", nil), terdutapi.ErrNotFound, "", "a deleted team")
 	if c.webhook != "" {
-		if a := c.sendNoAlerts(ctx); a.ok() {
+		if a := c.sendNoAlerts(ctx, c.webhook); a.ok() {
 			c.differ(a, "", "the webhook of a deleted team still works")
 		}
 	}

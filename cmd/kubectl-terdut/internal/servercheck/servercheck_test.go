@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -215,6 +216,15 @@ func TestDifferences(t *testing.T) {
 			s.Expect(s.rows()).To(Equal(s.before))
 		})
 	}
+}
+
+// A server that passed the check before the operator tried keys still passes it.
+func TestWebhookThatHidesAWrongKeyIsTolerated(t *testing.T) {
+	s := newServer(t, refserver.Options{SkipValidation: true})
+	s.SetFault(refserver.Below("/api/webhooks/alertmanager/"+strings.Repeat("0", 64), ignore))
+	report, err := s.run(t.Context())
+	s.Expect(differences(report), err).To(BeEmpty())
+	s.Expect(fmt.Sprint(report)).To(ContainSubstring("no JSON 401 for a wrong key"))
 }
 
 // At each request, one run is interrupted and cleans up, and another loses its connection for good, as if it were killed.

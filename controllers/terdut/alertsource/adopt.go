@@ -1,0 +1,89 @@
+package alertsource
+
+import (
+	"context"
+	"fmt"
+	"net/url"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
+)
+
+// Adopt takes over an existing integration if somebody has kept its key, and the server does not reject that key.
+func (m *member) Adopt(ctx context.Context, o remote.Object) error {
+	ref := m.source.Spec.ExistingKeySecretRef
+	if ref == nil {
+		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyUnknown,
+			"the team has an integration %q already, and the server does not show its key again: "+
+				"name a Secret with its url and key in spec.existingKeySecretRef, choose another name, "+
+				"or delete the integration on the server", o.Name)
+	}
+	m.w.RequeueAfter(time.Minute) // this Secret is not watched
+	address, key, err := m.readExistingKey(ctx, ref.Name)
+	if err != nil {
+		return err
+	}
+	if err = m.tryExistingKey(ctx, ref.Name, address, key); err != nil {
+		return err
+	}
+	secret, err := m.prepareSecret(ctx)
+	if err != nil {
+		return err
+	}
+	return m.publish(ctx, secret, o, address, key)
+}
+
+// readExistingKey returns the URL and the key in the Secret of spec.existingKeySecretRef, if they can belong together.
+func (m *member) readExistingKey(ctx context.Context, name string) (address, key string, err error) {
+	kept := &corev1.Secret{}
+	err = m.w.Live.Get(ctx, types.NamespacedName{Namespace: m.source.Namespace, Name: name}, kept)
+	if client.IgnoreNotFound(err) != nil {
+		return "", "", fmt.Errorf("read Secret %s/%s: %w", m.source.Namespace, name, err)
+	}
+	address, key = strings.TrimSpace(string(kept.Data[v1alpha1.URLKey])), strings.TrimSpace(string(kept.Data[v1alpha1.KeyKey]))
+	u, parseErr := url.Parse(address)
+	switch {
+	case err != nil:
+		return "", "", status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonSecretNotFound,
+			"spec.existingKeySecretRef: Secret %q does not exist: create it with url and key of the integration", name)
+	case address == "" || key == "":
+		return "", "", status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonSecretKeyMissing,
+			"spec.existingKeySecretRef: Secret %q needs the keys %q and %q", name, v1alpha1.URLKey, v1alpha1.KeyKey)
+	case parseErr != nil || u.User != nil || secrets.IsMalformed(key):
+		return "", "", status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
+			"spec.existingKeySecretRef: Secret %q has no usable URL and key: copy them as the server has shown them", name)
+	case !terdut.HasKey(address, key):
+		return "", "", status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
+			"spec.existingKeySecretRef: the URL in Secret %q does not end in its key: copy both as the server has shown them", name)
+	}
+	return address, key, nil
+}
+
+// tryExistingKey returns an error if the server rejects a key, or is down. How a real server answers a notification without alerts
+// is a guess, so any other answer only causes a warning.
+func (m *member) tryExistingKey(ctx context.Context, name, address, key string) error {
+	switch m.at.TryWebhook(ctx, address, key) {
+	case terdut.WebhookAccepted:
+		return nil
+	case terdut.WebhookRejected:
+		return status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
+			"spec.existingKeySecretRef: the server rejects the key in Secret %q: copy URL and key again, "+
+				"or delete the integration on the server to get a new key", name)
+	case terdut.WebhookUnknown:
+	}
+	if err := m.at.Probe(ctx, true); err != nil {
+		return err
+	}
+	m.w.Warning(v1alpha1.EventAdopted,
+		"the key in Secret %q could not be checked: send an alert to the new URL before you rely on it", name)
+	return nil
+}

@@ -1,0 +1,78 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"net/url"
+	"strings"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// webhookPrefix is the assumed path of a webhook, without its key.
+const webhookPrefix = "/api/webhooks/alertmanager/"
+
+// WebhookAnswer is what a server says about the key of an integration.
+type WebhookAnswer int
+
+const (
+	// WebhookUnknown means that the server was not asked, or gave no clear answer.
+	WebhookUnknown WebhookAnswer = iota
+	// WebhookAccepted means a success.
+	WebhookAccepted
+	// WebhookRejected means the 401 of a terdut-server, and not the page of a proxy.
+	WebhookRejected
+)
+
+// WebhookPath returns the part of a webhook's URL, or of its path, that follows the address of the server.
+func WebhookPath(address string) string {
+	if i := strings.Index(address, "/api/"); i >= 0 {
+		return address[i:]
+	}
+	if u, err := url.Parse(address); err == nil {
+		return u.RequestURI()
+	}
+	return address
+}
+
+// HasKey reports whether the URL of a webhook has a key: at its end if the path is the assumed one, and otherwise anywhere.
+func HasKey(address, key string) bool {
+	rest, isAssumed := strings.CutPrefix(WebhookPath(address), webhookPrefix)
+	if !isAssumed {
+		return strings.Contains(rest, key) || strings.Contains(rest, url.QueryEscape(key))
+	}
+	last, _, _ := strings.Cut(rest, "?")
+	unescaped, err := url.PathUnescape(last)
+	return err == nil && unescaped == key
+}
+
+// TryWebhook is Server.TryWebhook for a server that may have no key of the operator.
+func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer, address, key string) WebhookAnswer {
+	one, err := c.connection(ctx, server)
+	if err != nil {
+		return WebhookUnknown
+	}
+	return one.TryWebhook(ctx, address, key)
+}
+
+// TryWebhook posts a notification without alerts, which opens no incident. Tenants write address and key, so the address only
+// decides whether anything is sent: the request goes to the server's own address and to the assumed path. SendAlerts sends no API
+// key, and follows no redirect.
+func (one *connection) TryWebhook(ctx context.Context, address, key string) WebhookAnswer {
+	if !strings.HasPrefix(WebhookPath(address), webhookPrefix) || !HasKey(address, key) || url.PathEscape(key) != key {
+		return WebhookUnknown
+	}
+	empty := terdutapi.AlertmanagerWebhook{
+		Version: "4", GroupKey: v1alpha1.ManagedBy, Status: terdutapi.AlertResolved, Alerts: []terdutapi.AlertmanagerAlert{},
+	}
+	for range 2 { // one lost answer must not leave a key unchecked
+		switch err := one.api.SendAlerts(ctx, key, empty); {
+		case err == nil, Unreadable(err):
+			return WebhookAccepted
+		case errors.Is(err, terdutapi.ErrUnauthorized):
+			return WebhookRejected
+		}
+	}
+	return WebhookUnknown
+}
