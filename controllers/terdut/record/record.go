@@ -65,10 +65,16 @@ func (p Place) ServerKey() types.NamespacedName {
 }
 
 // IsListed reports whether a list of teams has the recorded one. The ID is not enough: after a restore of the server, another
-// tenant's team may have it.
+// tenant's team may have it. Where a creation time is missing, the name must be the recorded one.
 func IsListed(recorded *v1alpha1.RemoteIdentity, teams []terdutapi.Team) bool {
 	team := terdut.FindTeam(teams, recorded.ID)
-	return team != nil && remote.SameTime(Time(recorded.CreatedAt), Created(team.CreatedAt))
+	switch {
+	case team == nil:
+		return false
+	case recorded.CreatedAt == nil || team.CreatedAt == nil:
+		return recorded.Name == "" || recorded.Name == team.Name // format 0.1 has no name
+	}
+	return remote.SameTime(Time(recorded.CreatedAt), Created(team.CreatedAt))
 }
 
 // HasPolicyOf reports whether a rule has recorded the policy of a team, which may be nil. A policy has no identity of its own,

@@ -52,6 +52,10 @@ func TestIsListed(t *testing.T) {
 	g.Expect(record.IsListed(recorded, []terdutapi.Team{{ID: 7}})).To(BeTrue(), "a server without creation times")
 	g.Expect(record.IsListed(recorded, []terdutapi.Team{{ID: 7, CreatedAt: &later}})).To(BeFalse(), "an ID that is used again")
 	g.Expect(record.IsListed(recorded, []terdutapi.Team{{ID: 8, CreatedAt: &then}})).To(BeFalse())
+
+	named := &v1alpha1.RemoteIdentity{ID: 7, Name: "ops"}
+	g.Expect(record.IsListed(named, []terdutapi.Team{{ID: 7, Name: "ops"}})).To(BeTrue())
+	g.Expect(record.IsListed(named, []terdutapi.Team{{ID: 7, Name: "dev"}})).To(BeFalse(), "an ID that is used again, without times")
 }
 
 func TestHolders(t *testing.T) {
