@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -28,15 +29,16 @@ var actions = map[string]func(r *run, args []string){
 	"rotate": (*run).rotate,
 
 	// On the server, by its administrator.
-	"users":   (*run).addUsers,
-	"make":    (*run).makeByHand,
-	"remove":  (*run).removeByHand,
-	"copy":    (*run).copyKey,
-	"revoke":  (*run).revokeOperatorKeys,
-	"lend":    (*run).lendKey,
-	"backup":  (*run).scheduleBackup,
-	"restore": (*run).restoreBackup,
-	"empty":   func(r *run, _ []string) { r.restore([]byte("{}")) },
+	"users":     (*run).addUsers,
+	"make":      (*run).makeByHand,
+	"remove":    (*run).removeByHand,
+	"copy":      (*run).copyKey,
+	"revoke":    (*run).revokeOperatorKeys,
+	"lend":      (*run).lendKey,
+	"backup":    (*run).scheduleBackup,
+	"restore":   (*run).restoreBackup,
+	"empty":     func(r *run, _ []string) { r.restore([]byte("{}")) },
+	"downgrade": func(r *run, _ []string) { r.server.SetCapabilities(refserver.Capabilities{Me: true}) }, // no created_at
 
 	// Faults, and time.
 	"down":    func(r *run, args []string) { r.faults.outage = args[0] },

@@ -50,13 +50,15 @@ func (r *run) teamID(name string) int64 {
 }
 
 // makeByHand creates a team with a policy, a switch and an integration, as in "make team; legacy". It creates one object in an
-// existing team for "make switch; ops; legacy" and "make integration; ops; legacy".
+// existing team for "make switch; ops; legacy" and "make integration; ops; legacy", and an API key for "make key; alice".
 func (r *run) makeByHand(args []string) {
 	admin, team := r.server.Admin(), r.teamID(args[1])
 	var err error
 	switch what := args[0]; {
 	case what == "team" && team == 0:
 		r.makeTeam(args[1])
+	case what == "key" && r.userID(args[1]) != 0:
+		_, err = admin.CreateAPIKey(ctx, r.userID(args[1]), terdutapi.CreateKeyRequest{Name: "by hand"})
 	case what == "switch" && team != 0:
 		request := terdutapi.DeadmanSwitchRequest{Name: args[2], Matcher: "alertname=ByHand", Timeout: "1h", Severity: "warning"}
 		_, err = admin.CreateDeadmanSwitch(ctx, team, request)
@@ -65,6 +67,7 @@ func (r *run) makeByHand(args []string) {
 		made, err = admin.CreateIntegration(ctx, team, integrationNamed(args[2]))
 		if err == nil {
 			r.ledger.shown = append(r.ledger.shown, *made)
+			r.seen.forgetSources(func(source *v1alpha1.TerdutAlertSource) bool { return source.Spec.Name == made.Name })
 		}
 	}
 	if !errors.Is(err, terdutapi.ErrConflict) {

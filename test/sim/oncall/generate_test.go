@@ -97,6 +97,7 @@ func (g generator) edit() search.History {
 		do("edit", "switch/"+name, "timeout: "+pick(g, durations...), "severity: "+pick(g, "critical", "Critical", "warning")),
 		do("edit", "source/"+name, "webhookSecretName: "+pick(g, "null", "''", name+"-webhook", name+"-terdut-webhook")),
 		do("edit", "source/"+name, "rotationGrace: "+pick(g, "0s", "10m", "null")),
+		do("edit", "server/terdut", "credentials: {gracePeriod: 30m}"),
 		do("edit", "team/"+name, "oidc: "+pick(g, "{memberGroup: staff}", "{}", "null")),
 	))
 }
@@ -214,6 +215,7 @@ func (g generator) byHand() search.History {
 	return steps(pick(g,
 		do("make", "team", pick(g, "legacy", team)),
 		do("make", pick(g, "switch", "integration"), team, pick(g, "legacy", "renamed", team)),
+		do("make", "key", "alice"),
 		do("remove", pick(g, "team", "policy", "switches", "integrations"), team),
 	))
 }
@@ -241,10 +243,7 @@ func (g generator) undo() search.History {
 
 // empty empties the database. Mostly the users come back, before or after the operator has bootstrapped the server.
 func (g generator) empty() search.History {
-	if g.IntN(4) == 0 {
-		return steps(do("empty"))
-	}
-	return steps(do("empty"), do("users", pick(g, people...)))
+	return steps(do("empty"), do("users", pick(g, people...)), do("lend"))[:pick(g, 1, 2, 3, 3)]
 }
 
 // rejectKey has the server reject the operator's key, and sometimes cures that.

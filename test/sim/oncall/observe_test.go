@@ -17,7 +17,8 @@ type observations struct {
 	run *run
 	// ruleOf has the name of each team's rule: the first that was Ready there, for as long as both exist and it stays.
 	ruleOf map[string]string
-	// worked has the sources that were Ready with their current spec, in their current TerdutTeam.
+	// worked has the sources that were Ready with their current spec, in their current TerdutTeam, unless people have since
+	// made an integration with their name: that one may be meant for adoption.
 	worked map[string]bool
 	// bootstrapped is true if the operator has bootstrapped the current database.
 	bootstrapped bool
@@ -34,7 +35,8 @@ func (o *observations) update(before, after *unstructured.Unstructured) {
 	switch id.Kind {
 	case teamKind:
 		if gone {
-			o.forgetTeam(id.Name)
+			delete(o.ruleOf, id.Name)
+			o.forgetSources(func(source *v1alpha1.TerdutAlertSource) bool { return source.Spec.TeamRef.Name == id.Name })
 		}
 	case ruleKind:
 		rule := view[v1alpha1.TerdutEscalationRule](o.run, id.Kind, id.Name)
@@ -53,10 +55,10 @@ func (o *observations) update(before, after *unstructured.Unstructured) {
 	}
 }
 
-func (o *observations) forgetTeam(name string) {
-	delete(o.ruleOf, name)
+// forgetSources forgets that some sources have worked.
+func (o *observations) forgetSources(match func(*v1alpha1.TerdutAlertSource) bool) {
 	for _, source := range all[v1alpha1.TerdutAlertSource](o.run, sourceKind) {
-		if source.Spec.TeamRef.Name == name {
+		if match(source) {
 			delete(o.worked, source.Name)
 		}
 	}
