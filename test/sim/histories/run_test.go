@@ -5,25 +5,15 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"strings"
 	"time"
 
 	"github.com/go-logr/logr"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/client-go/rest"
-	"k8s.io/utils/ptr"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/config"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
@@ -42,8 +32,6 @@ var (
 		BackupStore: "backups", VolumeBackupSecret: "restic", Peers: sitePeers(),
 		RouteAnnotationKeys: site.AnnotationKeys{fields.RouteAnnotation},
 	}
-	// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
-	cacheOptions = controllers.ManagerOptions().Cache
 )
 
 // run is one play of a history. It uses the clock of a bubble of testing/synctest.
@@ -211,12 +199,10 @@ func must(err error) {
 	}
 }
 
-// operator is one process of the operator. It is the manager to which controllers.Register adds the controller.
+// operator is one process of the operator.
 type operator struct {
-	manager.Manager // what is not implemented here is not called before the start
-	run             *run
-	cached, live    *world.Client
-	controller      reconcile.Reconciler
+	run        *run
+	controller reconcile.Reconciler
 	// due is the time of the next reconcile, or zero for never.
 	due      time.Time
 	failures int
@@ -226,18 +212,8 @@ type operator struct {
 
 func (r *run) startOperator() {
 	o := &operator{run: r, due: time.Now()}
-	labeled := &world.Cache{Labels: map[string]labels.Selector{}}
-	for kind, selected := range cacheOptions.ByObject {
-		gvk, err := r.user.GroupVersionKindFor(kind)
-		must(err)
-		labeled.Labels[gvk.Kind] = selected.Label
-	}
-	o.cached = &world.Client{World: r.world, Cache: labeled, Send: o.send, Manager: "terdut-operator"}
-	o.live = &world.Client{World: r.world, Send: o.send}
-	must(controllers.Register(ctx, o, controllers.Options{
-		Modules: []string{"steward"}, Resync: resync, Site: settings,
-		Unlabeled: &world.Client{World: r.world, Cache: labeled, Unlabeled: true},
-	}))
+	options := controllers.Options{Modules: []string{"steward"}, Resync: resync, Site: settings}
+	o.controller = r.world.Start(ctx, options, o.send, func(event string) { r.log("event: %s", event) }).Controllers["application"]
 	r.operator = o
 }
 
@@ -298,46 +274,4 @@ func (o *operator) send(_ context.Context, request string, do func() error) erro
 	o.crashed = o.run.crashIn == 1
 	o.run.crashIn = max(o.run.crashIn-1, 0)
 	return err
-}
-
-// Add implements manager.Manager, as all below.
-func (o *operator) Add(r manager.Runnable) error {
-	if controller, ok := r.(reconcile.Reconciler); ok {
-		o.controller = controller
-	}
-	return nil
-}
-
-func (o *operator) GetClient() client.Client { return o.cached }
-
-func (o *operator) GetAPIReader() client.Reader { return o.live }
-
-func (o *operator) GetFieldIndexer() client.FieldIndexer { return o.live }
-
-func (o *operator) GetScheme() *runtime.Scheme { return o.live.Scheme() }
-
-func (o *operator) GetRESTMapper() meta.RESTMapper { return o.live.RESTMapper() }
-
-func (*operator) GetCache() cache.Cache { return nil }
-
-func (*operator) GetConfig() *rest.Config { return &rest.Config{Host: "http://kubernetes.invalid"} }
-
-func (*operator) GetHTTPClient() *http.Client { return &http.Client{} }
-
-func (*operator) GetLogger() logr.Logger { return logr.Discard() }
-
-func (*operator) GetControllerOptions() config.Controller {
-	return config.Controller{SkipNameValidation: ptr.To(true), RecoverPanic: ptr.To(false)}
-}
-
-func (o *operator) GetEventRecorder(string) recorder.EventRecorder { return o }
-
-// Eventf implements events.EventRecorder.
-func (o *operator) Eventf(_, _ runtime.Object, kind, reason, _, note string, args ...any) {
-	o.run.log("event: %s %s: %s", kind, reason, fmt.Sprintf(note, args...))
-}
-
-// AnnotatedEventf implements events.AnnotatedEventRecorder.
-func (o *operator) AnnotatedEventf(about, related runtime.Object, _ map[string]string, kind, reason, action, note string, args ...any) {
-	o.Eventf(about, related, kind, reason, action, note, args...)
 }
