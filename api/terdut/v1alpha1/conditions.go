@@ -24,8 +24,8 @@ const (
 	ConditionDatabaseReady = "DatabaseReady"
 	// ConditionBootstrapped (TerdutServer): the operator has an accepted API key.
 	ConditionBootstrapped = "Bootstrapped"
-	// ConditionRouteReady (TerdutServer with a gatewayListener): the Gateway routes
-	// the hostname to the server.
+	// ConditionRouteReady (TerdutServer with a gatewayListener): the Gateway has
+	// accepted the route.
 	ConditionRouteReady = "RouteReady"
 
 	// ConditionReferencesResolved (all other kinds): everything that the object
@@ -57,6 +57,8 @@ const (
 	ReasonCrashLooping      = "CrashLooping"
 	ReasonUnschedulable     = "Unschedulable"
 	ReasonNodeLost          = "NodeLost"
+	// ReasonAlertsRefused: the server rejects the operator's key, and the key of a webhook too.
+	ReasonAlertsRefused = "AlertsRefused"
 	// ReasonQuotaExceeded and ReasonApplyFailed: the API server refuses an object.
 	ReasonQuotaExceeded = "QuotaExceeded"
 	ReasonApplyFailed   = "ApplyFailed"
@@ -115,6 +117,8 @@ const (
 	ReasonServerDown      = "ServerDown"
 	ReasonNobodyToPage    = "NobodyToPage"
 	ReasonUnmanagedPolicy = "UnmanagedPolicy"
+	// ReasonOperatorKeyRejected: CannotPage is Unknown, because the operator cannot read the server.
+	ReasonOperatorKeyRejected = "OperatorKeyRejected"
 )
 
 // Reasons of Events. Every condition that gets worse is an Event with its reason, too.

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -36,6 +37,8 @@ const (
 	retiringAnnotation = v1alpha1.Domain + "/retiring-keys"
 	attemptAnnotation  = v1alpha1.Domain + "/bootstrap-attempt"
 	problemAnnotation  = v1alpha1.Domain + "/bootstrap-problem"
+	// bootstrappedAnnotation is written with the key of a bootstrap, so that no crash can come between the two.
+	bootstrappedAnnotation = v1alpha1.Domain + "/bootstrapped-at"
 
 	attemptRefused = "refused"
 
@@ -80,6 +83,8 @@ type keyring struct {
 	retiring []v1alpha1.RetiringKey
 	// attempt is the time of the first bootstrap call, or attemptRefused.
 	attempt string
+	// bootstrapped is the time of the operator's last successful bootstrap. Releases before 0.7 did not record it.
+	bootstrapped string
 	// answer is a successful bootstrap that could not be read, and problem says why.
 	answer, problem string
 }
@@ -111,6 +116,8 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 		attempt:  a[attemptAnnotation],
 		answer:   string(secret.Data[answerKey]),
 		problem:  a[problemAnnotation],
+
+		bootstrapped: a[bootstrappedAnnotation],
 	}
 	if json.Unmarshal([]byte(a[retiringAnnotation]), &ring.retiring) != nil {
 		ring.retiring = nil
@@ -134,6 +141,7 @@ func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 		rotatedAnnotation:         r.rotated,
 		attemptAnnotation:         r.attempt,
 		problemAnnotation:         r.problem,
+		bootstrappedAnnotation:    r.bootstrapped,
 	}
 	if raw, err := json.Marshal(r.retiring); err == nil && len(r.retiring) > 0 {
 		annotations[retiringAnnotation] = string(raw)
@@ -179,6 +187,12 @@ func (k *Keeper) read(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 	}
 	w.Warning(v1alpha1.EventCreated, "somebody deleted Secret %q with the operator's key: created it again", ring.name.Name)
 	return ring, nil
+}
+
+// LastBootstrap returns a text that changes each time the operator bootstraps a server, or "" if no bootstrap is recorded.
+func LastBootstrap(ctx context.Context, from client.Reader, server *v1alpha1.TerdutServer) (string, error) {
+	secret, err := secrets.Read(ctx, keyringName(server), from)
+	return parseKeyring(server, secret).bootstrapped, err
 }
 
 // refresh reads the keys live, in place. They stay as they are if the Secret does not exist.

@@ -113,6 +113,9 @@ func (r *keyring) with(next *pendingKey, now time.Time) keyring {
 	out.apiKey, out.previous = next.apiKey, cmp.Or(r.key, r.previous)
 	out.issuer, out.issued, out.rotated = next.issuer, now.UTC().Format(time.RFC3339), next.rotated
 	out.attempt, out.answer, out.problem = "", next.answer, next.problem
+	if next.source == sourceBootstrap {
+		out.bootstrapped = now.UTC().Format(time.RFC3339Nano)
+	}
 	return out
 }
 

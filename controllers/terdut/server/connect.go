@@ -36,6 +36,9 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 		r.observeAvailable(ctx, server, found, accepted || err == nil)
 	}
 	if err != nil {
+		if !accepted {
+			found.Add(r.checkWebhooks(ctx, server))
+		}
 		return
 	}
 	found.SetCondition(bootstrapped)

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -14,11 +15,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/operatorkey"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// doneAnnotation marks the first user's Secret once the password is set. The operator then leaves the user and the Secret alone.
+// doneAnnotation marks the first user's Secret once the password is set. Its value names the bootstrap that made the server's
+// database, or is "true" if none is recorded. The operator leaves the user and the Secret alone until it bootstraps the server again.
 const doneAnnotation = v1alpha1.Domain + "/done"
 
 // ensureFirstUser creates spec.bootstrap.firstUser with a random password, so that somebody can
@@ -31,14 +34,27 @@ func (r *Reconciler) ensureFirstUser(ctx context.Context, w *status.Writer, serv
 	if err != nil {
 		return err
 	}
-	if secret != nil && secret.Annotations[doneAnnotation] != "" {
-		_, err = r.writeFirstUser(ctx, server, secret, true) // no request, unless an earlier release has written it
+	done := doneMark(secret)
+	bootstrap, err := operatorkey.LastBootstrap(ctx, r.Client, server)
+	if err != nil {
+		return err
+	}
+	if done != "" && (bootstrap == "" || bootstrap == done) {
+		_, err = r.writeFirstUser(ctx, server, secret, done) // no request, unless an earlier release has written it
 		return err
 	}
 	return r.createFirstUser(ctx, w, server, secret)
 }
 
-// createFirstUser stores a password before it creates the user, so that a crash cannot lose it. secret may be nil.
+func doneMark(secret *corev1.Secret) string {
+	if secret == nil {
+		return ""
+	}
+	return secret.Annotations[doneAnnotation]
+}
+
+// createFirstUser stores a password without a mark before it creates the user, so that a crash cannot lose it, and the next
+// reconcile goes on. secret may be nil.
 func (r *Reconciler) createFirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
 	first := server.Spec.Bootstrap.FirstUser
 	at, err := r.Servers.For(ctx, server)
@@ -50,32 +66,46 @@ func (r *Reconciler) createFirstUser(ctx context.Context, w *status.Writer, serv
 		return err
 	}
 	id, others := findUser(users, first.Username)
+	wasDone := doneMark(secret) != ""
 	switch {
+	case wasDone && (others || id != 0): // people were faster, or the operator's Secret is from a backup
+		return r.markDone(ctx, server, secret)
 	case others, id != 0 && secret == nil: // people manage the users themselves
 		return nil
-	case secret == nil:
-		if secret, err = r.writeFirstUser(ctx, server, nil, false); err != nil {
+	case wasDone, secret == nil:
+		if secret, err = r.writeFirstUser(ctx, server, secret, ""); err != nil {
 			return err
 		}
 	}
 	return r.setPassword(ctx, w, at, secret, first, id)
 }
 
+// markDone marks the Secret with the last bootstrap. It reads live, because the cache may not show that bootstrap yet.
+func (r *Reconciler) markDone(ctx context.Context, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
+	bootstrap, err := operatorkey.LastBootstrap(ctx, r.Live, server)
+	if err == nil {
+		_, err = r.writeFirstUser(ctx, server, secret, cmp.Or(bootstrap, "true"))
+	}
+	return err
+}
+
 func firstUserKey(server *v1alpha1.TerdutServer) types.NamespacedName {
 	return types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.FirstUserSecretName(server.Name)}
 }
 
-// writeFirstUser applies the Secret with name and password.
+// writeFirstUser applies the Secret with name and password. done is its mark, or "" for a user who is about to be created.
 func (r *Reconciler) writeFirstUser(
-	ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done bool,
+	ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done string,
 ) (*corev1.Secret, error) {
-	data := map[string][]byte{"username": []byte(server.Spec.Bootstrap.FirstUser.Username), "password": []byte(rand.Text())}
+	data := map[string][]byte{"password": []byte(rand.Text())}
 	if live != nil {
 		data = live.Data
 	}
 	want := secrets.New(firstUserKey(server)).WithData(data)
-	if done {
-		want.WithAnnotations(map[string]string{doneAnnotation: "true"})
+	if done == "" {
+		want.WithData(map[string][]byte{"username": []byte(server.Spec.Bootstrap.FirstUser.Username)})
+	} else {
+		want.WithAnnotations(map[string]string{doneAnnotation: done})
 	}
 	if live != nil && metav1.GetControllerOf(live) != nil { // another tool provides the password
 		want.Labels, want.Data = nil, nil
@@ -117,7 +147,7 @@ func (r *Reconciler) setPassword(
 	if err != nil {
 		return terdut.Explain(err, fmt.Sprintf("set the password of user %q", first.Username))
 	}
-	if _, err = r.writeFirstUser(ctx, at.Object, secret, true); err != nil {
+	if err = r.markDone(ctx, at.Object, secret); err != nil {
 		return err
 	}
 	w.Event(v1alpha1.EventCreated, "created user %q; the password is in Secret %q", first.Username, secret.Name)
