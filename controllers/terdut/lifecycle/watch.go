@@ -146,10 +146,11 @@ func sourceState(alerts *v1alpha1.TerdutAlertSource) string { return alerts.Spec
 
 // serverState is what teams and their members read of a TerdutServer.
 func serverState(server *v1alpha1.TerdutServer) string {
+	bootstrapped := ptr.Deref(meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped), metav1.Condition{})
 	return fmt.Sprint(
 		server.Generation, server.DeletionTimestamp.IsZero(), v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan),
 		meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionAvailable), paging.DownSince(server).IsZero(),
-		meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionBootstrapped))
+		bootstrapped.Status == metav1.ConditionTrue, bootstrapped.Reason == v1alpha1.ReasonKeyRejected)
 }
 
 // teamState is what members and the TerdutServer read of a TerdutTeam.

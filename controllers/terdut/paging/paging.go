@@ -1,7 +1,8 @@
 // Package paging answers whether a team can page anybody, in the condition CannotPage.
 //
-// [Observe] reads the facts, and the pure function condition decides. [ReportOutage] covers a server that is down. A team that
-// is well does not have the condition, so that it costs a new team no write, and each team two writes for an outage.
+// [Observe] reads the facts, and the pure function condition decides. [ReportOutage] covers a server that is down, or that
+// rejects the operator's key. A team that is well does not have the condition, so that it costs a new team no write, and each
+// team two writes for an outage.
 package paging
 
 import (

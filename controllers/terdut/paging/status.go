@@ -3,7 +3,6 @@ package paging
 import (
 	"context"
 	"fmt"
-	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -37,45 +36,48 @@ func Observe(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, a
 	return nil
 }
 
-// ReportOutage reports whether the server of a team is down. After outageGrace it writes the condition, because the end of the
-// reconcile writes nothing during an outage. Once the server is up, it removes that condition from the status.
+// ReportOutage reports whether the server of a team is down, or accepts no key of the operator. It writes the condition, for a
+// server that is down after outageGrace, because the end of the reconcile writes nothing during an outage. Afterwards it removes
+// that condition from the status.
 func ReportOutage(ctx context.Context, resolver *access.Resolver, w *status.Writer, team *v1alpha1.TerdutTeam) (down bool, err error) {
-	since, err := outageOf(ctx, resolver, team)
+	server, err := troubledServer(ctx, resolver, team)
 	if err != nil {
 		return false, err
 	}
-	if since.IsZero() {
-		if c := Current(team); c != nil && c.Reason == v1alpha1.ReasonServerDown {
+	since := DownSince(server)
+	switch wait := outageGrace - w.Now().Sub(since); {
+	case !since.IsZero() && wait > 0:
+		w.RequeueAfter(wait)
+	case !since.IsZero():
+		err = w.SaveConditions(ctx, serverDown(team))
+	case isLockedOut(ctx, resolver.Servers, server):
+		err = w.SaveConditions(ctx, lockedOut(team))
+	default:
+		if c := Current(team); c != nil && (c.Reason == v1alpha1.ReasonServerDown || c.Reason == v1alpha1.ReasonOperatorKeyRejected) {
 			meta.RemoveStatusCondition(&team.Status.Conditions, c.Type)
 		}
 		return false, nil
 	}
-	if wait := outageGrace - w.Now().Sub(since); wait > 0 {
-		w.RequeueAfter(wait)
-		return true, nil
-	}
-	err = w.SaveConditions(ctx, serverDown(team))
 	if apierrors.IsConflict(err) {
 		return true, status.ErrStale
 	}
 	return true, err
 }
 
-// outageOf returns since when the server of a team has been down, or the zero time. A team that is not on the server, or not
-// admitted, learns nothing about it.
-func outageOf(ctx context.Context, resolver *access.Resolver, team *v1alpha1.TerdutTeam) (time.Time, error) {
+// troubledServer returns the server of a team if it is down or may lack the operator's key, and otherwise nil. A team that is not
+// on the server, or not admitted, learns nothing about it.
+func troubledServer(ctx context.Context, resolver *access.Resolver, team *v1alpha1.TerdutTeam) (*v1alpha1.TerdutServer, error) {
 	if record.Of(team) == nil {
-		return time.Time{}, nil
+		return nil, nil
 	}
 	server, err := resolver.Server(ctx, team)
-	since := DownSince(server)
-	if since.IsZero() {
-		return time.Time{}, err
+	if DownSince(server).IsZero() && !mayLackKey(server) {
+		return nil, err
 	}
 	if admitted, admitErr := resolver.Admits(ctx, server, team.Namespace, false); !admitted {
-		return time.Time{}, admitErr
+		return nil, admitErr
 	}
-	return since, nil
+	return server, nil
 }
 
 // CopyToSource copies the condition of a team to a source that has a controller, such as an Application, which reads it there.
@@ -93,7 +95,7 @@ func CopyToSource(ctx context.Context, w *status.Writer, source *v1alpha1.Terdut
 		return err
 	}
 	// An unknown user is reported even while the previous policy still pages somebody.
-	if c := Current(team); c != nil && (c.Status == metav1.ConditionTrue || findUnknownUser(rules) != nil) {
+	if c := Current(team); c != nil && (c.Reason != v1alpha1.ReasonUnmanagedPolicy || findUnknownUser(rules) != nil) {
 		return w.SaveConditions(ctx, *c)
 	}
 	meta.RemoveStatusCondition(&source.Status.Conditions, v1alpha1.ConditionCannotPage)

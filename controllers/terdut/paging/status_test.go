@@ -1,16 +1,20 @@
 package paging
 
 import (
+	"errors"
 	"fmt"
+	"net/http"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
 func TestReportOutage(t *testing.T) {
@@ -32,6 +36,8 @@ func TestReportOutage(t *testing.T) {
 
 	available(metav1.ConditionFalse, v1alpha1.ReasonSecretNotFound)
 	f.Expect(after(time.Hour)).To(Equal("false none"), "the pods run on")
+	available(metav1.ConditionFalse, v1alpha1.ReasonAlertsRefused)
+	f.Expect(after(time.Hour)).To(Equal("false none"), "the team's own webhooks may work")
 	available(metav1.ConditionUnknown, v1alpha1.ReasonServerUnreachable)
 	f.Expect(after(time.Second)).To(Equal("true none"), "it may be a restart")
 	f.Expect(after(outageGrace)).To(Equal("true ServerDown"))
@@ -39,16 +45,43 @@ func TestReportOutage(t *testing.T) {
 	f.Expect(after(0)).To(Equal("false none"))
 }
 
+func TestRejectedKeyLeavesItUnknown(t *testing.T) {
+	f := terduttest.New(t)
+	team, alerts := f.Team("ops"), sourceOfApplication()
+	f.Create(alerts)
+	// report returns the condition of the team, after it has checked that the source has the same.
+	report := func(bootstrapped metav1.ConditionStatus) string {
+		f.Now = f.Now.Add(2 * time.Hour)
+		f.Server.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionBootstrapped, Status: bootstrapped}}
+		f.Update(f.Server)
+		w := f.Reporter.For(team)
+		_, err := ReportOutage(t.Context(), f.Resolver, w, team)
+		f.Must(errors.Join(err, w.Save(t.Context()), CopyToSource(t.Context(), f.Reporter.For(alerts), alerts)))
+		c := ptr.Deref(Current(team), metav1.Condition{})
+		f.Expect(ptr.Deref(meta.FindStatusCondition(alerts.Status.Conditions, c.Type), metav1.Condition{}).Reason).To(Equal(c.Reason))
+		return string(c.Status) + c.Reason
+	}
+
+	f.Expect(report(metav1.ConditionFalse)).To(BeEmpty(), "a rotation fails, and the key works")
+	f.Remote.SetFault(refserver.Below("/api", refserver.JSONError(http.StatusUnauthorized, "invalid API key")))
+	f.Expect(report(metav1.ConditionFalse)).To(Equal("UnknownOperatorKeyRejected"))
+	f.Expect(report(metav1.ConditionTrue)).To(BeEmpty())
+}
+
+func sourceOfApplication() *v1alpha1.TerdutAlertSource {
+	alerts := &v1alpha1.TerdutAlertSource{ObjectMeta: terduttest.Meta("tenant", "shop")}
+	alerts.OwnerReferences = []metav1.OwnerReference{{Kind: "Application", Name: "shop", Controller: new(true)}}
+	alerts.Spec.TeamRef.Name = "ops"
+	alerts.Status.Remote = &v1alpha1.RemoteIdentity{OwnerUID: alerts.UID}
+	return alerts
+}
+
 func TestObserveAndCopyToSource(t *testing.T) {
 	f := terduttest.New(t)
 	f.Server.Spec.Notify = &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com"}
 	at, err := f.Resolver.Servers.For(t.Context(), f.Server)
 	f.Must(err)
-	team := f.Team("ops")
-	alerts := &v1alpha1.TerdutAlertSource{ObjectMeta: terduttest.Meta("tenant", "shop")}
-	alerts.OwnerReferences = []metav1.OwnerReference{{Kind: "Application", Name: "shop", Controller: new(true)}}
-	alerts.Spec.TeamRef.Name = "ops"
-	alerts.Status.Remote = &v1alpha1.RemoteIdentity{OwnerUID: alerts.UID}
+	team, alerts := f.Team("ops"), sourceOfApplication()
 	f.Create(alerts)
 	observe := func() []metav1.Condition {
 		f.Remote.ResetRequests()

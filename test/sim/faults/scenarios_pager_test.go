@@ -128,7 +128,8 @@ func TestTeamSaysThatItsServerIsDown(t *testing.T) {
 	t.Run("it returns without the operator's key", func(t *testing.T) {
 		playOnce(t, settled("Auto", badGateway, passes(2*time.Minute), says(theirTeam, "CannotPage", serverIsDown),
 			withFault(refserver.Below("/api/teams", refserver.JSONError(http.StatusUnauthorized, "no"))), passes(2*time.Minute),
-			says(theServer, "Available", "True Available"), says(theirTeam, "CannotPage", ""))...)
+			says(theServer, "Available", "True Available"), says(theirTeam, "CannotPage", "Unknown "+v1alpha1.ReasonOperatorKeyRejected),
+			ready(theirChain...), withFault(nil), passes(inTime), says(theirTeam, "CannotPage", ""))...)
 	})
 	t.Run("the team is paused", func(t *testing.T) {
 		playOnce(t, settled("Auto", annotate(theirTeam, v1alpha1.AnnotationPaused, "true"), badGateway, passes(2*time.Minute),
