@@ -39,7 +39,7 @@ func gatewayListener(server *v1alpha1.TerdutServer, defaultGateway string) strin
 	}
 }
 
-// observeRoute reports whether the Gateway routes to the server.
+// observeRoute reports whether the Gateway has accepted the route.
 func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutServer, found *status.Findings) {
 	if server.Spec.Networking.GatewayListener == "" {
 		meta.RemoveStatusCondition(&server.Status.Conditions, v1alpha1.ConditionRouteReady)
@@ -71,5 +71,5 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		return
 	}
 	found.SetCondition(status.True(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteAccepted,
-		fmt.Sprintf("Gateway %s routes %s to the server", listener, server.Spec.Networking.Hostname)))
+		fmt.Sprintf("Gateway %s has accepted the route for %s", listener, server.Spec.Networking.Hostname)))
 }
