@@ -1137,7 +1137,7 @@ spec:
                     type: object
                   firstUser:
                     description: |-
-                      firstUser is created on a new server, so that somebody can sign in. Name and
+                      firstUser is created after each bootstrap of an empty server, so that somebody can sign in. Name and
                       password are in the Secret <server>-first-user. A server that has other users
                       already is left alone.
                     properties:

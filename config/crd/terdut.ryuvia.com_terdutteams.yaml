@@ -116,7 +116,8 @@ spec:
                     type: string
                 type: object
               serverRef:
-                description: serverRef names the TerdutServer of the team.
+                description: serverRef names the TerdutServer of the team. It can
+                  be corrected until the team is on a server.
                 properties:
                   name:
                     description: name of the TerdutServer, such as terdut.
@@ -138,12 +139,6 @@ spec:
             - displayName
             - serverRef
             type: object
-            x-kubernetes-validations:
-            - message: 'serverRef is immutable: delete this TerdutTeam and create
-                it again to move it to another server'
-              rule: self.serverRef.name == oldSelf.serverRef.name && has(self.serverRef.__namespace__)
-                == has(oldSelf.serverRef.__namespace__) && (!has(self.serverRef.__namespace__)
-                || self.serverRef.__namespace__ == oldSelf.serverRef.__namespace__)
           status:
             default: {}
             description: status is the observed state.
@@ -469,6 +464,18 @@ spec:
         x-kubernetes-validations:
         - message: 'metadata.name may have at most 200 characters: shorten it'
           rule: size(self.metadata.name) <= 200
+        - fieldPath: .spec.serverRef
+          message: 'serverRef is immutable once the team is on a server: to move,
+            create a TerdutTeam on the other server and change each teamRef. Deleting
+            this TerdutTeam deletes the team with its escalation policy, switches
+            and webhook keys, unless deletionPolicy is Orphan'
+          rule: '!has(oldSelf.status) || !has(oldSelf.status.remote) || self.spec.serverRef.name
+            == oldSelf.spec.serverRef.name && has(self.spec.serverRef.__namespace__)
+            == has(oldSelf.spec.serverRef.__namespace__) && (!has(self.spec.serverRef.__namespace__)
+            || self.spec.serverRef.__namespace__ == oldSelf.spec.serverRef.__namespace__)
+            || has(self.spec.serverRef.__namespace__) && has(oldSelf.status.remote.server)
+            && oldSelf.status.remote.server == self.spec.serverRef.__namespace__ +
+            ''/'' + self.spec.serverRef.name'
     served: true
     storage: true
     subresources:

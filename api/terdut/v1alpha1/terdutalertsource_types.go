@@ -62,7 +62,7 @@ type TerdutAlertSourceSpec struct {
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 	// existingKeySecretRef is a Secret with url and key of an existing integration of this
 	// name. The server shows a key only once, so an existing integration cannot be adopted
-	// without it. It may be removed after the adoption.
+	// without it. A key that the server rejects is not adopted. It may be removed after the adoption.
 	// +optional
 	ExistingKeySecretRef *LocalRef `json:"existingKeySecretRef,omitempty"`
 	// webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;

@@ -43,7 +43,7 @@ type TerdutDeadmanSwitchSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	Name string `json:"name"`
 	// matcher of the alert that must keep arriving: label=value pairs separated by commas,
-	// such as alertname=Watchdog,cluster=prod.
+	// such as alertname=Watchdog,cluster=prod. Quotes that a value does not need are not sent to the server.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matcher is label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod"
@@ -69,8 +69,8 @@ type TerdutDeadmanSwitchStatus struct {
 	// switchID is the server-side ID of the switch.
 	// +optional
 	SwitchID int64 `json:"switchID,omitempty"`
-	// applied is the spec that the switch on the server was created from. The switch is
-	// only replaced when the spec differs from it.
+	// applied is what was sent to the server to create the switch. Another spelling of
+	// its values replaces no switch.
 	// +optional
 	Applied *AppliedSwitch `json:"applied,omitempty"`
 	// retiring are replaced objects on the server that are still to be deleted.

@@ -259,7 +259,7 @@ type ServerBootstrap struct {
 	// already, such as one with an existing database. Its key is "key" when empty.
 	// +optional
 	AdminKeySecretRef *SecretKeyRef `json:"adminKeySecretRef,omitempty"`
-	// firstUser is created on a new server, so that somebody can sign in. Name and
+	// firstUser is created after each bootstrap of an empty server, so that somebody can sign in. Name and
 	// password are in the Secret <server>-first-user. A server that has other users
 	// already is left alone.
 	// +optional

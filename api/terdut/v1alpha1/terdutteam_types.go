@@ -17,6 +17,7 @@ import (
 // +kubebuilder:printcolumn:name="ID",type=integer,JSONPath=`.status.teamID`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 200",message="metadata.name may have at most 200 characters: shorten it"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.status) || !has(oldSelf.status.remote) || self.spec.serverRef.name == oldSelf.spec.serverRef.name && has(self.spec.serverRef.__namespace__) == has(oldSelf.spec.serverRef.__namespace__) && (!has(self.spec.serverRef.__namespace__) || self.spec.serverRef.__namespace__ == oldSelf.spec.serverRef.__namespace__) || has(self.spec.serverRef.__namespace__) && has(oldSelf.status.remote.server) && oldSelf.status.remote.server == self.spec.serverRef.__namespace__ + '/' + self.spec.serverRef.name",fieldPath=".spec.serverRef",message="serverRef is immutable once the team is on a server: to move, create a TerdutTeam on the other server and change each teamRef. Deleting this TerdutTeam deletes the team with its escalation policy, switches and webhook keys, unless deletionPolicy is Orphan"
 type TerdutTeam struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -30,10 +31,8 @@ type TerdutTeam struct {
 }
 
 // TerdutTeamSpec is the desired state of a TerdutTeam.
-//
-// +kubebuilder:validation:XValidation:rule="self.serverRef.name == oldSelf.serverRef.name && has(self.serverRef.__namespace__) == has(oldSelf.serverRef.__namespace__) && (!has(self.serverRef.__namespace__) || self.serverRef.__namespace__ == oldSelf.serverRef.__namespace__)",message="serverRef is immutable: delete this TerdutTeam and create it again to move it to another server"
 type TerdutTeamSpec struct {
-	// serverRef names the TerdutServer of the team.
+	// serverRef names the TerdutServer of the team. It can be corrected until the team is on a server.
 	ServerRef ServerRef `json:"serverRef"`
 	// displayName is the team's name on the server, such as Payments, unique there. A change renames it.
 	// +kubebuilder:validation:MinLength=1

@@ -82,7 +82,7 @@ spec:
               matcher:
                 description: |-
                   matcher of the alert that must keep arriving: label=value pairs separated by commas,
-                  such as alertname=Watchdog,cluster=prod.
+                  such as alertname=Watchdog,cluster=prod. Quotes that a value does not need are not sent to the server.
                 maxLength: 1024
                 minLength: 1
                 type: string
@@ -154,8 +154,8 @@ spec:
             properties:
               applied:
                 description: |-
-                  applied is the spec that the switch on the server was created from. The switch is
-                  only replaced when the spec differs from it.
+                  applied is what was sent to the server to create the switch. Another spelling of
+                  its values replaces no switch.
                 properties:
                   matcher:
                     description: matcher of the alert that must keep arriving.

@@ -64,6 +64,8 @@ func (r *Resolver) resolveServer(ctx context.Context, team *v1alpha1.TerdutTeam)
 		return nil, status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonRefNotPermitted,
 			"TerdutServer %s does not exist or does not admit namespace %q: ask its owner to add the namespace to spec.allowedTeams",
 			key, team.Namespace)
+	case server == nil && record.Of(team) != nil: // serverRef cannot change any more
+		return nil, waiting(v1alpha1.ReasonWaitingForServer, "TerdutServer %q does not exist in this namespace: create it again", key.Name)
 	case server == nil:
 		return nil, waiting(v1alpha1.ReasonWaitingForServer,
 			"TerdutServer %q does not exist in this namespace: create it, or correct serverRef", key.Name)

@@ -21,6 +21,7 @@ type rule struct {
 	Base       string
 	Says       string
 	Immutable  bool
+	Status     object
 	Pass, Fail []object
 }
 
@@ -59,6 +60,10 @@ func (r rule) test(t *testing.T, message string) {
 	if r.Immutable {
 		stored := read(t, r.Base, object{"metadata": object{"name": nil, "generateName": "stored-"}})
 		NewWithT(t).Expect(cluster.Create(t.Context(), stored)).To(Succeed())
+		if r.Status != nil {
+			stored.Object["status"] = map[string]any(r.Status)
+			NewWithT(t).Expect(cluster.Status().Update(t.Context(), stored)).To(Succeed())
+		}
 		try = func(patch object) error {
 			content, err := json.Marshal(patch)
 			if err != nil {
@@ -82,4 +87,19 @@ func (r rule) test(t *testing.T, message string) {
 			g.Expect(err).NotTo(MatchError(ContainSubstring("evaluation error")), "a rule must refuse, not break")
 		})
 	}
+}
+
+func TestServerRefCanBeCorrectedUntilTheTeamIsOnAServer(t *testing.T) {
+	g := NewWithT(t)
+	team := read(t, "terdutteam", object{"metadata": object{"name": nil, "generateName": "misplaced-"}})
+	g.Expect(cluster.Create(t.Context(), team)).To(Succeed())
+	for _, ref := range []string{`{"name": "other"}`, `{"namespace": "other"}`, `{"namespace": null}`} {
+		patch := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"serverRef": `+ref+`}}`))
+		g.Expect(cluster.Patch(t.Context(), team, patch)).To(Succeed(), ref)
+	}
+
+	team.Object["status"] = object{"remote": object{"server": team.GetNamespace() + "/other", "teamID": 1, "id": 1, "ownerUID": "uid"}}
+	g.Expect(cluster.Status().Update(t.Context(), team)).To(Succeed())
+	ownNamespace := client.RawPatch(types.MergePatchType, []byte(`{"spec": {"serverRef": {"namespace": "`+team.GetNamespace()+`"}}}`))
+	g.Expect(cluster.Patch(t.Context(), team, ownNamespace)).To(Succeed(), "the default, written out")
 }

@@ -10,7 +10,7 @@ type ServerBootstrapApplyConfiguration struct {
 	// adminKeySecretRef is an API key of an administrator, for a server that has users
 	// already, such as one with an existing database. Its key is "key" when empty.
 	AdminKeySecretRef *SecretKeyRefApplyConfiguration `json:"adminKeySecretRef,omitempty"`
-	// firstUser is created on a new server, so that somebody can sign in. Name and
+	// firstUser is created after each bootstrap of an empty server, so that somebody can sign in. Name and
 	// password are in the Secret <server>-first-user. A server that has other users
 	// already is left alone.
 	FirstUser *FirstUserApplyConfiguration `json:"firstUser,omitempty"`

@@ -23,7 +23,7 @@ type TerdutAlertSourceSpecApplyConfiguration struct {
 	DeletionPolicy *terdutv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
 	// existingKeySecretRef is a Secret with url and key of an existing integration of this
 	// name. The server shows a key only once, so an existing integration cannot be adopted
-	// without it. It may be removed after the adoption.
+	// without it. A key that the server rejects is not adopted. It may be removed after the adoption.
 	ExistingKeySecretRef *LocalRefApplyConfiguration `json:"existingKeySecretRef,omitempty"`
 	// webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;
 	// <name>-terdut-webhook when empty. A change moves them there and keeps the key.

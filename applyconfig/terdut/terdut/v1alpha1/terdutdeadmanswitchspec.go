@@ -17,7 +17,7 @@ type TerdutDeadmanSwitchSpecApplyConfiguration struct {
 	// name of the switch, such as prod-watchdog, unique in its team.
 	Name *string `json:"name,omitempty"`
 	// matcher of the alert that must keep arriving: label=value pairs separated by commas,
-	// such as alertname=Watchdog,cluster=prod.
+	// such as alertname=Watchdog,cluster=prod. Quotes that a value does not need are not sent to the server.
 	Matcher *string `json:"matcher,omitempty"`
 	// timeout is the time without a matching alert after which an incident opens.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`

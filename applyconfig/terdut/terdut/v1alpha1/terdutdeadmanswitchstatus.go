@@ -14,8 +14,8 @@ type TerdutDeadmanSwitchStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
 	// switchID is the server-side ID of the switch.
 	SwitchID *int64 `json:"switchID,omitempty"`
-	// applied is the spec that the switch on the server was created from. The switch is
-	// only replaced when the spec differs from it.
+	// applied is what was sent to the server to create the switch. Another spelling of
+	// its values replaces no switch.
 	Applied *AppliedSwitchApplyConfiguration `json:"applied,omitempty"`
 	// retiring are replaced objects on the server that are still to be deleted.
 	//

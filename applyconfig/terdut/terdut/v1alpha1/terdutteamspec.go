@@ -11,7 +11,7 @@ import (
 //
 // TerdutTeamSpec is the desired state of a TerdutTeam.
 type TerdutTeamSpecApplyConfiguration struct {
-	// serverRef names the TerdutServer of the team.
+	// serverRef names the TerdutServer of the team. It can be corrected until the team is on a server.
 	ServerRef *ServerRefApplyConfiguration `json:"serverRef,omitempty"`
 	// displayName is the team's name on the server, such as Payments, unique there. A change renames it.
 	DisplayName *string `json:"displayName,omitempty"`

@@ -401,6 +401,7 @@
 - base: terdutteam
   says: serverRef is immutable
   immutable: true
+  status: {remote: {server: oncall/terdut, teamID: 1, id: 1, ownerUID: uid}}
   pass:
     - spec: {displayName: Other}
   fail:

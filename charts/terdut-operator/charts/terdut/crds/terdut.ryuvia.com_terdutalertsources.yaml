@@ -85,7 +85,7 @@ spec:
                 description: |-
                   existingKeySecretRef is a Secret with url and key of an existing integration of this
                   name. The server shows a key only once, so an existing integration cannot be adopted
-                  without it. It may be removed after the adoption.
+                  without it. A key that the server rejects is not adopted. It may be removed after the adoption.
                 properties:
                   name:
                     description: name of the object, such as payments.
