@@ -3,6 +3,7 @@
 package plugin_test
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -70,6 +71,33 @@ func TestTenantSeesItsPager(t *testing.T) {
 	x.Ready(source)
 	x.Expect(source.Status.Remote.TeamID).NotTo(Equal(f.Team.Status.TeamID))
 	x.Expect(source.Status.Former).To(ConsistOf(HaveField("TeamID", f.Team.Status.TeamID)))
+}
+
+func TestTenantSeesThatTheOperatorIsLockedOut(t *testing.T) {
+	x := env.Install(t, refserver.Options{})
+	x.Full()
+	x.Create(parse(x, application("TENANT", "shop", "workload: {image: 'example.com/shop:1'}, onCall: {teamRef: {name: payments}}")))
+	app := &steward.Application{}
+	app.Namespace, app.Name = x.Tenant, "shop"
+	x.Ready(app)
+	onCall := func() string { return x.Condition(app, steward.ConditionOnCallReady) }
+	rejectBelow := func(path string) {
+		x.Peer.SetFault(refserver.Below(path, refserver.JSONError(http.StatusUnauthorized, "invalid key")))
+		x.Annotate(x.Server, v1alpha1.AnnotationReconcile, path)
+	}
+
+	rejectBelow("/api/teams")
+	x.Eventually(onCall).Should(HavePrefix("Unknown OperatorKeyRejected"))
+	x.Is(x.Server, v1alpha1.ConditionAvailable, "True Available")
+	x.Expect(strings.Count(terdut(t, nil, 0, "status -n %s", x.Tenant), "Ready (may not page)")).To(Equal(2))
+
+	rejectBelow("/api")
+	x.Is(x.Server, v1alpha1.ConditionAvailable, "False AlertsRefused")
+	x.Ready(app)
+
+	rejectBelow("/nothing")
+	x.Ready(x.Server)
+	x.Eventually(onCall).Should(HavePrefix("True Ready"))
 }
 
 // TestPagerOfTheSite removes the team from onCall with a typed update, and then asks for a test alert.

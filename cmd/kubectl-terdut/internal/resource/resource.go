@@ -108,9 +108,16 @@ func (r *Resource) TrueCondition(conditionType string) *metav1.Condition {
 // CannotPage returns the condition that says why alerts for a team or an Application page nobody, or nil. A source only
 // repeats that of its team.
 func (r *Resource) CannotPage() *metav1.Condition {
-	i := slices.IndexFunc(r.Conditions, func(c metav1.Condition) bool {
-		return c.Reason == v1alpha1.ReasonServerDown || c.Reason == v1alpha1.ReasonNobodyToPage
-	})
+	return r.pagingCondition(v1alpha1.ReasonServerDown, v1alpha1.ReasonNobodyToPage)
+}
+
+// MayNotPage returns the condition that says why the operator cannot see whether alerts page anybody, or nil.
+func (r *Resource) MayNotPage() *metav1.Condition {
+	return r.pagingCondition(v1alpha1.ReasonOperatorKeyRejected)
+}
+
+func (r *Resource) pagingCondition(reasons ...string) *metav1.Condition {
+	i := slices.IndexFunc(r.Conditions, func(c metav1.Condition) bool { return slices.Contains(reasons, c.Reason) })
 	if i < 0 || r.Is(Source) {
 		return nil
 	}

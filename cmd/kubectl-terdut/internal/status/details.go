@@ -45,6 +45,7 @@ var advisory = []string{
 	steward.ConditionMonitoringReady,
 	tend.ConditionBuild, tend.ConditionPromotion, tend.ConditionCostKnown,
 	steward.ReasonJobFailed, steward.ReasonJobNotStarted, v1alpha1.ReasonServerDown, v1alpha1.ReasonNobodyToPage,
+	v1alpha1.ReasonOperatorKeyRejected,
 }
 
 // summaries are the conditions that are about the whole resource. For most of them, True is bad news.

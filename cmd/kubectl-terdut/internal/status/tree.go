@@ -55,6 +55,7 @@ func (r *Report) Text(style Style) string {
 	sections = append(sections, problems(all, "is not ready", unready, style)...)
 	sections = append(sections, problems(all, "is degraded", degraded, style)...)
 	sections = append(sections, problems(all, "cannot page", (*resource.Resource).CannotPage, style)...)
+	sections = append(sections, problems(all, "may not page", (*resource.Resource).MayNotPage, style)...)
 	return strings.Join(slices.DeleteFunc(sections, func(section string) bool { return section == "" }), "\n")
 }
 
@@ -112,6 +113,9 @@ func remarks(r *resource.Resource) string {
 	}
 	if r.CannotPage() != nil {
 		words = append(words, "cannot page")
+	}
+	if r.MayNotPage() != nil {
+		words = append(words, "may not page")
 	}
 	for _, request := range r.Pending {
 		words = append(words, string(request)+" requested")

@@ -36,7 +36,7 @@ func Check(app *steward.Application) error {
 			app.Name, app.Namespace)
 	case onCall == nil:
 		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s", app.Name, resource.Application.Command("status", app))
-	case onCall.Status != metav1.ConditionTrue:
+	case onCall.Status != metav1.ConditionTrue && onCall.Reason != v1alpha1.ReasonOperatorKeyRejected: // the page may arrive
 		return fmt.Errorf("the alerts of %s reach nobody: %s: %s", app.Name, onCall.Reason, onCall.Message)
 	}
 	return nil

@@ -32,6 +32,9 @@ func shop() *steward.Application {
 func TestCheck(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Check(shop())).To(Succeed())
+	lockedOut := shop()
+	lockedOut.Status.Conditions[0].Status, lockedOut.Status.Conditions[0].Reason = metav1.ConditionUnknown, "OperatorKeyRejected"
+	g.Expect(Check(lockedOut)).To(Succeed())
 	for want, change := range map[string]func(*steward.Application){
 		"add onCall":                        func(app *steward.Application) { app.Spec.OnCall = nil },
 		"terdut resume -n payments shop":    func(app *steward.Application) { app.Annotations[steward.Domain+"/paused"] = "true" },

@@ -56,6 +56,9 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	if cannotPage != nil && cannotPage.Status == metav1.ConditionTrue {
 		return "", status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
 	}
+	if cannotPage != nil && cannotPage.Reason == v1alpha1.ReasonOperatorKeyRejected {
+		return "", status.Unknown("", cannotPage.Reason, "%s", cannotPage.Message)
+	}
 	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
 		app.Spec.OnCall.TeamRef.Name, app.Name)
 	if cannotPage != nil { // the team's rule names an unknown user, and the previous policy still pages
@@ -67,5 +70,6 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 // CannotPage reports whether a problem lies with the team's pager. The Application serves all the same, and an outage
 // of a shared server must not fail everybody's deployments.
 func CannotPage(problem *status.Error) bool {
-	return problem.Reason == v1alpha1.ReasonServerDown || problem.Reason == v1alpha1.ReasonNobodyToPage
+	return problem.Reason == v1alpha1.ReasonServerDown || problem.Reason == v1alpha1.ReasonNobodyToPage ||
+		problem.Reason == v1alpha1.ReasonOperatorKeyRejected
 }
