@@ -47,7 +47,8 @@ func TestLocalClusterTakesNineCommands(t *testing.T) {
 func TestLocalOnCallTakesTenCommands(t *testing.T) {
 	g := NewWithT(t)
 	text := read(t, "docs/start/local-on-call.md")
-	g.Expect(commandsOf(t, text, 0)).To(HaveLen(10))
+	untilThePage, _, _ := strings.Cut(text, "\n## Acknowledge")
+	g.Expect(commandsOf(t, untilThePage, 0)).To(HaveLen(10))
 	g.Expect(text).To(ContainSubstring("takes ten commands"))
 
 	ntfy := regexp.MustCompile(`\S+/ntfy:v\S+`).FindString(read(t, "config/samples/platform/oncall.yaml"))
