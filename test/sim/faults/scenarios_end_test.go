@@ -40,6 +40,9 @@ func restores() []scenario {
 		{name: "server-before-the-team", before: taped.and(together(save, chain("platform"))), steps: steps{rewind, ready(ourChain...)}},
 		{name: "server-before-the-team-scoped", before: scoped.and(together(save, team("payments"))), steps: steps{rewind, ready(theirTeam)}},
 		{name: "server-before-the-changes", before: taped.and(chain("platform"), together(save, changes)), steps: steps{rewind, ready(ourChain...)}, orphans: true},
+		{name: "server-before-the-webhook-key", orphans: true, before: taped.and(chain("platform"),
+			patch(ourSource, "spec: {rotationGrace: 0s}"), together(save, annotate(ourSource, v1alpha1.AnnotationRotate, "1")),
+		), steps: steps{rewind, ready(ourChain...)}},
 		{name: "server-before-the-rotation", before: taped.and(together(save, annotate(theServer, v1alpha1.AnnotationRotate, "1")), bootstrapped), steps: steps{
 			rewind, together(bootstrapped, handOver, patch(theServer, "spec: {bootstrap: {adminKeySecretRef: {name: admin}}}")), ready(theServer),
 		}},
