@@ -18,6 +18,8 @@ type Object struct {
 	CreatedAt time.Time
 	// Differs names the fields, except the name, that are not as desired.
 	Differs []string
+	// Respelled is true if the object was created as desired, in a spelling that is not sent any more. That is no drift.
+	Respelled bool
 	// Ours is true for an object that belongs to the resource, whether it is recorded or not.
 	Ours bool
 	// KeyLost is true if the object has a key that we do not have: it must be replaced.
@@ -49,6 +51,9 @@ type Desired struct {
 	Name string
 	// Provisional is the name for a new object; empty for a kind that cannot be renamed.
 	Provisional string
+	// NameIsOptional is true if the object works under any name. One that is lost or rotated is then created again although its
+	// name is taken, and keeps the provisional name until the other object is gone.
+	NameIsOptional bool
 	// Rotate asks for a new object each time it changes.
 	Rotate string
 	// Grace is how long an object still works after it was replaced.

@@ -261,6 +261,8 @@ func (r *reconciler) next() func(context.Context) error {
 		return r.recordUnfinished
 	case r.current != nil:
 		return r.nextForCurrent()
+	case r.createsBeside():
+		return r.create
 	case r.taken() && r.holder != nil:
 		return nil
 	case r.taken():
@@ -311,7 +313,7 @@ func (r *reconciler) result(ctx context.Context) error {
 	if r.state.Retiring != nil {
 		r.w.RequeueAfter(r.state.DeleteAfter.Sub(r.w.Now()))
 	}
-	if r.taken() && (r.current == nil || r.renamed()) {
+	if r.taken() && (r.current == nil || r.renamed()) && !r.staysBeside() {
 		return r.conflict()
 	}
 	if r.current != nil && r.state.Current.Name != r.current.Name {
@@ -438,15 +440,18 @@ func (r *reconciler) update(ctx context.Context) error {
 	if r.taken() {
 		name = r.current.Name
 	}
-	created := r.current.Name == r.desired.Provisional
+	before := *r.current
 	if err := r.change(ctx, r.current, name); err != nil {
 		return err
 	}
 	r.named = name == r.desired.Name
 	switch {
-	case created:
-	case r.w.IsApplied():
+	case before.Name == r.desired.Provisional:
+	case r.w.IsApplied() && !before.Respelled:
 		r.w.Warning("DriftCorrected", "somebody changed %s %q on the server: restored %s", r.desired.Noun, r.desired.Name, strings.Join(fields, ", "))
+	case r.current.ID != before.ID:
+		r.w.Event("Updated", "updated %s of %s %q by replacing it (ID %d, before %d)",
+			strings.Join(fields, ", "), r.desired.Noun, r.desired.Name, r.current.ID, before.ID)
 	default:
 		r.w.Event("Updated", "updated %s of %s %q", strings.Join(fields, ", "), r.desired.Noun, r.desired.Name)
 	}
