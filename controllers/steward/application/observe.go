@@ -150,7 +150,7 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *report.
 		}
 	}
 	message, err := p.state(app, snap, rep)
-	if problem, known := errors.AsType[*status.Error](err); known { // a warning may name its cause
+	if problem, known := errors.AsType[*status.Error](err); known && warnings != "" { // a warning may name its cause
 		withWarnings := *problem // other parts may have the same problem
 		withWarnings.Message += warnings
 		return "", &withWarnings

@@ -42,6 +42,7 @@ var steps = []struct {
 	{"Secrets are taken over", "0.1", upgrade.secretsAreApplied},
 	{"obsolete Secrets are removed", "0.1", upgrade.obsoleteSecretsAreRemoved},
 	{"everything is reconciled with what today's operator has stored", "0.1", upgrade.reconcileAll},
+	{"a switch with needless quotes is replaced once", "0.6", upgrade.quotedMatcherIsReplaced},
 	{"budgets that block drains are removed", "0.1", upgrade.blockingBudgetsAreRemoved},
 	{"nothing changes in the cluster", "0.1", upgrade.clusterIsUnchanged},
 	{"nothing changes on the servers", "0.1", upgrade.serversAreUnchanged},

@@ -24,7 +24,7 @@ var routeEdits = []string{
 }
 
 // TestRouteHistories plays histories in which a protected route shares its hostname.
-func TestRouteHistories(t *testing.T) { playSeeds(t, "route-histories", generateRoutes, *number/4) }
+func TestRouteHistories(t *testing.T) { playSeeds(t, "route-histories", generateRoutes, sample()/4) }
 
 // generateRoutes returns a history in which the protection and the paths of a route change together with releases, beside
 // a second Application and a team's own route.

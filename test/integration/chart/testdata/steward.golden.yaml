@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 spec:
   podSelector:
     matchLabels:
@@ -28,9 +28,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 spec:
   podSelector:
     matchLabels:
@@ -48,9 +48,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 spec:
   maxUnavailable: 1
   selector:
@@ -67,9 +67,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 spec:
   maxUnavailable: 1
   selector:
@@ -86,9 +86,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -101,9 +101,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -115,9 +115,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 rules:
   - apiGroups:
     - ""
@@ -237,9 +237,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -269,8 +269,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.6.0
-    helm.sh/chart: terdut-operator-0.6.0
+    app.kubernetes.io/version: v0.7.0
+    helm.sh/chart: terdut-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
@@ -301,8 +301,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.6.0
-    helm.sh/chart: terdut-operator-0.6.0
+    app.kubernetes.io/version: v0.7.0
+    helm.sh/chart: terdut-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
   - apiGroups:
@@ -329,8 +329,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator
-    app.kubernetes.io/version: v0.6.0
-    helm.sh/chart: terdut-operator-0.6.0
+    app.kubernetes.io/version: v0.7.0
+    helm.sh/chart: terdut-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -378,9 +378,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 rules:
   - apiGroups:
     - ""
@@ -631,9 +631,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -662,9 +662,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-edit: "true"
 rules:
   - apiGroups:
@@ -687,9 +687,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
     rbac.authorization.k8s.io/aggregate-to-view: "true"
 rules:
   - apiGroups:
@@ -788,9 +788,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -808,9 +808,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -828,9 +828,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -848,9 +848,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -870,9 +870,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -901,9 +901,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -931,9 +931,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -952,9 +952,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -973,9 +973,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -997,9 +997,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -1021,9 +1021,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
     terdut.ryuvia.com/module: terdut
 spec:
   replicas: 1
@@ -1051,7 +1051,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.6.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.7.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -1123,9 +1123,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-steward
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.6.0"
+    app.kubernetes.io/version: "v0.7.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.6.0
+    helm.sh/chart: terdut-operator-0.7.0
     terdut.ryuvia.com/module: steward
 spec:
   replicas: 1
@@ -1153,7 +1153,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.6.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.7.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -1175,7 +1175,7 @@ spec:
             - --steward-peer=gateway:infra:app=traefik
             - --steward-peer=gateway:edge:app.kubernetes.io/name=envoy,tier=public
             - --steward-peer=prometheus:none
-            - --steward-wait-image=git.ryuvia.com/niklas/terdut-operator:v0.6.0
+            - --steward-wait-image=git.ryuvia.com/niklas/terdut-operator:v0.7.0
             - --steward-prober-address=blackbox.monitoring.svc:9115
             - --steward-prober-module=steward
             - --steward-prober-domains=example.com,example.org
