@@ -26,6 +26,9 @@ var routeEdits = []string{
 // TestRouteHistories plays histories in which a protected route shares its hostname.
 func TestRouteHistories(t *testing.T) { playSeeds(t, "route-histories", generateRoutes, sample()/4) }
 
+// TestReplayRoutes plays one short history for each way in which a route has opened, or has been missing.
+func TestReplayRoutes(t *testing.T) { replayFile(t, "testdata/routes.txt") }
+
 // generateRoutes returns a history in which the protection and the paths of a route change together with releases, beside
 // a second Application and a team's own route.
 func generateRoutes(seed uint64) history {

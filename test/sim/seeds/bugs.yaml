@@ -312,6 +312,20 @@
   file: controllers/steward/parts/database/render.go
   old: 'guard.LostDatabase(app, snap),'
   new: ''
+- name: filter-ends-before-its-release
+  package: histories
+  foundBy: ReplayRoutes/^1$
+  what: A filter that a release removes ends while the old pods serve.
+  file: controllers/steward/parts/route/protection.go
+  old: 's.Until = release'
+  new: 's.Until = 0'
+- name: route-forgets-its-paths
+  package: histories
+  foundBy: ReplayRoutes/^7$
+  what: A route that is replaced waits for new pods, although the old ones are ready.
+  file: controllers/steward/parts/route/read.go
+  old: 'snap.Routes = [][]route.Path{facts.Record.Paths}'
+  new: 'snap.Routes = nil'
 - name: drill-archives
   package: histories
   foundBy: ReplayDrills/^1$
