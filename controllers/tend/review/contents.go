@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -18,7 +19,11 @@ import (
 // readSandbox returns the Application with the name of the App, and the other workloads. It leaves out Jobs, which run once,
 // and the children of other objects.
 func (p *promoter) readSandbox(ctx context.Context) (promotion.Contents, error) {
-	var contents promotion.Contents
+	application, err := p.application(ctx)
+	if err != nil {
+		return promotion.Contents{}, err
+	}
+	contents := promotion.Contents{Application: application}
 	for _, workload := range sandbox.Workloads {
 		kind := workload.Kind
 		if kind == sandbox.JobKind {
@@ -26,18 +31,28 @@ func (p *promoter) readSandbox(ctx context.Context) (promotion.Contents, error) 
 		}
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
-		if err := p.Live.List(ctx, list, client.InNamespace(v1alpha1.NamespaceName(p.app.Name))); err != nil && !apply.NotServed(err) {
+		if err = p.Live.List(ctx, list, client.InNamespace(v1alpha1.NamespaceName(p.app.Name))); err != nil && !apply.NotServed(err) {
 			return promotion.Contents{}, fmt.Errorf("list each %s of the sandbox: %w", kind.Kind, err)
 		}
 		for i := range list.Items {
-			switch o := &list.Items[i]; {
-			case kind == sandbox.ApplicationKind && o.GetName() == p.app.Name:
-				contents.Application = o
-			case metav1.GetControllerOf(o) == nil && o.GetDeletionTimestamp() == nil:
+			o := &list.Items[i]
+			isPromoted := kind == sandbox.ApplicationKind && o.GetName() == p.app.Name
+			if !isPromoted && metav1.GetControllerOf(o) == nil && o.GetDeletionTimestamp() == nil {
 				contents.Others = append(contents.Others, kind.Kind+" "+o.GetName())
 			}
 		}
 	}
 	slices.Sort(contents.Others)
 	return contents, nil
+}
+
+// application returns the Application in the sandbox that has the name of the App, or nil.
+func (p *promoter) application(ctx context.Context) (*unstructured.Unstructured, error) {
+	o := &unstructured.Unstructured{}
+	o.SetGroupVersionKind(sandbox.ApplicationKind)
+	err := p.Live.Get(ctx, client.ObjectKey{Namespace: v1alpha1.NamespaceName(p.app.Name), Name: p.app.Name}, o)
+	if apierrors.IsNotFound(err) || apply.NotServed(err) {
+		return nil, nil
+	}
+	return o, err
 }

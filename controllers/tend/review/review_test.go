@@ -14,6 +14,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -87,6 +88,11 @@ func (w *world) Get(_ context.Context, _ client.ObjectKey, o client.Object, _ ..
 		o.ResourceVersion = w.token
 	case *corev1.Secret:
 		o.Data = map[string][]byte{"token": []byte(w.token)}
+	case *unstructured.Unstructured:
+		if w.source == nil {
+			return apierrors.NewNotFound(corev1.Resource("applications"), "")
+		}
+		w.source.DeepCopyInto(o)
 	}
 	return nil
 }
