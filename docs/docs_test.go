@@ -282,6 +282,7 @@ func TestExamples(t *testing.T) {
 		"App":                  func() any { return &tendv1alpha1.App{} },
 		"AppClass":             func() any { return &tendv1alpha1.AppClass{} },
 		"NetworkPolicy":        func() any { return &networkingv1.NetworkPolicy{} },
+		"Middleware":           func() any { return &map[string]any{} }, // make interop gives the same fields to Traefik
 		"AlertmanagerConfig":   func() any { return &map[string]any{} }, // make interop applies it to the real definition
 	}
 	for name, text := range pages(t) {
