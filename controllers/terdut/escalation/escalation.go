@@ -128,7 +128,8 @@ func (m *member) replace(ctx context.Context) error {
 		return err
 	}
 	// The record is written before the policy, because the clean-up follows the record.
-	m.Store(remote.State{Current: &remote.Record{ID: m.at.TeamID, CreatedAt: record.Time(m.at.Team.CreatedAt)}})
+	team := &remote.Record{ID: m.at.TeamID, CreatedAt: record.Time(m.at.Team.CreatedAt), Name: m.rule.Spec.TeamRef.Name}
+	m.Store(remote.State{Current: team})
 	if err = m.w.Save(ctx); err != nil || !differs {
 		return err
 	}

@@ -79,7 +79,7 @@ func claimOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity)
 		return holding
 	case isHere:
 		return changed
-	case isApplied && record.Of(rule) != nil:
+	case isApplied && record.Of(rule) != nil, record.HasStayed(rule):
 		return lost
 	}
 	return noClaim

@@ -26,7 +26,8 @@ const formerRetry = time.Minute
 // still has a former object, that becomes the current one again.
 func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, member Member, to record.Place) error {
 	from := record.PlaceOf(resource)
-	isTeamCreatedAgain := w.IsApplied() && (from == record.Place{} || from.Server == to.Server)
+	hasSameTeamRef := w.IsApplied() || record.HasStayed(resource)
+	isTeamCreatedAgain := hasSameTeamRef && (from == record.Place{} || from.Server == to.Server)
 	if from == to || isTeamCreatedAgain {
 		return nil
 	}

@@ -87,6 +87,13 @@ func HasPolicyOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdent
 	return recorded.Server == team.Server && recorded.TeamID == team.ID && remote.SameTime(Time(recorded.CreatedAt), Time(team.CreatedAt))
 }
 
+// HasStayed reports whether a rule refers to the TerdutTeam for which it has recorded a policy. It is false for other kinds, and
+// for the records of releases before 0.7, which do not name the TerdutTeam.
+func HasStayed(resource Resource) bool {
+	rule, isRule := resource.(*v1alpha1.TerdutEscalationRule)
+	return isRule && Of(rule) != nil && Of(rule).Name == rule.Spec.TeamRef.Name
+}
+
 // Recorder reads and changes the record of one resource. It is the part of remote.Kind that all kinds share.
 type Recorder struct {
 	Resource Resource

@@ -29,6 +29,7 @@ func (r *run) judge() {
 	before, err := r.server.Backup()
 	must(err)
 	r.checkFirstUser()
+	r.checkAvailable()
 	for _, source := range all[v1alpha1.TerdutAlertSource](r, sourceKind) {
 		r.checkSource(source)
 	}
@@ -65,6 +66,31 @@ func (r *run) blamesServer(team *v1alpha1.TerdutTeam) bool {
 
 func (r *run) serverIsReady() bool {
 	return isReady(world.View[v1alpha1.TerdutServer](r.world, idOf("server/terdut")))
+}
+
+// checkAvailable checks the condition that pages the server's owner, for a server that runs and is not Ready.
+func (r *run) checkAvailable() {
+	if r.serverIsReady() {
+		return
+	}
+	accepted, refused := 0, 0
+	for _, source := range all[v1alpha1.TerdutAlertSource](r, sourceKind) {
+		secret := view[corev1.Secret](r, "Secret", source.WebhookSecret())
+		switch {
+		case secret == nil:
+		case !r.post(string(secret.Data[v1alpha1.InternalURLKey]), map[string]string{"alertname": "Available"}):
+			refused++
+		case r.seen.worked[source.Name]:
+			accepted++
+		}
+	}
+	available := conditionOf(world.View[v1alpha1.TerdutServer](r.world, idOf("server/terdut")), v1alpha1.ConditionAvailable)
+	switch isAvailable := available.Status == metav1.ConditionTrue; {
+	case !isAvailable && refused == 0:
+		r.breaks("1 the server's owner is paged for nothing", "no alert is refused, and the server says: %s", available.Message)
+	case isAvailable && accepted == 0 && refused > 0 && len(r.seen.worked) == len(r.world.IDs(sourceKind)):
+		r.breaks("1 a server that refuses all alerts is Available", "%d sources are refused", refused)
+	}
 }
 
 // checkSource posts an alert to each address that a source has published.
