@@ -104,7 +104,7 @@ type FormerObject struct {
 	// createdAt is when the server created the object.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it.
+	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
 	// +optional
 	// +kubebuilder:validation:MaxLength=400
 	Name string `json:"name,omitempty"`
@@ -132,7 +132,7 @@ type RemoteIdentity struct {
 	// identifies the object: a server that was restored from a backup reuses IDs.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it.
+	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
 	// +optional
 	// +kubebuilder:validation:MaxLength=400
 	Name string `json:"name,omitempty"`
