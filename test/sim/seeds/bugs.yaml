@@ -393,3 +393,31 @@
   old: 'strings.ToValidUTF8(value[:min(len(value), 256)], "")'
   new: 'value[:min(len(value), 256)]'
   foundBy: Scenarios/rollout-returns-with-a-long-request
+- name: rejected-key-adopted
+  package: oncall
+  foundBy: Replay/^5$
+  what: A source is Ready with a key that the server has rejected.
+  file: controllers/terdut/alertsource/adopt.go
+  old: 'm.tryExistingKey(ctx, ref.Name, address, key); err != nil {'
+  new: 'm.tryExistingKey(ctx, ref.Name, address, key); ctx.Err() != nil {'
+- name: matcher-sent-as-written
+  package: oncall
+  foundBy: Replay/^2$
+  what: A switch whose matcher has quotes is Ready, and never fires.
+  file: controllers/terdut/client/matcher.go
+  old: 'pairs[i], _ = bare(pairs[i])'
+  new: '_, _ = bare(pairs[i])'
+- name: stranger-with-a-reused-id
+  package: oncall
+  foundBy: Replay/^11$
+  what: After a restore, a source takes somebody else's integration for its own, because it has the recorded ID.
+  file: controllers/internal/remote/kind.go
+  old: 'return SameTime(r.CreatedAt, o.CreatedAt)'
+  new: 'return true'
+- name: no-webhook-after-a-restore
+  package: oncall
+  foundBy: Replay/^8$
+  what: A source stays without a webhook while an older integration has its name.
+  file: controllers/terdut/alertsource/alertsource.go
+  old: 'NameIsOptional: true'
+  new: 'NameIsOptional: false'
