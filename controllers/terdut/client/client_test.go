@@ -349,3 +349,22 @@ func TestExplain(t *testing.T) {
 		t.Error("nil became an error")
 	}
 }
+
+// A probe that woke the TerdutServer each time would have it reconciled without a pause.
+func TestRejectedProbeWakesOnce(t *testing.T) {
+	w := &wire{answer: says(401, `{"error":"invalid API key"}`)}
+	c := clients(w)
+	at := connect(t, c)
+	for range 3 {
+		if err := at.Probe(t.Context(), false); !errors.Is(err, terdutapi.ErrUnauthorized) {
+			t.Errorf("the probe returns %v", err)
+		}
+	}
+	if woken := len(c.Outages()); woken != 1 {
+		t.Errorf("the TerdutServer was woken %d times", woken)
+	}
+	w.answer, w.calls = says(200, "[]"), 0
+	if err := errors.Join(at.Probe(t.Context(), false), at.Probe(t.Context(), false)); err != nil || w.calls != 1 {
+		t.Errorf("once the key is accepted: %v after %d calls", err, w.calls)
+	}
+}

@@ -22,7 +22,11 @@ const (
 // Probe returns an error unless the server has listed its teams for the operator's key within
 // ProbeInterval, or does so now. If fresh is true, and after a failure, it always asks.
 func (s *Server) Probe(ctx context.Context, fresh bool) error {
-	_, err := s.Teams(ctx, s.limits.suspect.Swap(false) || fresh || s.NextProbe() <= 0)
+	suspect := s.limits.suspect.Load()
+	_, err := s.Teams(ctx, suspect || fresh || s.NextProbe() <= 0)
+	if suspect && err == nil { // if it were cleared earlier, each rejected probe would wake the TerdutServer again
+		s.limits.suspect.Store(false)
+	}
 	return err
 }
 
