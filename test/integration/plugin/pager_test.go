@@ -87,7 +87,7 @@ func TestTenantSeesThatTheOperatorIsLockedOut(t *testing.T) {
 	}
 
 	rejectBelow("/api/teams")
-	x.Eventually(onCall).Should(HavePrefix("Unknown OperatorKeyRejected"))
+	x.Eventually(onCall).Should(HavePrefix("False OperatorKeyRejected"))
 	x.Is(x.Server, v1alpha1.ConditionAvailable, "True Available")
 	x.Expect(strings.Count(terdut(t, nil, 0, "status -n %s", x.Tenant), "Ready (may not page)")).To(Equal(2))
 

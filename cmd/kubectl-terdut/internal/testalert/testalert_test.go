@@ -33,7 +33,7 @@ func TestCheck(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Check(shop())).To(Succeed())
 	lockedOut := shop()
-	lockedOut.Status.Conditions[0].Status, lockedOut.Status.Conditions[0].Reason = metav1.ConditionUnknown, "OperatorKeyRejected"
+	lockedOut.Status.Conditions[0].Status, lockedOut.Status.Conditions[0].Reason = metav1.ConditionFalse, "OperatorKeyRejected"
 	g.Expect(Check(lockedOut)).To(Succeed())
 	for want, change := range map[string]func(*steward.Application){
 		"add onCall":                        func(app *steward.Application) { app.Spec.OnCall = nil },

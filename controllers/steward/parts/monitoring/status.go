@@ -53,11 +53,8 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 		return "", err
 	}
 	cannotPage := meta.FindStatusCondition(source.Status.Conditions, v1alpha1.ConditionCannotPage)
-	if cannotPage != nil && cannotPage.Status == metav1.ConditionTrue {
+	if cannotPage != nil && (cannotPage.Status == metav1.ConditionTrue || cannotPage.Reason == v1alpha1.ReasonOperatorKeyRejected) {
 		return "", status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
-	}
-	if cannotPage != nil && cannotPage.Reason == v1alpha1.ReasonOperatorKeyRejected {
-		return "", status.Unknown("", cannotPage.Reason, "%s", cannotPage.Message)
 	}
 	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
 		app.Spec.OnCall.TeamRef.Name, app.Name)
