@@ -372,6 +372,20 @@ func recorded(o *unstructured.Unstructured) remote {
 	return remote{}
 }
 
+// isBesideOlderIntegration reports whether a source has its integration under the provisional name, because an older integration
+// of the team has the name in its spec.
+func (r *run) isBesideOlderIntegration(o *unstructured.Unstructured) bool {
+	wanted := recorded(o)
+	provisional := wanted
+	provisional.name = "new-" + string(o.GetUID())[:8]
+	hasName := func(other remote) bool {
+		isOlder := other.id < wanted.id
+		other.id = wanted.id
+		return isOlder && other == wanted
+	}
+	return o.GetKind() == "TerdutAlertSource" && slices.Contains(r.remotes(), provisional) && slices.ContainsFunc(r.remotes(), hasName)
+}
+
 // strays returns the objects on servers that are not recorded by exactly one resource, and the valid keys in no Secret.
 func (r *run) strays() (out []string) {
 	holders, secrets := map[remote]int{}, ""

@@ -163,7 +163,7 @@ func readyIsTrue(r *run, c change) string {
 		}
 		fallthrough
 	default:
-		if !slices.Contains(r.remotes(), recorded(c.after)) {
+		if !slices.Contains(r.remotes(), recorded(c.after)) && !r.isBesideOlderIntegration(c.after) {
 			return "it is Ready while the server has no such object"
 		}
 	}
