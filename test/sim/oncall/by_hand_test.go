@@ -14,9 +14,6 @@ import (
 // people are the users of the server. Each has the ntfy topic of their name.
 var people = []string{"alice", "bob", "carol"}
 
-// copiedKey is the Secret into which people copy the key of an integration.
-const copiedKey = "copied"
-
 // addUsers creates the missing users, each with an API key. The named ones come first, so that they get other IDs than before.
 func (r *run) addUsers(first []string) {
 	for _, name := range slices.Concat(first, people) {
@@ -66,7 +63,7 @@ func (r *run) makeByHand(args []string) {
 		var made *terdutapi.CreatedIntegration
 		made, err = admin.CreateIntegration(ctx, team, integrationNamed(args[2]))
 		if err == nil {
-			r.ledger.shown = append(r.ledger.shown, *made)
+			r.shown[args[1]] = made
 			r.seen.forgetSources(func(source *v1alpha1.TerdutAlertSource) bool { return source.Spec.Name == made.Name })
 		}
 	}
@@ -82,7 +79,7 @@ func integrationNamed(name string) terdutapi.CreateIntegrationRequest {
 func (r *run) makeTeam(name string) {
 	team, err := r.server.Admin().CreateTeam(ctx, name)
 	must(err)
-	level := terdutapi.EscalationLevel{Timeout: "1h", Targets: []terdutapi.EscalationTarget{{Kind: terdutapi.TargetKind(v1alpha1.TargetOnCall)}}}
+	level := terdutapi.EscalationLevel{Timeout: "1h", Targets: []terdutapi.EscalationTarget{{Kind: "oncall"}}}
 	policy := terdutapi.EscalationPolicy{FallbackTopic: "by-hand", Levels: []terdutapi.EscalationLevel{level}}
 	_, err = r.server.Admin().PutEscalation(ctx, team.ID, policy)
 	must(err)
@@ -113,13 +110,13 @@ func (r *run) removeByHand(args []string) {
 	}
 }
 
-// copyKey copies URL and key of the newest integration that was made by hand into a Secret, rightly or with a mistake.
+// copyKey copies URL and key of the last integration that people have made in a team, rightly or with a mistake. For
+// "copy right; ops", the Secret is key-of-ops.
 func (r *run) copyKey(args []string) {
-	shown := r.ledger.shown
-	if len(shown) == 0 {
+	made := r.shown[args[1]]
+	if made == nil {
 		return
 	}
-	made := shown[len(shown)-1]
 	address, key := "https://terdut.example.com"+made.URL, made.Key
 	switch args[0] {
 	case "with-newline":
@@ -129,11 +126,8 @@ func (r *run) copyKey(args []string) {
 		address = strings.Replace(address, made.Key, key, 1)
 	case "short-url":
 		address = address[:len(address)-1]
-	case "of-another":
-		key = shown[0].Key
-		address = strings.Replace(address, made.Key, key, 1)
 	}
-	r.writeSecret(tenant, copiedKey, map[string]string{v1alpha1.URLKey: address, v1alpha1.KeyKey: key})
+	r.writeSecret(tenant, "key-of-"+args[1], map[string]string{v1alpha1.URLKey: address, v1alpha1.KeyKey: key})
 }
 
 // revokeOperatorKeys revokes all API keys of the operator.

@@ -190,9 +190,10 @@ func moveAll(from, to string) (h search.History) {
 // adopt takes over what people have made, with a right or a wrong key.
 func (g generator) adopt() search.History {
 	team, _ := g.twoTeams()
+	onServer := team
 	h := steps(do("make", "integration", team, "legacy"))
 	if g.IntN(3) == 0 {
-		team = "extra"
+		team, onServer = "extra", "legacy"
 		h = steps(
 			do("make", "team", "legacy"),
 			do("create", "team/extra", "displayName: legacy"),
@@ -200,11 +201,13 @@ func (g generator) adopt() search.History {
 		)
 	}
 	h = append(h,
-		do("copy", pick(g, "right", "with-newline", "wrong-key", "short-url")),
-		do("create", "source/extra", teamRef(team), "name: legacy", "existingKeySecretRef: {name: "+copiedKey+"}"),
+		do("copy", pick(g, "right", "with-newline", "wrong-key", "short-url"), onServer),
+		do("create", "source/extra", teamRef(team), "name: legacy", "existingKeySecretRef: {name: key-of-"+onServer+"}"),
 	)
 	if g.IntN(3) == 0 {
-		h = append(h, pick(g, do("copy", "right"), do("delete", "source/extra"), do("edit", "source/extra", "existingKeySecretRef: null")))
+		h = append(h, pick(g,
+			do("copy", "right", onServer), do("delete", "source/extra"), do("edit", "source/extra", "existingKeySecretRef: null"),
+		))
 	}
 	return h
 }

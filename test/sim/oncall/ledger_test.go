@@ -82,8 +82,6 @@ type ledger struct {
 	rights map[right]bool
 	// readAt has, for each resource, the number of changes at which its orders were last read.
 	readAt map[world.ID]int64
-	// shown are the integrations that people have made, with their keys.
-	shown []terdutapi.CreatedIntegration
 	// reconciling is the UID of the resource of the current reconcile, which may remove that resource.
 	reconciling types.UID
 }

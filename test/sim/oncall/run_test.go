@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/search"
@@ -32,8 +33,9 @@ const (
 	afterResync = resync + 3*time.Minute
 	// afterGrace is longer than a replaced key works.
 	afterGrace = 90 * time.Minute
-	// busyRounds in a row that each change something are a loop.
-	busyRounds = 60
+	// busyRounds in a row that each change something are a loop. That breaks the rule restless, and stops the operator.
+	busyRounds = 30
+	restless   = "1 does not come to rest"
 )
 
 var ctx = logf.IntoContext(context.Background(), logr.Discard())
@@ -48,6 +50,8 @@ type run struct {
 	faults   faults
 	// backups are those of the server's database, the oldest first.
 	backups [][]byte
+	// shown has, by the name of a team, the last integration that people have made there, with its key.
+	shown map[string]*terdutapi.CreatedIntegration
 	// pages are the topics that ntfy was sent to.
 	pages ntfy
 
@@ -67,7 +71,10 @@ type run struct {
 // operator has not seen these yet.
 func newRun() *run {
 	w := world.New()
-	r := &run{world: w, user: &world.Client{World: w, Manager: "kubectl"}, broken: map[string]string{}, began: time.Now()}
+	r := &run{
+		world: w, user: &world.Client{World: w, Manager: "kubectl"}, began: time.Now(),
+		shown: map[string]*terdutapi.CreatedIntegration{}, broken: map[string]string{},
+	}
 	var err error
 	r.server, err = refserver.New(refserver.Options{
 		Capabilities: &refserver.Capabilities{Me: true, CreatedAt: true}, SkipValidation: true,
@@ -124,7 +131,7 @@ func (r *run) pass(d time.Duration) {
 	end := time.Now().Add(d)
 	lastChange := time.Now()
 	busy := 0
-	for time.Now().Before(end) {
+	for time.Now().Before(end) && r.broken[restless] == "" {
 		before := r.changes
 		r.runKubernetes()
 		r.operator.round()
@@ -135,8 +142,7 @@ func (r *run) pass(d time.Duration) {
 			lastChange = time.Now()
 		}
 		if busy > busyRounds {
-			r.breaks("1 does not come to rest", "the operator has written in each of %d rounds", busy)
-			return
+			r.breaks(restless, "the operator has written in each of %d rounds", busy)
 		}
 		wait := max(5*time.Since(lastChange), time.Second)
 		if lastLook := time.Until(end) - time.Minute; lastLook > 0 {
