@@ -67,8 +67,9 @@ func Decide(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	}
 	d.Proxy = wantedProxy(app, snap, facts)
 	had := facts.lastRecord(d.Proxy)
-	handover := d.decidePaths(app, snap, choice, running, facts)
-	d.decideProtection(app, snap, choice, had, handover)
+	awaited := d.decidePaths(app, snap, choice, running, facts)
+	d.decideProtection(app, snap, choice, had, awaited != nil && !snap.Settled)
+	d.explainProtection(choice.Wanted.Number, awaited)
 	d.decideKind(facts)
 	d.checkKeptAnnotations(snap, facts)
 	d.Stored = d.Record

@@ -105,66 +105,73 @@ func (p Protection) String() string {
 	return status.Shorten(strings.Join(names, ", "))
 }
 
-// decideProtection sets the protection of the spec, and adds the safeguards whose removal waits. pending may be nil.
+// decideProtection sets the protection of the spec, and adds the safeguards whose removal waits.
 func (d *Decision) decideProtection(
-	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, had Record, pending *handover,
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, had Record, awaitsHandover bool,
 ) {
 	wanted := protectionOf(app.Spec.Route)
-	awaitsRelease := func(number int64) bool { return number != 0 && !isReleased(app, snap, choice, number) }
-	addsFilter := slices.ContainsFunc(wanted, func(s Safeguard) bool { return s.Key == "" && had.Protection.find(s) == nil })
+	// pending returns the number of a revision while its release is under way, and otherwise 0.
+	pending := func(number int64) int64 {
+		if number == 0 || isReleased(app, snap, choice, number) {
+			return 0
+		}
+		return number
+	}
+	addsFilter := slices.ContainsFunc(wanted.filters(), func(f route.Filter) bool { return !slices.Contains(had.Protection.filters(), f) })
 	var release int64 // the revision that has come with this edit
 	if had.Revision != choice.Wanted.ID {
 		release = choice.Wanted.Number
 	}
 
 	d.Protection = slices.Clone(wanted)
-	for _, s := range had.Ended {
-		if awaitsRelease(s.Until) && (s.Key != "" || wanted.find(s) == nil) {
-			d.Ended = append(d.Ended, s)
-		}
-	}
-	var forRelease, forHandover Protection
+	d.Ended = slices.DeleteFunc(slices.Clone(had.Ended), func(s Safeguard) bool {
+		return pending(s.Until) == 0 || slices.Contains(wanted.filters(), s.Filter)
+	})
 	for i, s := range had.Protection {
 		inSpec := wanted.find(s)
-		if inSpec != nil && inSpec.Value == s.Value {
-			continue
-		}
-		if inSpec == nil && s.Until == 0 && !addsFilter { // two logins must not stack
+		isRemoved := inSpec == nil
+		if isRemoved && s.Until == 0 && !addsFilter { // two logins must not stack
 			s.Until = release
 		}
-		if !awaitsRelease(s.Until) {
-			s.Until = 0
-		}
-		s.IsKept = inSpec == nil && (s.Until != 0 || pending != nil && !snap.Settled)
+		s.Until = pending(s.Until)
 		switch {
-		case s.IsKept && s.Until != 0:
-			forRelease = append(forRelease, s)
-		case s.IsKept:
-			forHandover = append(forHandover, s)
-		case awaitsRelease(release):
-			d.Ended = d.Ended.union(Protection{{Filter: s.Filter, Key: s.Key, Until: release}})
-		}
-		if s.IsKept {
+		case isRemoved && (s.Until != 0 || awaitsHandover):
+			s.IsKept = true
 			d.Protection = slices.Insert(d.Protection, min(i, len(d.Protection)), s)
+		case (isRemoved || inSpec.Value != s.Value) && pending(release) != 0:
+			d.Ended = d.Ended.union(Protection{{Filter: s.Filter, Key: s.Key, Until: release}})
 		}
 	}
 	if len(d.Protection) > 0 {
 		d.Revision = choice.Wanted.ID
 	}
+}
 
+// explainProtection says what the kept safeguards wait for, and warns of the safeguards that have ended before their release.
+// awaited is nil if no handover is pending.
+func (d *Decision) explainProtection(wantedRevision int64, awaited *handover) {
+	var forRelease, forHandover Protection
+	for _, s := range d.Protection {
+		switch {
+		case s.Until != 0:
+			forRelease = append(forRelease, s)
+		case s.IsKept:
+			forHandover = append(forHandover, s)
+		}
+	}
 	const objectStays = "and what it refers to must exist until then"
 	if len(forRelease) > 0 {
 		d.Notes = append(d.Notes, fmt.Sprintf("the route keeps %s until revision %d has replaced the old pods, %s. "+
-			"To remove it at once, put the rest of the manifest back to the running revision", forRelease, choice.Wanted.Number, objectStays))
+			"To remove it at once, put the rest of the manifest back to the running revision", forRelease, wantedRevision, objectStays))
 	}
 	if len(forHandover) > 0 {
 		d.AwaitsSibling = true
 		d.Notes = append(d.Notes, fmt.Sprintf("the route keeps %s until Application %s serves %s, %s",
-			forHandover, pending.successor, pending.prefix, objectStays))
+			forHandover, awaited.successor, awaited.prefix, objectStays))
 	}
 	if len(d.Ended) > 0 {
 		d.Warnings = append(d.Warnings, fmt.Sprintf("the change of %s applies at once, also to the pods before revision %d: "+
-			"if they need the former protection, put it back, and change it after the release", d.Ended, choice.Wanted.Number))
+			"if they need the former protection, put it back, and change it after the release", d.Ended, wantedRevision))
 	}
 }
 
