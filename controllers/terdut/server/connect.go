@@ -27,7 +27,10 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 		return
 	}
 	bootstrapped, err := r.Keys.Ensure(ctx, w, server, accepted)
-	if terdut.IsOutage(err) {
+	switch {
+	case status.HasReason(err, v1alpha1.ReasonKeyRejected): // no outage: a 401 says nothing about alerts
+		err = status.RetryAfter(err, terdut.ProbeInterval)
+	case terdut.IsOutage(err):
 		found.Add(unavailable(err))
 		return
 	}

@@ -107,6 +107,21 @@ func TestLockedOutServerIsAvailableUnlessItRefusesAlerts(t *testing.T) {
 	}
 }
 
+func TestRefusedBootstrapIsNoOutage(t *testing.T) {
+	terduttest.Run(t, "it gets a 401", func(f *terduttest.Fixture) {
+		f.Team("ops")
+		issueWebhook(f, "alerts")
+		revokeOperatorKeys(f)
+		unauthorized := refserver.JSONError(http.StatusUnauthorized, "invalid key")
+		for path, want := range map[string]string{"/api/bootstrap": "True Available", "/api": "False AlertsRefused"} {
+			f.Remote.SetFault(refserver.Below(path, unauthorized))
+			available, bootstrapped := connectAfterAMinute(f)
+			f.Expect(available).To(Equal(want))
+			f.Expect(bootstrapped).To(HaveSuffix("KeyRejected"))
+		}
+	})
+}
+
 func TestServerThatAcceptsTheKeyGetsNoNotification(t *testing.T) {
 	terduttest.Run(t, "with a webhook", func(f *terduttest.Fixture) {
 		f.Team("ops")
