@@ -28,12 +28,23 @@ func (u upgrade) handoverEnds() {
 	u.Eventually(conditions).Should(ContainSubstring("the route keeps Middleware office until Application backoffice serves /admin"))
 	u.Expect(rules()).To(And(ContainSubstring("/admin"), ContainSubstring("office")))
 
-	successor := u.stored.Cluster[httpRoutes+"search/backoffice"]
-	const isTrue = `"status": "True", "reason": "Accepted", "message": "", "observedGeneration": 1, "lastTransitionTime": "2026-01-01T00:00:00Z"`
-	u.setStatus(successor, `{"parents": [{"parentRef": {"name": "public", "namespace": "edge"}, "controllerName": "example.com/gateway",
-		"conditions": [{"type": "Accepted", `+isTrue+`}, {"type": "ResolvedRefs", `+isTrue+`}]}]}`)
-	u.Eventually(func() string { return u.readiness(u.current().Cluster[takingOver]) }).Should(Equal(isReady))
+	u.acceptRoute("search/backoffice")
 	u.clockOffset.Add(int64(time.Minute))
 	u.Eventually(rules).Should(And(Not(ContainSubstring("/admin")), Not(ContainSubstring("office"))))
+	u.acceptRoute("search/store")
 	delete(u.unfinished, takingOver)
+}
+
+// acceptRoute accepts the HTTPRoute of an Application in place of its Gateway, until the Application is Ready.
+func (u upgrade) acceptRoute(name string) {
+	u.t.Helper()
+	u.Eventually(func() string {
+		now := u.current().Cluster
+		route := now[httpRoutes+name]
+		isTrue := fmt.Sprintf(`"status": "True", "reason": "Accepted", "message": "", "observedGeneration": %d, `+
+			`"lastTransitionTime": "2026-01-01T00:00:00Z"`, route.GetGeneration())
+		u.setStatus(route, `{"parents": [{"parentRef": {"name": "public", "namespace": "edge"}, "controllerName": "example.com/gateway",
+			"conditions": [{"type": "Accepted", `+isTrue+`}, {"type": "ResolvedRefs", `+isTrue+`}]}]}`)
+		return u.readiness(now[applications+name])
+	}).Should(Equal(isReady))
 }
