@@ -17,7 +17,9 @@ import (
 // +kubebuilder:printcolumn:name="Cost",type=string,JSONPath=`.status.costStatus.state`
 // +kubebuilder:printcolumn:name="URL",type=string,JSONPath=`.status.url`
 // +kubebuilder:printcolumn:name="Age",type=date,JSONPath=`.metadata.creationTimestamp`
+// +kubebuilder:printcolumn:name="Expiry",type=string,JSONPath=`.spec.expiry`
 // +kubebuilder:validation:XValidation:rule="size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')",message="metadata.name becomes the name of a namespace and of an Application: use at most 40 lower case letters, digits and '-', beginning with a letter"
+// +kubebuilder:validation:XValidation:rule="!has(oldSelf.spec.classRef) || self.spec.classRef == oldSelf.spec.classRef || !has(oldSelf.status) || !has(oldSelf.status.conditions) || oldSelf.status.conditions.exists(c, c.type == 'ClassReady')",message="classRef cannot change until the App has the condition ClassReady: upgrade module tend to 0.7 or later, and resume the App if it is paused",fieldPath=".spec.classRef"
 type App struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -46,8 +48,8 @@ type AppList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.promotion) || has(self.dataScopes) && size(self.dataScopes) > 0",message="a promotion needs dataScopes",reason=FieldValueRequired,fieldPath=".dataScopes"
 // +kubebuilder:validation:XValidation:rule="!has(self.promotion) || has(self.purpose)",message="a promotion needs a purpose",reason=FieldValueRequired,fieldPath=".purpose"
 type AppSpec struct {
-	// classRef names the AppClass with the rules of the platform team.
-	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="classRef cannot change: create another App"
+	// classRef names the AppClass with the rules of the platform team. Changing it keeps the namespace and its data.
+	// An admission policy of the chart allows that only with the verb administer.
 	ClassRef Ref `json:"classRef"`
 	// requestedBy is who created the App. An admission policy of the chart sets it.
 	// +optional
@@ -335,7 +337,8 @@ type Promotion struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest,omitempty"`
-	// warning says what the pull request leaves out, and which other files were merged with it.
+	// warning says what the pull request leaves out, which other files were merged with it, and what the operator
+	// did not do in Git.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Warning string `json:"warning,omitempty"`

@@ -9,6 +9,9 @@ const (
 	ConditionPaused      = "Paused"
 	ConditionDegraded    = "Degraded"
 
+	// ConditionClassReady names the AppClass that applies. The definition keeps classRef fixed while a status lacks it:
+	// definitions are upgraded first, and before 0.7 no admission policy kept owners from changing the class.
+	ConditionClassReady     = "ClassReady"
 	ConditionNamespaceReady = "NamespaceReady"
 	ConditionPerimeterReady = "PerimeterReady"
 	ConditionCapsEnforced   = "CapsEnforced"

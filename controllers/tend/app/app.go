@@ -98,6 +98,7 @@ func (r *Reconciler) reconcileSandbox(ctx context.Context, w *status.Writer, app
 		found.Merge(r.enforceWithoutClass(ctx, w, box))
 		return found
 	}
+	found.SetCondition(ready(v1alpha1.ConditionClassReady, "AppClass "+box.Class.Name+" applies"))
 	ours, err := r.claimNamespace(ctx, w, box)
 	if found.Add(err); !ours {
 		return found
@@ -127,13 +128,14 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandb
 	class := &v1alpha1.AppClass{}
 	switch err := r.Client.Get(ctx, client.ObjectKey{Name: name}, class); {
 	case apierrors.IsNotFound(err):
-		return box, status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonClassNotFound, "AppClass %q does not exist: create it, or create the App with another class", name)
+		return box, status.Waiting(v1alpha1.ConditionClassReady, v1alpha1.ReasonClassNotFound,
+			"AppClass %q does not exist: ask the platform team to create it, or to move the App to another class", name)
 	case err != nil:
 		return box, fmt.Errorf("read AppClass %s: %w", name, err)
 	}
 	if err := decode.Check(class); err != nil {
 		status.Emit(r.Status.Recorder, class, corev1.EventTypeWarning, "Invalid", err.Error()) // a class has no status
-		return box, status.Unreadable(class, "the platform team has to change AppClass "+name)
+		return box, status.Stalled(v1alpha1.ConditionClassReady, "Invalid", "the platform team has to change AppClass %s, because %v", name, err)
 	}
 	box.Class = class
 	return box, nil

@@ -882,6 +882,8 @@
 - base: app
   says: classRef cannot change
   immutable: true
+  status: # as release 0.6 leaves it
+    conditions: [{type: Ready, status: "True", reason: Ready, message: "", lastTransitionTime: "2026-12-01T00:00:00Z"}]
   pass:
     - spec: {classRef: {name: sandbox}}
   fail:

@@ -90,6 +90,7 @@ func TestTend(t *testing.T) {
 	collector := w.as("system:serviceaccount:kube-system:generic-garbage-collector", "system:serviceaccounts", "system:serviceaccounts:kube-system")
 	operator := w.as("system:serviceaccount:" + w.system + ":" + release + "-tend")
 	const stop = `{"spec":{"suspended":true}}`
+	const move = `{"spec":{"classRef":{"name":"large"}}}`
 	for _, test := range []struct {
 		name, app string
 		who       client.Client
@@ -118,6 +119,9 @@ func TestTend(t *testing.T) {
 		{"the owner removes all annotations", "held", alice, `{"metadata":{"annotations":null}}`, "belong to the platform team"},
 		{"the owner changes a held App", "held", alice, stop, ""},
 		{"an administrator ends a hold", "held", admin, `{"metadata":{"annotations":null}}`, ""},
+		{"the owner changes the class", "own", alice, move, "ask the platform team to move the App"},
+		{"a member of the group changes the class", "team", carol, move, "ask the platform team to move the App"},
+		{"an administrator changes the class", "own", admin, move, ""},
 		{"the owner prevents the clean-up", "own", alice, `{"metadata":{"finalizers":null}}`, "leave them as they are"},
 		{"the owner has the garbage collector delete", "kept", alice,
 			`{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Namespace","name":"gone","uid":"1"}]}}`, "leave them as they are"},
@@ -164,6 +168,11 @@ func TestTend(t *testing.T) {
 		g.Expect(w.read(own)).To(Succeed())
 		g.Expect(meta.IsStatusConditionTrue(own.Status.Conditions, tendv1alpha1.ConditionReady)).To(BeTrue(), "%+v", own.Status.Conditions)
 	}).Should(Succeed())
+	moveAs := func(who client.Client) error {
+		return who.Patch(t.Context(), idea("own", "", "", nil), client.RawPatch(types.MergePatchType, []byte(move)), client.DryRunAll)
+	}
+	w.Expect(moveAs(alice)).To(MatchError(ContainSubstring("ask the platform team to move the App")), "with a status too")
+	w.Expect(moveAs(admin)).To(Succeed())
 	for resource, allowed := range map[string]bool{
 		"apps/deployments": true, "/secrets": true, "/resourcequotas": false, "networking.k8s.io/networkpolicies": false, "rbac.authorization.k8s.io/rolebindings": false,
 	} {

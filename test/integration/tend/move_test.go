@@ -1,0 +1,49 @@
+//go:build integration
+
+package tend_test
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+// TestMoveToAnotherClass moves an App to a class that does not exist yet. It gets the rules of that class, and keeps its data.
+func TestMoveToAnotherClass(t *testing.T) {
+	w := newWorld(t, alice+"\ndeletionPolicy: Delete").start()
+	w.Is(w.app, "ClassReady", "True Ready: AppClass "+w.class.Name+" applies")
+	w.Create(manifest(w, w.box, `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
+  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`))
+	w.Create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "settings"}})
+	identities := func() []string {
+		const path = "{.metadata.uid} {.metadata.deletionTimestamp}"
+		return []string{
+			w.get(object("v1", "Namespace", "", w.box), path),
+			w.get(object("v1", "PersistentVolumeClaim", w.box, "data"), path),
+			w.get(object("v1", "ConfigMap", w.box, "settings"), path),
+		}
+	}
+	before := identities()
+	w.Expect(before).NotTo(ContainElement(""))
+	retiredPolicy := func() string {
+		return w.get(object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), "{.metadata.name}")
+	}
+
+	large := &v1alpha1.AppClass{ObjectMeta: metav1.ObjectMeta{Name: w.class.Name + "-large"}, Spec: *w.class.Spec.DeepCopy()}
+	large.Spec.Caps.CPU = "16"
+	large.Spec.Policies = large.Spec.Policies[1:]
+	w.Change(w.app, func() { w.app.Spec.ClassRef.Name = large.Name })
+	w.Is(w.app, "ClassReady", "False ClassNotFound")
+	w.Expect(retiredPolicy()).To(Equal("default-deny"))
+
+	w.Create(large)
+	w.Is(w.app, "CapsEnforced", "True Ready: 16 CPU")
+	w.Is(w.app, "ClassReady", "True Ready: AppClass "+large.Name+" applies")
+	w.Eventually(retiredPolicy).Should(BeEmpty())
+	w.Ready(w.app)
+	w.Expect(identities()).To(Equal(before))
+}
