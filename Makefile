@@ -196,7 +196,8 @@ PARTS ?= backups files drills upgrade monitoring scaling routing services recipe
 NODE_PARTS = $(filter-out queue,$(PARTS))
 GUIDE_PARTS = $(filter local pager platform,$(PARTS))
 RECOVERY_PARTS = $(filter recovery velero,$(PARTS))
-SHARED_PARTS = $(filter-out isolation nodes registry $(GUIDE_PARTS) $(RECOVERY_PARTS),$(NODE_PARTS))
+ISOLATION_PARTS = $(filter isolation sample-class,$(PARTS))
+SHARED_PARTS = $(filter-out $(ISOLATION_PARTS) nodes registry $(GUIDE_PARTS) $(RECOVERY_PARTS),$(NODE_PARTS))
 
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
@@ -214,9 +215,9 @@ ifneq ($(SHARED_PARTS),)
 	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
 		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(SHARED_PARTS)))'
 endif
-ifneq ($(filter isolation,$(PARTS)),)
+ifneq ($(ISOLATION_PARTS),)
 	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=isolation
+		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(ISOLATION_PARTS))'
 endif
 ifneq ($(GUIDE_PARTS),)
 	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules

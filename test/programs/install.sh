@@ -146,6 +146,10 @@ for group; do
 		build_static kube-router .
 		./install.sh backups routing valkey
 		;;
+	sample-class)
+		build_static kube-router .
+		./install.sh routing
+		;;
 	ntfy) download ntfy ntfy=2.21.0 ;;
 	platform)
 		build_static miniflux tool
