@@ -84,6 +84,13 @@
     summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month" | quote }}
     runbook_url: {{ $docs }}/sandboxes/use.md#cost-suspension-and-end
 {{- end }}
+- alert: AppExpiresSoon
+  expr: max by (name, owner) (tend_app_expiry_timestamp_seconds) - time() > 0 <= 14 * 24 * 3600
+  labels:
+    severity: warning
+  annotations:
+    summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} expires in {{ $value | humanizeDuration }}, which stops its pods" | quote }}
+    runbook_url: {{ $docs }}/sandboxes/use.md#cost-suspension-and-end
 - alert: AppCostsUnknown
   expr: >-
     count by (class) (tend_app_info{cost="unknown"}) unless count by (class) (tend_app_info{cost=~"normal|warning-.+|exceeded"})

@@ -45,7 +45,7 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 				metrics <- prometheus.MustNewConstMetric(budgetGauge, prometheus.GaugeValue, budget.Number(c.Spent)/limit, app.Name, owner)
 			}
 		}
-		if expiry := app.Spec.Expiry; expiry != nil {
+		if expiry := sandbox.Expiry(app); expiry != nil {
 			metrics <- prometheus.MustNewConstMetric(expiryGauge, prometheus.GaugeValue, float64(expiry.Unix()), app.Name, owner)
 		}
 		metrics <- prometheus.MustNewConstMetric(infoGauge, prometheus.GaugeValue, 1, app.Name, app.Spec.ClassRef.Name, owner, string(app.Status.State), cost)

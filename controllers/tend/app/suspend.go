@@ -23,7 +23,7 @@ import (
 
 // warnOfExpiry warns the owner before the sandbox expires, and requeues the App for that time.
 func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
-	now, expiry := w.Now(), app.Spec.Expiry
+	now, expiry := w.Now(), sandbox.Expiry(app)
 	due := sandbox.WarningDue(expiry, now)
 	if due != 0 && (app.Status.ExpiryWarning == 0 || due < app.Status.ExpiryWarning) {
 		warnOwner(w.Reporter, app, v1alpha1.EventExpiresSoon, "the sandbox is suspended on %s: set a later spec.expiry to keep it", expiry.UTC().Format(time.DateOnly))
@@ -37,7 +37,7 @@ func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
 // suspendOrResume stops what runs in a suspended sandbox, and starts it again when the suspension ends.
 func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	if box.Stop == "" {
-		found.Report(r.resume(ctx, w, box), ready(v1alpha1.ConditionRunning, "the sandbox is not suspended"))
+		found.Report(r.resume(ctx, w, box), ready(v1alpha1.ConditionRunning, box.RunningMessage(w.Now())))
 		return found
 	}
 	w.RequeueAfter(sandbox.PodGrace)

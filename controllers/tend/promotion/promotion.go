@@ -160,9 +160,19 @@ func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict
 	return nil
 }
 
+// AddWarning adds a remark to the warning of a promotion, unless it is there. The condition Promotion shows it to the
+// owner, who cannot read the Events of an App.
+func AddWarning(p *v1alpha1.Promotion, remark string) {
+	const maxLength = 512 // of the field
+	if !strings.Contains(p.Warning, remark) {
+		p.Warning = fmt.Sprintf("%.*s", maxLength, strings.TrimSpace(p.Warning+" "+remark))
+	}
+}
+
 // Observe returns the state of an App and its condition Promotion.
 func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	p := ptr.Deref(app.Status.Promotion, v1alpha1.Promotion{})
+	wayOut := askAgain + " " + p.Warning
 	switch {
 	case p.URL == "":
 		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProgressing, "there is no pull request yet")
@@ -173,9 +183,9 @@ func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	case p.Decision == v1alpha1.EvidenceChanged:
 		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonEvidenceChanged, "other changes were merged than were proposed: look at %s", p.URL)
 	case answersChanged(app):
-		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonAnswersChanged, "%s has another purpose or other dataScopes than the spec, and is closed. %s", p.URL, askAgain)
+		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonAnswersChanged, "%s has another purpose or other dataScopes than the spec, and is closed. %s", p.URL, wayOut)
 	}
-	return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonRejected, "the pull request was closed: %s. %s", p.URL, askAgain)
+	return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonRejected, "the pull request was closed: %s. %s", p.URL, wayOut)
 }
 
 // observeMerged compares a merged request with what the base branch has now.

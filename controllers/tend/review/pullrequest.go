@@ -72,7 +72,11 @@ func (r *pullRequest) commit(ctx context.Context, base folder, proposal *promoti
 		if err := gitprovider.EnsureDeleted(ctx, r.repository, accepted.Branch); err != nil {
 			return err
 		}
-		accepted.Repository, accepted.Path, accepted.Digest, accepted.Warning = git.Repository, base.path, digest, proposal.Warning
+		if accepted.Digest != "" { // the warning is about an earlier proposal
+			accepted.Warning = ""
+		}
+		promotion.AddWarning(accepted, proposal.Warning)
+		accepted.Repository, accepted.Path, accepted.Digest = git.Repository, base.path, digest
 		if err := r.savePromotion(ctx); err != nil {
 			return err
 		}
@@ -151,6 +155,7 @@ func (r *pullRequest) requestReview(ctx context.Context) error {
 	case gitprovider.Status(err) == 0:
 		return err
 	default:
+		promotion.AddWarning(r.accepted(), "(the operator could not request a review: ask "+group+" yourself)")
 		r.w.Warning(v1alpha1.EventReviewNotRequested, "%s cannot be asked for a review, and may lack access: %s", group, status.Shorten(err.Error()))
 	}
 	return nil

@@ -19,6 +19,8 @@ type promoter struct {
 	w     *status.Writer
 	app   *v1alpha1.App
 	class *v1alpha1.AppClass
+	// leftover is the remark about a branch that this reconcile could not remove, or "".
+	leftover string
 }
 
 // follow accepts a new request, and brings the accepted one up to date. A new request that is
@@ -37,12 +39,14 @@ func (p *promoter) follow(ctx context.Context) error {
 	}
 	if promoted {
 		p.app.Status.Promotion.Request = next.Request
+		promotion.AddWarning(p.app.Status.Promotion, "(a later request opened no pull request, because Git has its image and answers)")
 		p.w.Event(v1alpha1.ReasonPromoted, "opened no pull request, because Git has %s with these answers", next.Snapshot.Image)
 		return nil
 	}
 	if err = p.supersede(ctx); err != nil {
 		return err
 	}
+	next.Warning = p.leftover
 	p.app.Status.Promotion = next
 	if err = p.savePromotion(ctx); err != nil { // a crash must not propose another build
 		return err
@@ -90,7 +94,10 @@ func (p *promoter) supersede(ctx context.Context) error {
 	return err
 }
 
+// warnNotClosed reports a branch that the operator cannot remove, in the status and in an Event with the cause.
 func (p *promoter) warnNotClosed(err error) {
+	p.leftover = "(remove branch " + p.app.Status.Promotion.Branch + " and its pull request yourself)"
+	promotion.AddWarning(p.app.Status.Promotion, p.leftover)
 	p.w.Warning(v1alpha1.EventPromotionClosed, "remove branch %s and its pull request yourself: %s", p.app.Status.Promotion.Branch, status.Shorten(err.Error()))
 }
 

@@ -309,8 +309,25 @@ func TestSameImageIsAskedForAgain(t *testing.T) {
 			w.is(c.want)
 			w.Expect(w.app.Status.Promotion.Request).To(Equal("again"))
 			w.Expect(w.git.Pulls).To(HaveLen(c.pulls))
+			w.Expect(strings.Contains(w.message(), "opened no pull request")).To(Equal(c.pulls == 1), w.message())
 		})
 	}
+}
+
+// Owners cannot read the Events of an App.
+func TestStatusSaysWhatIsLeftToDo(t *testing.T) {
+	w := newWorld(t)
+	w.class.Spec.Git.ApproverGroup = "strangers"
+	w.is("InReview InReview")
+	w.Expect(w.message()).To(HaveSuffix("(the operator could not request a review: ask strangers yourself)"))
+
+	branch := w.app.Status.Promotion.Branch
+	w.class.Spec.Git.ApproverGroup = "approvers"
+	w.app.Status.Promotion.Number = 99 // the server has lost the pull request
+	w.ask("again")
+	w.is("InReview InReview")
+	w.Expect(w.message()).To(ContainSubstring("(remove branch " + branch + " and its pull request yourself)"))
+	w.Expect(w.message()).NotTo(ContainSubstring("strangers"))
 }
 
 func TestManifestEditedDuringTheReview(t *testing.T) {

@@ -26,6 +26,15 @@ func WarningDue(expiry *metav1.Time, now time.Time) int32 {
 	return 0
 }
 
+// Expiry returns when the sandbox expires, or nil: spec.expiry, or a later date in the annotation resume.
+func Expiry(app *v1alpha1.App) *metav1.Time {
+	until, err := ParseDate(app.Annotations[v1alpha1.AnnotationResume])
+	if app.Spec.Expiry != nil && err == nil && until.After(app.Spec.Expiry.Time) {
+		return new(metav1.NewTime(until))
+	}
+	return app.Spec.Expiry
+}
+
 // WhyStopped returns the reason why nothing may run in the sandbox, or "".
 func WhyStopped(app *v1alpha1.App, overBudget bool, now time.Time) string {
 	switch {
@@ -67,6 +76,10 @@ func (s Sandbox) StopMessage() string {
 	case v1alpha1.ReasonExpired:
 		return resumeProblem(s.App) + "the sandbox has expired: set a later spec.expiry"
 	case v1alpha1.ReasonBudgetExceeded:
+		if !budget.IsSpent(s.App.Status.CostStatus) {
+			return resumeProblem(s.App) + "the sandbox was suspended for its costs, and is within its budget again: " +
+				"to resume it, set the annotation " + v1alpha1.AnnotationResume + "= (empty)"
+		}
 		return resumeProblem(s.App) + "the budget of the month is spent: raise spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
 			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count"
 	}

@@ -30,6 +30,8 @@ func (r *Report) facts() []labeledFact {
 		{"Rollback refused", field("revision", "rollback", "refusal")},
 		{"Image", field("image")},
 		{"Address", field("url")},
+		{"Expires", expiry},
+		{"Spent", spending},
 		{"Database", r.usedDatabase},
 		{"Last backup", r.lastDatabaseBackup},
 		{"Last volume backup", last(steward.ConditionVolumeBackupReady, "volume", "lastSuccessfulBackup")},
@@ -66,7 +68,7 @@ func (r *Report) details(style Style) []string {
 	return []string{
 		heading(o, style) + r.databaseAlarm(style),
 		terminal.WrappedTable(nil, rows, style.Width),
-		terminal.WrappedTable([]string{"PART", "READY", "MESSAGE"}, append(partRows(o), r.referencedRows()...), style.Width),
+		partTable(append(partRows(o), r.referencedRows()...), style),
 		processes(o.Name, r.pods, style),
 	}
 }
@@ -100,6 +102,22 @@ func parts(r *resource.Resource) []metav1.Condition {
 		}
 	}
 	return append(counting, others...)
+}
+
+// partTable returns the table of the parts, with the first line of each False part in red.
+func partTable(rows [][]string, style Style) string {
+	lines := strings.Split(terminal.WrappedTable([]string{"PART", "READY", "MESSAGE"}, rows, style.Width), "\n")
+	remaining := rows
+	for i := 1; i < len(lines) && len(remaining) > 0; i++ {
+		if strings.HasPrefix(lines[i], " ") { // it continues a message
+			continue
+		}
+		if remaining[0][1] == string(metav1.ConditionFalse) {
+			lines[i] = style.Red(lines[i])
+		}
+		remaining = remaining[1:]
+	}
+	return strings.Join(lines, "\n")
 }
 
 func partRows(r *resource.Resource) [][]string {

@@ -62,9 +62,9 @@ Last backup:   10h ago
 
 PART         READY   MESSAGE
 Database     True    it has 1 instance
-Workload     False   the image cannot be pulled
+<Workload     False   the image cannot be pulled>
 Backup       True    the last backup has succeeded
-Monitoring   False   it needs the Prometheus operator (does not affect Ready)
+<Monitoring   False   it needs the Prometheus operator (does not affect Ready)>
 
 PROCESS     PODS   STATE              RESTARTS   IMAGE
 workload    2      Ready              2          shop:1

@@ -112,6 +112,21 @@ tests:
           - {labels: '{alertname="AppBudget90",name="b"}', value: 1}
           - {labels: '{alertname="AppBudget100",name="c"}', value: 1}
 
+  - name: one sandbox expires in two days, one in 15, and one has expired
+    interval: 1m
+    input_series:
+      - {series: 'tend_app_expiry_timestamp_seconds{name="near",owner="alice"}', values: 173100x10}
+      - {series: 'tend_app_expiry_timestamp_seconds{name="far",owner="alice"}', values: 1296000x10}
+      - {series: 'tend_app_expiry_timestamp_seconds{name="past",owner="alice"}', values: 60x10}
+    alert_rule_test:
+      - alertname: AppExpiresSoon
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, name: near, owner: alice}
+            exp_annotations:
+              summary: App near of alice expires in 2d 0h 0m 0s, which stops its pods
+              runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
+
   - name: one class without any costs, and one with an idle sandbox
     interval: 1m
     input_series:

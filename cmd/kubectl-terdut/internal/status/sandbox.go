@@ -1,0 +1,44 @@
+package status
+
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
+)
+
+// expiry returns the expiry of an App, and a waiver that outlasts it. The part Running says what happens then.
+func expiry(r *resource.Resource, style Style) string {
+	at, err := sandbox.ParseDate(resource.Text(r.Object, "spec", "expiry"))
+	if err != nil {
+		return ""
+	}
+	text := sandbox.FormatTime(at)
+	if until, waiverErr := sandbox.ParseDate(r.Object.GetAnnotations()[tend.AnnotationResume]); waiverErr == nil && until.After(at) {
+		text += ", waived until " + sandbox.FormatTime(until)
+		at = until
+	}
+	switch {
+	case style.Now.IsZero():
+		return text
+	case at.After(style.Now):
+		return text + " (in " + duration.HumanDuration(at.Sub(style.Now)) + ")"
+	}
+	return text + " (" + style.age(at, " ago") + ")"
+}
+
+// spending compares what an App has cost in the month with its budget.
+func spending(r *resource.Resource, _ Style) string {
+	cost := func(name string) string { return resource.Text(r.Object, "status", "costStatus", name) }
+	if cost("spent") == "" {
+		return ""
+	}
+	text := fmt.Sprintf("%s of %s in %s", cost("spent"), cost("limit"), cost("month"))
+	if tend.CostState(cost("state")) == tend.CostUnknown {
+		return "at least " + text
+	}
+	return text
+}

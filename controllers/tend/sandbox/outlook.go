@@ -1,0 +1,46 @@
+package sandbox
+
+import (
+	"fmt"
+	"time"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+)
+
+// RunningMessage returns when a running sandbox will be suspended, with a warning if that is near.
+func (s Sandbox) RunningMessage(now time.Time) string {
+	message := "the sandbox is not suspended"
+	expiry := Expiry(s.App)
+	if expiry != nil {
+		message += "; on " + FormatTime(expiry.Time) + " it expires, which stops its pods and keeps its volumes"
+	}
+	budgetOutlook, budgetWarning := s.describeBudget(now)
+	message += budgetOutlook
+	if days := WarningDue(expiry, now); days != 0 {
+		message += status.WarningSeparator + "it expires within " + status.Count(days, "day", "days") + ": set a later spec.expiry"
+	}
+	return message + budgetWarning
+}
+
+// describeBudget returns what a spent budget leads to, and a warning if a suspension is near. Each continues a message, or is "".
+func (s Sandbox) describeBudget(now time.Time) (outlook, warning string) {
+	limit := Caps(s.App, s.Class).MonthlyCost
+	switch {
+	case s.Class.Spec.Cost == nil, limit == "":
+		return "", ""
+	case s.Class.Spec.Cost.OnExceeded != v1alpha1.Suspend:
+		return "; exceeding its budget does not stop it", ""
+	case isExtended(s.App, now):
+		return "; its budget is waived until " + s.App.Annotations[v1alpha1.AnnotationResume], ""
+	}
+	outlook = fmt.Sprintf("; it stops when it has spent %s in a month", limit)
+	cost := s.App.Status.CostStatus
+	if cost != nil && (cost.State == v1alpha1.CostWarning90 || cost.State == v1alpha1.CostExceeded) {
+		warning = status.WarningSeparator + "it has spent 90% or more of its budget: run less, or ask the platform team for more"
+	}
+	return outlook, warning
+}
+
+// FormatTime returns a time for people, such as "2027-03-31 00:00 UTC".
+func FormatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }
