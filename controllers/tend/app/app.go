@@ -135,7 +135,8 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandb
 	}
 	if err := decode.Check(class); err != nil {
 		status.Emit(r.Status.Recorder, class, corev1.EventTypeWarning, "Invalid", err.Error()) // a class has no status
-		return box, status.Stalled(v1alpha1.ConditionClassReady, "Invalid", "the platform team has to change AppClass %s, because %v", name, err)
+		return box, status.Stalled(v1alpha1.ConditionClassReady, "Invalid",
+			"the platform team has to change AppClass %s, because %v", name, err)
 	}
 	box.Class = class
 	return box, nil

@@ -183,7 +183,8 @@ func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	case p.Decision == v1alpha1.EvidenceChanged:
 		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonEvidenceChanged, "other changes were merged than were proposed: look at %s", p.URL)
 	case answersChanged(app):
-		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonAnswersChanged, "%s has another purpose or other dataScopes than the spec, and is closed. %s", p.URL, wayOut)
+		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonAnswersChanged,
+			"%s has another purpose or other dataScopes than the spec, and is closed. %s", p.URL, wayOut)
 	}
 	return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonRejected, "the pull request was closed: %s. %s", p.URL, wayOut)
 }

@@ -17,10 +17,12 @@ func TestRunningMessage(t *testing.T) {
 		stops    = "; it stops when it has spent 150 in a month"
 	)
 	for name, c := range map[string]struct{ app, class, want string }{
-		"no end":      {`{}`, `{}`, ""},
-		"far expiry":  {`{spec: {expiry: "2027-03-31"}}`, `{}`, "; on 2027-03-31" + effect},
-		"near expiry": {`{spec: {expiry: "2026-06-17"}}`, `{}`, "; on 2026-06-17" + effect + "; warning: it expires within 3 days: set a later spec.expiry"},
-		"waiver":      {`{` + waived + `, spec: {expiry: "2026-06-01"}}`, suspends, "; on 2026-08-01" + effect + "; its budget is waived until 2026-08-01"},
+		"no end":     {`{}`, `{}`, ""},
+		"far expiry": {`{spec: {expiry: "2027-03-31"}}`, `{}`, "; on 2027-03-31" + effect},
+		"near expiry": {`{spec: {expiry: "2026-06-17"}}`, `{}`,
+			"; on 2026-06-17" + effect + "; warning: it expires within 3 days: set a later spec.expiry"},
+		"waiver": {`{` + waived + `, spec: {expiry: "2026-06-01"}}`, suspends,
+			"; on 2026-08-01" + effect + "; its budget is waived until 2026-08-01"},
 		"late expiry": {`{` + waived + `, spec: {expiry: "2027-03-31"}}`, `{}`, "; on 2027-03-31" + effect},
 		"only waiver": {`{` + waived + `}`, `{}`, ""},
 		"budget":      {`{status: {costStatus: {state: warning-75}}}`, suspends, stops},

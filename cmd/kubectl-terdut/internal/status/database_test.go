@@ -33,8 +33,8 @@ Backup (secretRef)     True    saved
 	report := load(t, c, "shop")
 	g.Expect(report.IsReady()).To(BeTrue())
 	g.Expect(report.Text(style)).To(And(ContainSubstring("The database of its secretRef is not ready"), HaveSuffix(`
-Database (secretRef)   False   down (does not affect Ready)
-Backup (secretRef)     False   the database has no backups (does not affect Ready)
+<Database (secretRef)   False   down (does not affect Ready)>
+<Backup (secretRef)     False   the database has no backups (does not affect Ready)>
 `)))
 }
 
@@ -53,8 +53,8 @@ Backup (secretRef)     True    the last backup has succeeded
 
 	c.Put(fmt.Sprintf(cluster, "", `{type: ContinuousArchiving, status: "False", message: denied}`))
 	g.Expect(load(t, c, "shop").Text(style)).To(HaveSuffix(`
-Database (secretRef)   False   Cluster copy-db accepts no writes (does not affect Ready)
-Backup (secretRef)     False   WAL is not archived: denied (does not affect Ready)
+<Database (secretRef)   False   Cluster copy-db accepts no writes (does not affect Ready)>
+<Backup (secretRef)     False   WAL is not archived: denied (does not affect Ready)>
 `))
 
 	c.Forbidden = []string{"Cluster"}
