@@ -27,117 +27,119 @@ modules:
   terdut:
     # -- Enables the terdut module: `TerdutServer`, with its teams, escalation rules, switches and alert sources.
     enabled: true
-    # -- Gateway of TerdutServers whose `gatewayListener` names only a listener, as `<namespace>/<gateway>`.
+    # -- Default Gateway for TerdutServers, as `<namespace>/<gateway>`. Used when `gatewayListener` names only a listener.
     defaultGateway: ""
   steward:
-    # -- Enables the steward module: `Application`, a service with its database, cache, queue and alerts. It has a
-    # Deployment and rights of its own; the values below apply to all Deployments. See docs/services/deploy.md.
+    # -- Enables the steward module: `Application`, a service with its database, cache, queue and alerts. It gets its
+    # own Deployment and permissions. Top-level values, such as `resources`, apply to every module. See docs/services/deploy.md.
     enabled: false
     # -- Sets of rules for Applications, by name. Each has a `namespaceSelector`, an `action` (`Warn`, the default, or `Deny`), and
     # some of `registries`, `domains`, `allowWildcards`, `gateways`, `ingressClasses`, `certificateIssuers`, `tiers`,
     # `priorityClasses`, `maxSize`, `maxStorage` and `maxManifest`. See docs/operate/rules.md. Default: no rules.
     rules: {}
     site:
-      # -- Gateway for the routes of Applications that name none, as `<namespace>/<gateway>`.
+      # -- Default Gateway for routes, as `<namespace>/<gateway>`.
       gateway: ""
-      # -- Listener of that Gateway for routes that name none, such as `https`. Default: all listeners.
+      # -- Default listener on `gateway`, such as `https`. Default: all listeners.
       gatewayListener: ""
-      # -- IngressClass of new routes, if neither they nor `gateway` name a Gateway. See docs/operate/site-settings.md.
+      # -- Default IngressClass for new routes. Used when the route names no Gateway and `gateway` is empty.
+      # See docs/operate/site-settings.md.
       ingressClass: ""
-      # -- Annotations for the Ingresses of `ingressClass`, or for all without it, including existing ones. See docs/operate/clouds.md.
+      # -- Annotations to add to new and existing Ingresses. If `ingressClass` is set, only that class gets them.
+      # See docs/operate/clouds.md.
       ingressAnnotations: {}
-      # -- Annotations that teams may set in `route.annotations`, as whole keys. See docs/operate/site-settings.md. Default: none.
+      # -- Exact annotation keys that teams may set in `route.annotations`. See docs/operate/site-settings.md. Default: none.
       routeAnnotationKeys: []
-      # -- ClusterIssuer of cert-manager for Ingresses that name none. Default: no certificates.
+      # -- cert-manager ClusterIssuer for Ingresses, unless the route names its own. Default: no certificates.
       certificateIssuer: ""
       # -- Pods that may connect to Applications with `network`, by role: `gateway`, `prometheus`, `databaseOperator`,
       # `cacheOperator`, `queueOperator`. Each is a list such as `[{namespace: infra, podLabels: {app: traefik}}]`, or `none`. Highly
       # available caches always need `cacheOperator`. See docs/operate/site-settings.md.
       peers: {}
-      # -- Image of the operator, with which migrations and jobs wait until NetworkPolicies admit them, or `none`. All namespaces
-      # must be able to pull it. Default: `image`, or none if there are `imagePullSecrets`.
+      # -- The operator's image, or `none`. Migrations and jobs run it first, to wait until NetworkPolicies admit them. All
+      # namespaces must be able to pull it. Default: `image`, or none if there are `imagePullSecrets`.
       waitImage: ""
-      # -- ClusterImageCatalog with the images of PostgreSQL. Default: the images of CloudNativePG.
+      # -- ClusterImageCatalog of PostgreSQL images. Default: CloudNativePG's images.
       imageCatalog: ""
       # -- Image of new caches: Valkey 9.0 or later. Existing caches keep theirs. Default: `docker.io/valkey/valkey:9.1`.
       cacheImage: ""
-      # -- `OPERATOR_GROUP_ID` of the Redis operator. Without it, a cache with `highAvailability` gets no pods.
+      # -- `OPERATOR_GROUP_ID` of the Redis operator. Without it, a cache with `highAvailability` does not start.
       redisOperatorGroup: ""
-      # -- ObjectStore of the barman-cloud plugin, which must exist in each namespace with a database. Default: no backups.
+      # -- Barman Cloud ObjectStore for backups. Each namespace with a database needs it. Default: no backups.
       backupStore: ""
-      # -- ServiceAccount with which new databases and restic reach the bucket, such as by an IAM role. It must exist in each namespace
-      # with either. See docs/operate/clouds.md.
+      # -- ServiceAccount that new databases and volume backups use to access the bucket, for example through an IAM role. Each of
+      # their namespaces needs it. See docs/operate/clouds.md.
       backupServiceAccount: ""
-      # -- Gives all pods of a volume one SELinux level, as Bottlerocket needs. Backups of an existing volume wait until its workload
-      # has restarted. Not for OpenShift. See docs/operate/clouds.md.
+      # -- Runs all pods that share a volume at the same SELinux level, which Bottlerocket requires. Backups of an existing volume
+      # wait until its workload restarts. Not for OpenShift. See docs/operate/clouds.md.
       selinux: false
-      # -- Secret with the key `password`, which must exist in each namespace with a volume. With it and `backupStore`, the tiers back
-      # up volumes. Keep a copy outside the cluster. Default: no backups of volumes.
+      # -- Secret with the password for volume backups (key `password`). Each namespace with a volume needs it, and `backupStore`
+      # must be set too. Keep a copy outside the cluster. Default: no volume backups.
       volumeBackupSecret: ""
       # -- Image that backs up and restores volumes: restic 0.18 or later, with BusyBox. Default: `docker.io/restic/restic:0.18.1`.
       resticImage: ""
       # -- Storage class with ReadWriteMany, for volumes with `shared`. Default: `storageClass`.
       sharedStorageClass: ""
-      # -- Storage class of databases and queues. Default: that of the cluster.
+      # -- Storage class for databases, queues and volumes. Default: the cluster's default class.
       storageClass: ""
-      # -- Labels by which Prometheus selects ServiceMonitors and PrometheusRules, such as `release: prometheus`.
+      # -- Labels that Prometheus uses to select ServiceMonitors and PrometheusRules, such as `release: prometheus`.
       monitoringLabels: {}
       # -- Blackbox exporter that checks routes from outside, such as `{address: "blackbox.monitoring.svc:9115", module: steward,
-      # domains: [example.com]}`. Only names in these domains are probed. Default: no checks. See docs/operate/monitoring.md.
+      # domains: [example.com]}`. Only hostnames in these domains are probed. Default: no checks. See docs/operate/monitoring.md.
       prober: {}
   tend:
-    # -- Enables the tend module: `App`, a sandbox with a budget and a reviewed way to production. It has a Deployment
-    # and rights of its own, and admission policies. Cannot be combined with `watchNamespaces`. `kubectl get app` then means this
-    # kind, not that of Argo CD. See docs/sandboxes/classes.md.
+    # -- Enables the tend module: `App`, a sandbox with a budget and a reviewed way to production. It gets its own
+    # Deployment, permissions and admission policies. Cannot be combined with `watchNamespaces`. `kubectl get app` then lists
+    # Apps instead of Argo CD's Applications. See docs/sandboxes/classes.md.
     enabled: false
     # -- Group whose members may create Apps. Default: administrators only.
     users: ""
-    # -- Spec of an AppClass `sandbox`, such as `{caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}`. Without `policies`, it
-    # gets those of `perimeter`. Default: no AppClass.
+    # -- Spec of an AppClass `sandbox`, such as `{caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}`. Unless it has
+    # `policies`, they are generated from `perimeter`. Default: no AppClass.
     class: {}
     perimeter:
-      # -- Namespaces that the pods of a sandbox may connect to, such as that of the data gateway. kube-dns is always open.
+      # -- Namespaces that sandbox pods may connect to, such as the data gateway's. kube-dns is always allowed.
       gateways: []
-      # -- Namespaces that may connect to the pods of a sandbox, such as that of the Gateway.
+      # -- Namespaces that may connect to sandbox pods. Routes need the Gateway's namespace here.
       edge: []
-      # -- Namespaces of Prometheus and of the operators of databases, caches and queues. They may connect to the pods of a sandbox.
+      # -- Namespaces where Prometheus and the database, cache and queue operators run. They may connect to sandbox pods.
       operators: []
-      # -- Address ranges of the API server, which the pods of databases need. With `cilium`, any entry opens the API server.
+      # -- CIDRs of the API server. Databases do not start without access to it. With `cilium`, any entry grants that access.
       apiServer: []
       dns:
-        # -- Address ranges of further DNS servers, such as that of NodeLocal DNSCache. With `cilium`, also opens DNS on the pod's node.
+        # -- CIDRs of additional DNS servers, such as NodeLocal DNSCache. With `cilium`, this also allows DNS on the pod's node.
         cidrs: []
-        # -- Namespaces of further DNS servers, such as `openshift-dns`, on the ports 53 and 5353.
+        # -- Namespaces of additional DNS servers, such as `openshift-dns`. Allows ports 53 and 5353.
         namespaces: []
-      # -- Further policies, each with `kind`, `name` and `spec`.
+      # -- Additional policies, each with `kind`, `name` and `spec`.
       extraPolicies: []
-      # -- Makes CiliumNetworkPolicies instead of NetworkPolicies.
+      # -- Creates CiliumNetworkPolicies instead of NetworkPolicies.
       cilium: false
 
 # -- Namespaces to watch; they must exist. The operator then gets a Role in each of them, and no ClusterRole. Default: the
 # whole cluster.
 watchNamespaces: []
 
-# -- Permits the release's own namespace in `watchNamespaces` and `server.namespace`. If that namespace is deleted, the
-# operator is gone before it has cleaned up, and the deletion hangs.
+# -- Allows the release's own namespace in `watchNamespaces` and `server.namespace`. Deleting that namespace then hangs,
+# because the operator is removed before it can clean up.
 allowOwnNamespace: false
 
 # -- Suffix for the names of the leader election leases. Set it if another release in the same namespace runs the same module.
 leaseSuffix: ""
 
 # -- Where `helm install` looks for an operator that already runs the same module for the same namespaces: `cluster`, `none`, or
-# `auto`, which needs no cluster-wide permissions if `watchNamespaces` is set. Upgrades are never refused. With `none`, their notes
-# do not list the values that they drop.
+# `auto`, which needs no cluster-wide permissions if `watchNamespaces` is set. Upgrades are never refused. With `none`, an upgrade's
+# notes do not list the values that it drops.
 overlapCheck: auto
 
 crds:
-  # -- At startup, the operator upgrades its installed custom resource definitions and creates those of enabled modules. It
-  # never downgrades one. Has no effect with `watchNamespaces`.
+  # -- At startup, the operator upgrades its installed CRDs and creates missing CRDs for the enabled modules. It
+  # never downgrades a CRD. Has no effect with `watchNamespaces`.
   upgrade: true
 
 rbac:
-  # -- Adds rights to the roles of Kubernetes: reading the custom resources and their children, except Secrets, to `view`; writing
-  # Applications, teams, rules, switches and sources to `edit` and `admin`; writing TerdutServers to `admin`. Has no effect with
+  # -- Extends the built-in roles. `view` can read the custom resources and their children, except Secrets. `edit` and `admin` can
+  # write Applications, teams, rules, switches and sources. `admin` can also write TerdutServers. Has no effect with
   # `watchNamespaces`.
   aggregate: true
 
@@ -199,13 +201,14 @@ containerSecurityContext:
 # -- Node selector of the pod.
 nodeSelector: {}
 
-# -- Tolerations of the pod. Unless they cover it, the pod leaves a node that is lost after 30 seconds.
+# -- Tolerations of the pod. The pod is evicted from a lost node after 30 seconds, unless you set a toleration for that here.
 tolerations: []
 
 # -- Affinity of the pod.
 affinity: {}
 
-# -- Topology spread constraints of the pod. Default: different nodes, if possible. Default of their labelSelector: the operator's pods.
+# -- Topology spread constraints of the pod. A constraint without a labelSelector selects the operator's pods.
+# Default: different nodes, if possible.
 topologySpreadConstraints: []
 
 # -- Priority class of the pod. Default: the cluster's.
@@ -218,12 +221,12 @@ podDisruptionBudget:
   maxUnavailable: 1
 
 networkPolicy:
-  # -- Creates a NetworkPolicy that admits only `metricsFrom`. Check that probes of the kubelet still arrive.
+  # -- Creates a NetworkPolicy that admits only `metricsFrom`. Check that kubelet probes still get through.
   enabled: false
   # -- Peers that may read the metrics, as in `from` of a NetworkPolicy.
   metricsFrom: []
   # -- What the operator may connect to, as in `egress` of a NetworkPolicy. It needs the API server, DNS and every
-  # terdut-server; module tend needs Gitea and OpenCost. Default: everything.
+  # terdut-server; the tend module also needs the Git server and OpenCost. Default: everything.
   egress: []
 
 metrics:
@@ -234,14 +237,14 @@ metrics:
     enabled: false
     # -- Labels of the ServiceMonitor and of the PrometheusRule with the alerts.
     labels: {}
-    # -- Scrape interval. Default: that of Prometheus.
+    # -- Scrape interval. Default: Prometheus's global interval.
     interval: ""
-    # -- TerdutServers, as `namespace/name`, that `TerdutServerDown` and `TerdutWatchdog` follow. Default: all, also those of teams.
+    # -- TerdutServers that `TerdutServerDown` and `TerdutWatchdog` monitor, as `namespace/name`. Default: all, including teams' own.
     servers: []
   dashboards:
     # -- Creates a ConfigMap with a Grafana dashboard for each module.
     enabled: false
-    # -- Labels of the ConfigMaps, by which the sidecar of Grafana finds them.
+    # -- Labels that Grafana's sidecar uses to find the ConfigMaps.
     labels:
       grafana_dashboard: "1"
 
@@ -255,23 +258,23 @@ server:
   # -- Name of the TerdutServer, its Deployment and its Service: at most 50 characters, beginning with a letter.
   name: terdut
   image:
-    # -- Repository of terdut-server's image. Default: the operator's.
+    # -- Repository of terdut-server's image. Default: chosen by the operator.
     repository: ""
-    # -- Tag of the image. Default: the operator's.
+    # -- Tag of the image. Default: chosen by the operator.
     tag: ""
     # -- Digest of the image.
     digest: ""
     # -- `Always`, `IfNotPresent` or `Never`. Default: Kubernetes decides.
     pullPolicy: ""
-  # -- Replicas of terdut-server, which is not tested with more than one. Default: 1.
+  # -- Replicas of terdut-server. More than one is untested. Default: 1.
   replicas: null
   networking:
-    # -- Host name under which people reach the server. Default: none, the server is reachable in the cluster only.
+    # -- Public hostname of the server. Default: none, so the server is reachable only inside the cluster.
     hostname: ""
     # -- Port of the Service.
     servicePort: 8080
-    # -- Listener that routes the host name to the server: one of `modules.terdut.defaultGateway`, such as `https`, or
-    # `<namespace>/<gateway>`, or `<namespace>/<gateway>/<listener>`.
+    # -- Gateway listener for the hostname: `<namespace>/<gateway>`, `<namespace>/<gateway>/<listener>`, or just a listener name
+    # on `modules.terdut.defaultGateway`, such as `https`.
     listener: ""
   database:
     # -- URL of the PostgreSQL database, without password.
@@ -282,14 +285,14 @@ server:
       # -- Key in the Secret. Default: `password`.
       key: ""
   sweeper:
-    # -- An alert that was not repeated for so long is resolved. Default: the server's.
+    # -- Time after which an alert that is no longer sent is resolved. Default: the server's.
     staleAfter: ""
-    # -- A resolved alert is archived after so long. Default: the server's.
+    # -- Time after which a resolved alert is archived. Default: the server's.
     archiveAfter: ""
   deadman:
     # -- Labels of the alert that the server's own dead man's switch expects, such as `alertname=Watchdog`.
     matchers: ""
-    # -- The switch opens an incident when the alert is missing for so long.
+    # -- How long the alert may be missing before the switch opens an incident.
     timeout: ""
     # -- Severity of that incident.
     severity: ""
@@ -298,7 +301,7 @@ server:
     ntfyURL: ""
     # -- Topic that is paged when nobody else can be reached.
     fallbackTopic: ""
-    # -- Time between two pages for one open incident.
+    # -- How often an open incident pages again.
     repeatEvery: ""
     tokenSecret:
       # -- Secret with the access token for ntfy, in `server.namespace`.

@@ -20,7 +20,7 @@ func (p *plugin) pause() *cobra.Command {
 		Use: "pause (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Kinds...),
 		Short:             "Pause the reconciliation of a resource",
-		Example: `  # Keep the operator from undoing a repair by hand; the pods go on running
+		Example: `  # Keep the operator from undoing a manual repair; the pods keep running
   kubectl terdut pause shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, o, err := p.identify(args)
@@ -143,7 +143,7 @@ type waitFlags struct {
 
 func (w *waitFlags) add(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&w.wait, "wait", false, "wait until the operator has handled the request, and fail if it has not")
-	cmd.Flags().DurationVar(&w.timeout, "timeout", time.Minute, "time after which --wait gives up")
+	cmd.Flags().DurationVar(&w.timeout, "timeout", time.Minute, "maximum time for --wait")
 }
 
 // identify returns a client, and the identity of the resource that the arguments name.

@@ -19,8 +19,8 @@ func (p *plugin) backup() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "backup APPLICATION", ValidArgsFunction: p.completeApplication,
 		Short: "Back up the database and the volume of an Application now, or list what can be restored",
-		Long: "Ask the operator to back up the database and then the volume, wait for both, and print the blocks of a spec that\n" +
-			"restore them. The exit code is 0 only if every configured backup succeeded.",
+		Long: "Ask the operator to back up the database and then the volume, and wait for both. Then print the YAML that\n" +
+			"restores these backups. The exit code is 0 only if every configured backup succeeded.",
 		Example: `  # Back up before a deployment, and keep the way back
   kubectl terdut backup shop --timeout 30m >restore.yaml
   kubectl apply -f shop.yaml
@@ -46,8 +46,8 @@ func (p *plugin) backup() *cobra.Command {
 			return p.takeBackup(cmd.Context(), live, usage, timeout)
 		},
 	}
-	cmd.Flags().BoolVar(&lists, "list", false, "take no backup, and print what can be restored")
-	cmd.Flags().DurationVar(&timeout, "timeout", time.Hour, "time to wait; the backup goes on afterwards")
+	cmd.Flags().BoolVar(&lists, "list", false, "list what can be restored instead of taking a backup")
+	cmd.Flags().DurationVar(&timeout, "timeout", time.Hour, "maximum time to wait; the backup continues after a timeout")
 	return cmd
 }
 

@@ -40,11 +40,11 @@ func (p *plugin) checkServer() *cobra.Command {
 	e := &endpoint{advice: "check --url and the network"}
 	cmd := &cobra.Command{
 		Use: "check-server [name] [--url URL]", Args: cobra.MaximumNArgs(1), ValidArgsFunction: p.completeKinds(resource.Server),
-		Short: "Try what the operator assumes about a terdut-server",
-		Long: "Create a throwaway team on a terdut-server, try what the operator assumes about its API, and remove the team.\n" +
+		Short: "Check that a terdut-server behaves as the operator expects",
+		Long: "Create a throwaway team on a terdut-server, test the operator's assumptions about the API, and remove the team.\n" +
 			"The server is not bootstrapped, and no alert is sent. With the name of a TerdutServer, address and key are read from\n" +
 			"the cluster. With --url alone, the API key of an administrator is read from --key-file or " + keyVariable + ".\n" +
-			"Exit code 2: the server differs.",
+			"Exit code 2: the server does not behave as expected.",
 		Example: `  # Check a server that the operator runs
   kubectl terdut check-server terdut -n oncall
 
@@ -71,8 +71,8 @@ func (p *plugin) checkServer() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&e.url, "url", "", "address of the terdut-server")
 	cmd.Flags().StringVar(&keyFile, "key-file", "", "file with the API key of an administrator")
-	cmd.Flags().StringVar(&caFile, "ca-file", "", "file with the certificate authority of the server, in PEM")
-	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask")
+	cmd.Flags().StringVar(&caFile, "ca-file", "", "PEM file with the server's CA certificate")
+	cmd.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask for confirmation")
 	return cmd
 }
 

@@ -13,11 +13,11 @@ import (
 func (p *plugin) doctor() *cobra.Command {
 	return &cobra.Command{
 		Use: "doctor", Args: noArguments("name a namespace with -n"),
-		Short: "Look for common mistakes, and show which projects the cluster has",
-		Long: "Look for common mistakes in a namespace and in the installation, and print for each the command that mends it or shows\n" +
-			"more. With -A, first show which project each feature needs, and whether the cluster has it. It also works before\n" +
-			"the operator is installed, and names what it could not check. Exit code 2: there are findings. Advice about resources that\n" +
-			"work goes to standard error, and does not change the exit code.",
+		Short: "Look for common mistakes, and show which dependencies are installed",
+		Long: "Look for common mistakes in a namespace and in the installation, and print a command to fix or investigate each.\n" +
+			"With -A, first list each feature's dependencies and whether they are installed. This works even before the operator\n" +
+			"is installed, and reports what it could not check. Exit code 2: there are findings. Advice about working resources\n" +
+			"goes to standard error, and does not change the exit code.",
 		Example: `  # Before the installation, or as the platform team
   kubectl terdut doctor -A
 

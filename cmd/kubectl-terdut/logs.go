@@ -36,12 +36,12 @@ func (p *plugin) logs() *cobra.Command {
 		},
 	}
 	flags := cmd.Flags()
-	flags.BoolVarP(&options.Follow, "follow", "f", false, "go on with new lines and new pods")
+	flags.BoolVarP(&options.Follow, "follow", "f", false, "stream new lines, including those from new pods")
 	flags.StringSliceVar(&options.Processes, "process", nil,
-		"only these: workload, migration, a worker, a job, or run for one-off commands")
+		"show only these processes: workload, migration, the name of a worker or job, or run for one-off commands")
 	flags.BoolVarP(&options.Previous, "previous", "p", false, "print what containers wrote before their last restart")
-	flags.Int64Var(&options.Tail, "tail", 100, "number of earlier lines of each container; -1 for all, as with --since")
-	flags.DurationVar(&options.Since, "since", 0, "only lines younger than this, such as 10m")
+	flags.Int64Var(&options.Tail, "tail", 100, "number of recent lines per container; -1 or --since shows all")
+	flags.DurationVar(&options.Since, "since", 0, "only lines newer than this, such as 10m")
 	flags.BoolVar(&options.Timestamps, "timestamps", false, "print the time of each line")
 	_ = cmd.RegisterFlagCompletionFunc("process", p.completeProcess) // it exists
 	return cmd

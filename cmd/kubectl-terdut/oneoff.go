@@ -21,7 +21,7 @@ func (p *plugin) runCommand() *cobra.Command {
 	var command oneoff.Command
 	cmd := &cobra.Command{
 		Use:   "run APPLICATION -- COMMAND [ARGUMENT...]",
-		Short: "Run a command or a console beside an Application",
+		Short: "Run a command or a console in an Application's environment",
 		Long: "Run a command in a pod of its own, with the image, variables, files and volume of the running revision.\n" +
 			"The pod gets no traffic, and is removed afterwards. The command's exit code is passed on.",
 		Example: `  kubectl terdut run shop -- bin/rails db:seed
@@ -30,10 +30,10 @@ func (p *plugin) runCommand() *cobra.Command {
   kubectl terdut run shop --detach --timeout 12h -- bin/reindex`,
 	}
 	cmd.Flags().BoolVarP(&command.Stdin, "stdin", "i", false, "pass the standard input to the command")
-	cmd.Flags().BoolVarP(&command.TTY, "tty", "t", false, "give the command a terminal, with its input")
-	cmd.Flags().BoolVarP(&command.Detach, "detach", "d", false, "leave the command running once it has started, and print its Job")
+	cmd.Flags().BoolVarP(&command.TTY, "tty", "t", false, "give the command a terminal; implies --stdin")
+	cmd.Flags().BoolVarP(&command.Detach, "detach", "d", false, "start the command in the background, and print its Job's name")
 	cmd.Flags().BoolVar(&command.KeepEntrypoint, "keep-entrypoint", false,
-		"pass the command as arguments to the entrypoint of the workload, in place of replacing it")
+		"keep the workload's entrypoint, and pass the command to it as arguments")
 	return p.oneOff(cmd, func(ctx context.Context, runner *oneoff.Runner, args []string) error {
 		command.Args = args
 		command.Stdin = command.Stdin || command.TTY
@@ -55,7 +55,7 @@ func (p *plugin) psql() *cobra.Command {
 		Use:   "psql APPLICATION [-- OPTION...]",
 		Short: "Run psql in the database of an Application",
 		Long: "Run psql on the primary, as the user of the Application. Options after -- are passed to psql.\n" +
-			"Without a terminal, the standard input is a script, which ends at its first error.",
+			"Without a terminal, standard input is run as a script, which stops at the first error.",
 		Example: `  kubectl terdut psql shop
   kubectl terdut psql shop -- -c 'select count(*) from orders'
   kubectl terdut psql shop -- --single-transaction <fix.sql`,
@@ -87,7 +87,7 @@ func (p *plugin) dump() *cobra.Command {
 }
 
 func databaseImageFlag(cmd *cobra.Command, options *oneoff.Database) {
-	cmd.Flags().StringVar(&options.Image, "image", "", "image with the programs of PostgreSQL; default: the database's image")
+	cmd.Flags().StringVar(&options.Image, "image", "", "image with the PostgreSQL client tools; default: the database's image")
 }
 
 func (p *plugin) hasTerminal() bool { return terminal.Is(os.Stdin) && terminal.Is(p.out) }

@@ -16,7 +16,7 @@ func (p *plugin) restart() *cobra.Command {
 		Use: "restart APPLICATION", ValidArgsFunction: p.completeApplication,
 		Annotations: map[string]string{onlyText: "leave it out"},
 		Short:       "Replace the pods of the workload and the workers of an Application",
-		Long: "Replace the pods of the workload and the workers, as a rollout does. No migration runs, and no revision is made.\n" +
+		Long: "Replace the pods of the workload and the workers, as a rollout does. No migration runs, and no revision is created.\n" +
 			"Database, cache and queue keep running.",
 		Example: `  kubectl terdut restart shop
   kubectl terdut restart shop --wait=false`,
@@ -42,6 +42,6 @@ func (p *plugin) restart() *cobra.Command {
 		},
 	}
 	cmd.Flags().BoolVar(&waits, "wait", true, "wait until the new pods are ready")
-	cmd.Flags().DurationVar(&timeout, "timeout", 10*time.Minute, "time to wait for them")
+	cmd.Flags().DurationVar(&timeout, "timeout", 10*time.Minute, "maximum time to wait for the new pods")
 	return cmd
 }

@@ -30,8 +30,8 @@ func (p *plugin) status() *cobra.Command {
 		Use: "status [NAME | KIND | KIND/NAME...]", ValidArgsFunction: p.completeKinds(resource.Kinds...),
 		Annotations: map[string]string{moreOutputs: "wide name"},
 		Short:       "Show what is ready, what is not, and why",
-		Long: "Show the resources of the operator as a tree, with the reason and the way out for each that is not ready.\n" +
-			"For one resource, show its parts with their messages, and its revision, address, last backup and pods.\n" +
+		Long: "Show the operator's resources as a tree. If one is not ready, say why and what to do.\n" +
+			"For one resource, show its parts with their messages, and details such as revision, last backup, pods or expiry.\n" +
 			"Exit code 2: something is not ready. With --wait, it is 0 once everything is ready, and 1 otherwise.",
 		Example: `  # Everything in a namespace
   kubectl terdut status -n payments
@@ -66,7 +66,7 @@ func (p *plugin) status() *cobra.Command {
 	cmd.Flags().StringVarP(&selector, "selector", "l", "", "only resources with these metadata.labels, such as env=staging")
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "show each change, until Ctrl-C")
 	cmd.Flags().BoolVar(&untilReady, "wait", false, "wait until everything is ready, or something needs your help")
-	cmd.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "time after which --wait gives up")
+	cmd.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "maximum time for --wait")
 	cmd.MarkFlagsMutuallyExclusive("watch", "wait")
 	return cmd
 }

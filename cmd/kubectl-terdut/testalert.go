@@ -18,8 +18,8 @@ func (p *plugin) testAlert() *cobra.Command {
 		Annotations: map[string]string{onlyText: "leave it out"},
 		Short:       "Page the team of an Application with a test alert",
 		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager. The Application needs onCall.\n" +
-			"It pages whoever a real one would, and ends by itself after five minutes.\n" +
-			"Without onCall.teamRef, the command waits only for the alert's rule: look at your pager to see it arrive.",
+			"It pages the same people as a real alert, and resolves itself after five minutes.\n" +
+			"Without onCall.teamRef, the command waits only until the alert rule exists: check your pager for the alert.",
 		Example: `  # Page the team, and wait until terdut-server has notified somebody
   kubectl terdut test-alert shop -n payments
 
@@ -66,8 +66,9 @@ func (p *plugin) testAlert() *cobra.Command {
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&waits, "wait", true, "wait until terdut-server has notified somebody or, without a team, until the rule exists")
-	cmd.Flags().DurationVar(&timeout, "timeout", 6*time.Minute, "time to wait for that")
-	cmd.Flags().BoolVar(&force, "force", false, "send it although no Prometheus or Alertmanager is seen to select the Application")
+	cmd.Flags().BoolVar(&waits, "wait", true,
+		"wait until terdut-server has notified someone; without onCall.teamRef, until the alert rule exists")
+	cmd.Flags().DurationVar(&timeout, "timeout", 6*time.Minute, "maximum time for --wait")
+	cmd.Flags().BoolVar(&force, "force", false, "send the alert even if no Prometheus or Alertmanager appears to select the Application")
 	return cmd
 }

@@ -27,7 +27,7 @@ func (p *plugin) importValues() *cobra.Command {
 	return &cobra.Command{
 		Use: "import-values values.yaml [name]", Args: cobra.RangeArgs(1, 2), ValidArgsFunction: completePath,
 		Short: "Turn the values of the terdut-server chart into a TerdutServer",
-		Long: "Print a draft of the TerdutServer that replaces a release of the terdut-server chart, and name what it lacks.\n" +
+		Long: "Print a draft of the TerdutServer that replaces a release of the terdut-server chart, and list what the draft lacks.\n" +
 			"Read docs/on-call/from-helm.md before you apply it.",
 		Example: `  # Draft the TerdutServer for the Helm release terdut
   helm -n oncall get values terdut --all >old-values.yaml

@@ -33,8 +33,8 @@ func (p *plugin) version() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "version", Args: noArguments("leave it out"),
 		Short: "Print the versions of this plugin and of the operator",
-		Long: "Print the version of this plugin, and of each operator in the cluster, if you may read it.\n" +
-			"plan needs them to be equal.",
+		Long: "Print the version of this plugin, and of each operator that you have permission to see.\n" +
+			"The plan command needs matching versions.",
 		Example: `  # After an upgrade
   kubectl terdut version
 
@@ -54,7 +54,7 @@ func (p *plugin) version() *cobra.Command {
 			return p.print(out, false, func() { p.showVersions(out) })
 		},
 	}
-	cmd.Flags().BoolVar(&clientOnly, "client", false, "do not ask the cluster")
+	cmd.Flags().BoolVar(&clientOnly, "client", false, "print only the plugin's version")
 	return cmd
 }
 

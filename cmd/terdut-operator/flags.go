@@ -44,29 +44,35 @@ func parse() settings {
 	var s settings
 	flag.StringVar(&s.modules, "modules", "terdut", "modules to run, separated by commas")
 	flag.DurationVar(&s.resync, "resync", 10*time.Minute,
-		"time between two reconciles of a settled object; drift on a server is corrected within two of them")
-	flag.Float64Var(&s.qps, "server-qps", 200, "requests per second to one terdut-server")
-	flag.IntVar(&s.burst, "server-burst", 400, "requests to one terdut-server at once after a quiet time")
-	flag.IntVar(&s.failures, "server-failures", 3, "failed requests in a row that open the circuit breaker of a terdut-server")
-	flag.DurationVar(&s.probePause, "server-probe-pause", time.Second, "time after which an open circuit breaker lets one request through")
+		"how often an unchanged object is reconciled. Drift on a terdut-server is corrected within two intervals")
+	flag.Float64Var(&s.qps, "server-qps", 200, "maximum requests per second to each terdut-server")
+	flag.IntVar(&s.burst, "server-burst", 400, "maximum burst of requests to each terdut-server")
+	flag.IntVar(&s.failures, "server-failures", 3, "consecutive failed requests that open a terdut-server's circuit breaker")
+	flag.DurationVar(&s.probePause, "server-probe-pause", time.Second, "how long an open circuit breaker waits before a trial request")
 	flag.StringVar(&s.gateway, "default-gateway", "",
-		"Gateway of TerdutServers whose gatewayListener names only a listener, as namespace/name")
+		"default Gateway for TerdutServers, as namespace/name. Used when gatewayListener names only a listener")
 	flag.StringVar(&s.proxy, "server-proxy", "",
-		"URL of a forward proxy for calls to terdut-servers; the environment's proxy is never used")
+		"URL of a forward proxy for requests to terdut-servers. These requests ignore HTTP_PROXY and HTTPS_PROXY")
 	flag.BoolVar(&s.loopback, "test-allow-loopback-servers", false,
 		"for tests only: call terdut-servers on loopback addresses")
 	flag.StringVar(&s.metrics, "metrics-bind-address", ":8080", "address of the metrics endpoint; 0 turns it off")
 	flag.StringVar(&s.probes, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 turns them off")
-	flag.BoolVar(&s.leaderElect, "leader-elect", false, "run only while holding the leader lease, so that several replicas may stand by")
-	flag.StringVar(&s.leaseSuffix, "lease-suffix", "", "suffix for the name of the leader lease, for a second operator in the same namespace")
-	flag.StringVar(&s.namespace, "leader-election-namespace", "", "namespace of the leader lease; the pod's own when empty")
+	flag.BoolVar(&s.leaderElect, "leader-elect", false, "enable leader election, so that one replica works and the others stand by")
+	flag.StringVar(&s.leaseSuffix, "lease-suffix", "",
+		"suffix for the leader lease's name. A second operator in the same namespace needs one")
+	flag.StringVar(&s.namespace, "leader-election-namespace", "", "namespace of the leader lease. Empty means the pod's own")
 	flag.StringVar(&s.watch, "watch-namespaces", "",
-		"namespaces to watch, separated by commas, with a Role in each and no ClusterRole; all when empty")
+		"comma-separated namespaces to watch. The operator then needs a Role in each, and no ClusterRole. Empty means all")
 	flag.BoolVar(&s.crds, "crds-upgrade", false,
-		"at startup, upgrade the installed custom resource definitions and create those of --modules; not with --watch-namespaces")
+		"upgrade the installed CRDs at startup, and create missing CRDs for --modules. Cannot be combined with --watch-namespaces")
 	s.site.AddFlags(flag.CommandLine)
 	flag.BoolVar(&s.version, "version", false, "print the version and exit")
 	s.log.BindFlags(flag.CommandLine)
+	flag.Usage = func() {
+		_, _ = fmt.Fprint(flag.CommandLine.Output(), "Usage: terdut-operator [flags]\n\n"+
+			"Runs the operator. The commands release and wait each have their own --help.\n\n")
+		flag.PrintDefaults()
+	}
 	flag.Parse()
 	return s
 }

@@ -20,14 +20,14 @@ func releaseAll(args []string) error {
 	flags := flag.NewFlagSet("terdut-operator release", flag.ExitOnError)
 	flags.Usage = func() {
 		_, _ = fmt.Fprint(flags.Output(), "Usage: terdut-operator release [flags]\n\n"+
-			"Removes the operator's finalizers from its custom resources, for when the operator is gone.\n"+
+			"Removes the operator's finalizers from its custom resources. Use it after the operator is uninstalled.\n"+
 			"It deletes nothing on terdut-servers. Try it with --dry-run first.\n\n")
 		flags.PrintDefaults()
 	}
 	config.RegisterFlags(flags)
 	dryRun := flags.Bool("dry-run", false, "only print what would be done")
-	force := flags.Bool("force", false, "run although an operator holds its lease, such as one for other namespaces")
-	names := flags.String("namespaces", "", "namespaces to look at, separated by commas; the whole cluster when empty")
+	force := flags.Bool("force", false, "run even if an operator is still active, for example in other namespaces")
+	names := flags.String("namespaces", "", "comma-separated namespaces to release. Empty means the whole cluster")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}

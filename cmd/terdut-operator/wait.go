@@ -25,10 +25,10 @@ func waitForAddresses(ctx context.Context, args []string, out io.Writer) error {
 	flags := flag.NewFlagSet("terdut-operator wait", flag.ExitOnError)
 	flags.Usage = func() {
 		_, _ = fmt.Fprint(flags.Output(), "Usage: terdut-operator wait [flags] HOST:PORT...\n\n"+
-			"Waits until each address accepts a TCP connection. It also succeeds at the timeout.\n\n")
+			"Waits until each address accepts a TCP connection. It exits with 0 even after the timeout.\n\n")
 		flags.PrintDefaults()
 	}
-	timeout := flags.Duration("timeout", 30*time.Second, "longest time to wait")
+	timeout := flags.Duration("timeout", 30*time.Second, "maximum time to wait")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@
     severity: {{ eq $module "terdut" | ternary "critical" "warning" }}
     module: {{ $module }}
   annotations:
-    summary: no operator runs for module {{ $module }}, so changes have no effect and problems are not noticed
+    summary: the operator of module {{ $module }} is down, so changes are not applied and statuses are out of date
     runbook_url: {{ $docs }}/troubleshooting.md#terdutoperatordown
 - alert: TerdutReconcilesFail
   expr: >-
@@ -21,7 +21,7 @@
   labels:
     severity: warning
   annotations:
-    summary: {{ "most reconciles of controller {{ $labels.controller }} fail" | quote }}
+    summary: {{ "over half of the reconciles of controller {{ $labels.controller }} are failing" | quote }}
     runbook_url: {{ $docs }}/troubleshooting.md#terdutreconcilesfail
 - alert: TerdutWatchFails
   expr: sum by (type) (rate(terdut_operator_watch_errors_total{ {{- $job -}} }[5m])) > 0
@@ -30,7 +30,7 @@
     severity: warning
     module: {{ $module }}
   annotations:
-    summary: {{ "the operator cannot watch {{ $labels.type }}, so it does not see changes of these objects" | quote }}
+    summary: {{ "the operator cannot watch {{ $labels.type }} objects, so it misses changes to them" | quote }}
     runbook_url: {{ $docs }}/troubleshooting.md#terdutwatchfails
 - alert: TerdutResourceNotReady
   # Without what people have stopped, and sandboxes whose time or budget is over.
@@ -61,7 +61,7 @@
   labels:
     severity: critical
   annotations:
-    summary: {{ "on-call server {{ $labels.namespace }}/{{ $labels.name }} is down and pages nobody: {{ $labels.reason }}" | quote }}
+    summary: {{ "on-call server {{ $labels.namespace }}/{{ $labels.name }} is down and cannot page anyone: {{ $labels.reason }}" | quote }}
     runbook_url: {{ $reason | quote }}
 - alert: TerdutWatchdog
   expr: >-
@@ -71,7 +71,7 @@
   labels:
     severity: none
   annotations:
-    summary: always fires while alerts are evaluated and {{ if $servers }}the chosen{{ else }}all{{ end }} on-call servers are available
+    summary: heartbeat that fires as long as Prometheus evaluates alerts and {{ if $servers }}the chosen{{ else }}all{{ end }} on-call servers are available
     runbook_url: {{ $docs }}/troubleshooting.md#terdutwatchdog
 {{- end }}
 {{- if eq $module "tend" }}
@@ -81,7 +81,7 @@
   labels:
     severity: warning
   annotations:
-    summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month" | quote }}
+    summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget" | quote }}
     runbook_url: {{ $docs }}/sandboxes/use.md#cost-suspension-and-end
 {{- end }}
 - alert: AppExpiresSoon
@@ -98,7 +98,7 @@
   labels:
     severity: warning
   annotations:
-    summary: {{ "no budget of AppClass {{ $labels.class }} is enforced, because OpenCost has no costs of its sandboxes" | quote }}
+    summary: {{ "budgets are not enforced for AppClass {{ $labels.class }}, because OpenCost has no data for its sandboxes" | quote }}
     runbook_url: {{ $docs }}/troubleshooting.md#telemetrymissing
 {{- end }}
 {{- end }}

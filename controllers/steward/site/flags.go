@@ -14,49 +14,49 @@ import (
 // AddFlags defines a flag for each setting. The operator and the plugin both have these flags.
 func (s *Settings) AddFlags(flags *flag.FlagSet) {
 	flags.StringVar(&s.Gateway, "steward-gateway", "",
-		"Gateway for the routes of Applications that name none, as namespace/name")
+		"default Gateway for routes, as namespace/name")
 	flags.StringVar(&s.GatewayListener, "steward-gateway-listener", "",
-		"listener of that Gateway for routes that name none; all listeners when empty")
+		"default listener on --steward-gateway. Empty means all listeners")
 	flags.StringVar(&s.IngressClass, "steward-ingress-class", "",
-		"IngressClass of new routes, if neither they nor --steward-gateway name a Gateway")
+		"default IngressClass for new routes. Used when the route names no Gateway and --steward-gateway is empty")
 	flags.StringVar(&s.CertificateIssuer, "steward-certificate-issuer", "",
-		"ClusterIssuer of cert-manager for Ingresses that name none; no certificates when empty")
+		"default cert-manager ClusterIssuer for Ingresses. Empty means no certificates")
 	flags.Func("steward-ingress-annotation",
-		"`annotation` for the Ingresses of --steward-ingress-class, or for all without it, as key=value; may be repeated",
+		"`annotation` to add to Ingresses, as key=value. If --steward-ingress-class is set, only that class gets it. Can be repeated",
 		s.addIngressAnnotation)
 	flags.Var(&s.RouteAnnotationKeys, "steward-route-annotation-keys",
-		"annotations that Applications may set in route.annotations, separated by commas; none when empty")
+		"comma-separated annotation keys that Applications may set in route.annotations. Empty allows none")
 	flags.Var(&s.Peers, "steward-peer", peersUsage)
 	flags.StringVar(&s.WaitImage, "steward-wait-image", "",
-		"image of the operator, with which migrations and jobs wait until NetworkPolicies admit them; they do not wait when empty")
+		"the operator's image. Migrations and jobs run it first, to wait until NetworkPolicies admit them. Empty disables the wait")
 	flags.StringVar(&s.ImageCatalog, "steward-image-catalog", "",
-		"ClusterImageCatalog with the images of PostgreSQL; CloudNativePG's images when empty")
+		"ClusterImageCatalog of PostgreSQL images. Empty means CloudNativePG's images")
 	flags.StringVar(&s.CacheImage, "steward-cache-image", "",
-		"image of Valkey for new caches; "+DefaultCacheImage+" when empty")
+		"Valkey image for new caches. Empty means "+DefaultCacheImage)
 	flags.StringVar(&s.RedisOperatorGroup, "steward-redis-operator-group", "",
-		"OPERATOR_GROUP_ID of the Redis operator; a highly available cache gets no pods without it")
+		"the Redis operator's OPERATOR_GROUP_ID. Highly available caches do not start without it")
 	flags.StringVar(&s.BackupStore, "steward-backup-store", "",
-		"ObjectStore for backups, which must exist in each namespace with a database; no backups when empty")
+		"ObjectStore for backups. Each namespace with a database needs it. Empty sets up no new backups")
 	flags.StringVar(&s.BackupServiceAccount, "steward-backup-service-account", "",
-		"ServiceAccount with which new databases and restic reach the bucket, which must exist in each namespace with either")
+		"ServiceAccount that new databases and volume backups use to access the bucket. Each of their namespaces needs it")
 	flags.BoolVar(&s.SELinux, "steward-selinux", false,
-		"give all pods of a volume one SELinux level, from the next restart of its workload; its backups wait until then")
+		"run all pods that share a volume at the same SELinux level. Backups of an existing volume wait until its workload restarts")
 	flags.StringVar(&s.VolumeBackupSecret, "steward-volume-backup-secret", "",
-		"Secret with the key password for the backups of volumes, which must exist in each namespace with one; "+
-			"no such backups when empty")
+		"Secret with the password for volume backups (key: password). Each namespace with a volume needs it. "+
+			"Empty sets up no new volume backups")
 	flags.StringVar(&s.ResticImage, "steward-restic-image", "",
-		"image that backs up volumes; "+DefaultResticImage+" when empty")
+		"restic image for volume backups. Empty means "+DefaultResticImage)
 	flags.StringVar(&s.SharedStorageClass, "steward-shared-storage-class", "",
-		"storage class with ReadWriteMany for shared volumes; --steward-storage-class when empty")
+		"ReadWriteMany storage class for shared volumes. Empty means --steward-storage-class")
 	flags.StringVar(&s.StorageClass, "steward-storage-class", "",
-		"storage class of databases and queues; the default class when empty")
+		"storage class for databases, queues and volumes. Empty means the cluster's default")
 	flags.Func("steward-monitoring-labels",
-		"`labels` by which Prometheus selects ServiceMonitors and PrometheusRules, as key=value,...", s.setMonitoringLabels)
+		"`labels` that Prometheus uses to select ServiceMonitors and PrometheusRules, as key=value,...", s.setMonitoringLabels)
 	flags.StringVar(&s.Prober.Address, "steward-prober-address", "",
-		"blackbox exporter that checks routes from outside, as host:port; no checks when empty")
+		"blackbox exporter that probes routes from outside, as host:port. Empty disables the probes")
 	flags.StringVar(&s.Prober.Module, "steward-prober-module", "",
-		"module of that exporter, which must not follow redirects")
-	flags.Var(&s.Prober.Domains, "steward-prober-domains", "domains whose names may be probed, separated by commas")
+		"blackbox exporter module for the probes. It must not follow redirects")
+	flags.Var(&s.Prober.Domains, "steward-prober-domains", "comma-separated domains. Only hostnames in them are probed")
 }
 
 func (s *Settings) setMonitoringLabels(value string) error {

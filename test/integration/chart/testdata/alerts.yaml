@@ -34,14 +34,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: oncall, name: terdut, reason: ServerUnreachable}
             exp_annotations:
-              summary: "on-call server oncall/terdut is down and pages nobody: ServerUnreachable"
+              summary: "on-call server oncall/terdut is down and cannot page anyone: ServerUnreachable"
               runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#serverunreachable
       - alertname: TerdutWatchdog
         eval_time: 13m # a short restart does not end it
         exp_alerts:
           - exp_labels: {severity: none}
             exp_annotations:
-              summary: always fires while alerts are evaluated and all on-call servers are available
+              summary: heartbeat that fires as long as Prometheus evaluates alerts and all on-call servers are available
               runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchdog
       - {alertname: TerdutWatchdog, eval_time: 14m}
 
