@@ -42,6 +42,9 @@ spec:
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
+    - jsonPath: .spec.expiry
+      name: Expiry
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -70,8 +73,9 @@ spec:
             description: spec is the desired state.
             properties:
               classRef:
-                description: classRef names the AppClass with the rules of the platform
-                  team.
+                description: |-
+                  classRef names the AppClass with the rules of the platform team. Changing it keeps the namespace and its data.
+                  An admission policy of the chart allows that only with the verb administer.
                 properties:
                   name:
                     description: name of the object.
@@ -81,9 +85,6 @@ spec:
                 required:
                 - name
                 type: object
-                x-kubernetes-validations:
-                - message: 'classRef cannot change: create another App'
-                  rule: self == oldSelf
               dataScopes:
                 description: dataScopes are the data that the App works with.
                 items:
@@ -591,8 +592,9 @@ spec:
                     maxLength: 512
                     type: string
                   warning:
-                    description: warning says what the pull request leaves out, and
-                      which other files were merged with it.
+                    description: |-
+                      warning says what the pull request leaves out, which other files were merged with it, and what the operator
+                      did not do in Git.
                     maxLength: 512
                     type: string
                 required:
@@ -675,6 +677,12 @@ spec:
             use at most 40 lower case letters, digits and ''-'', beginning with a
             letter'
           rule: size(self.metadata.name) <= 40 && self.metadata.name.matches('^[a-z]([-a-z0-9]*[a-z0-9])?$')
+        - fieldPath: .spec.classRef
+          message: 'classRef cannot change until the App has the condition ClassReady:
+            upgrade module tend to 0.7 or later, and resume the App if it is paused'
+          rule: '!has(oldSelf.spec.classRef) || self.spec.classRef == oldSelf.spec.classRef
+            || !has(oldSelf.status) || !has(oldSelf.status.conditions) || oldSelf.status.conditions.exists(c,
+            c.type == ''ClassReady'')'
     served: true
     storage: true
     subresources:

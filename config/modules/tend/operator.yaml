@@ -549,6 +549,12 @@ spec:
       message: >-
         with the deletion policy Retain, the sandbox would run on without a budget: set spec.deletionPolicy to Delete, or ask the platform team
       reason: Forbidden
+    # An App that Tend stored has no class yet.
+    - expression: >-
+        request.operation != 'UPDATE' || !has(oldObject.spec.classRef) || object.spec.classRef == oldObject.spec.classRef
+      message: >-
+        classRef cannot change: ask the platform team to move the App to another class
+      reason: Forbidden
     # Without its finalizer, or with an owner that does not exist, an App would go and its sandbox run on.
     - expression: >-
         request.operation == 'DELETE' || (request.operation == 'CREATE' ? !has(object.metadata.ownerReferences) :

@@ -11,7 +11,8 @@ import (
 //
 // AppSpec is the desired state of an App.
 type AppSpecApplyConfiguration struct {
-	// classRef names the AppClass with the rules of the platform team.
+	// classRef names the AppClass with the rules of the platform team. Changing it keeps the namespace and its data.
+	// An admission policy of the chart allows that only with the verb administer.
 	ClassRef *RefApplyConfiguration `json:"classRef,omitempty"`
 	// requestedBy is who created the App. An admission policy of the chart sets it.
 	RequestedBy *string `json:"requestedBy,omitempty"`

@@ -33,7 +33,8 @@ type PromotionApplyConfiguration struct {
 	Path *string `json:"path,omitempty"`
 	// digest identifies the proposed files. Any commit with these files counts.
 	Digest *string `json:"digest,omitempty"`
-	// warning says what the pull request leaves out, and which other files were merged with it.
+	// warning says what the pull request leaves out, which other files were merged with it, and what the operator
+	// did not do in Git.
 	Warning *string `json:"warning,omitempty"`
 	// number of the pull request.
 	Number *int64 `json:"number,omitempty"`

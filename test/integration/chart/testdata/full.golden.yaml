@@ -625,7 +625,7 @@ spec:
             severity: critical
             module: terdut
           annotations:
-            summary: no operator runs for module terdut, so changes have no effect and problems are not noticed
+            summary: the operator of module terdut is down, so changes are not applied and statuses are out of date
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutoperatordown
         - alert: TerdutReconcilesFail
           expr: >-
@@ -635,7 +635,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "most reconciles of controller {{ $labels.controller }} fail"
+            summary: "over half of the reconciles of controller {{ $labels.controller }} are failing"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutreconcilesfail
         - alert: TerdutWatchFails
           expr: sum by (type) (rate(terdut_operator_watch_errors_total{job="pager-metrics"}[5m])) > 0
@@ -644,7 +644,7 @@ spec:
             severity: warning
             module: terdut
           annotations:
-            summary: "the operator cannot watch {{ $labels.type }}, so it does not see changes of these objects"
+            summary: "the operator cannot watch {{ $labels.type }} objects, so it misses changes to them"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchfails
         - alert: TerdutResourceNotReady
           # Without what people have stopped, and sandboxes whose time or budget is over.
@@ -661,7 +661,7 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "on-call server {{ $labels.namespace }}/{{ $labels.name }} is down and pages nobody: {{ $labels.reason }}"
+            summary: "on-call server {{ $labels.namespace }}/{{ $labels.name }} is down and cannot page anyone: {{ $labels.reason }}"
             runbook_url: "https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#{{ $labels.reason | toLower }}"
         - alert: TerdutWatchdog
           expr: >-
@@ -671,7 +671,7 @@ spec:
           labels:
             severity: none
           annotations:
-            summary: always fires while alerts are evaluated and all on-call servers are available
+            summary: heartbeat that fires as long as Prometheus evaluates alerts and all on-call servers are available
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchdog
 ---
 # Source: terdut-operator/templates/metrics.yaml

@@ -672,7 +672,7 @@ spec:
             severity: warning
             module: tend
           annotations:
-            summary: no operator runs for module tend, so changes have no effect and problems are not noticed
+            summary: the operator of module tend is down, so changes are not applied and statuses are out of date
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutoperatordown
         - alert: TerdutReconcilesFail
           expr: >-
@@ -682,7 +682,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "most reconciles of controller {{ $labels.controller }} fail"
+            summary: "over half of the reconciles of controller {{ $labels.controller }} are failing"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutreconcilesfail
         - alert: TerdutWatchFails
           expr: sum by (type) (rate(terdut_operator_watch_errors_total{job="terdut-operator-tend-metrics"}[5m])) > 0
@@ -691,7 +691,7 @@ spec:
             severity: warning
             module: tend
           annotations:
-            summary: "the operator cannot watch {{ $labels.type }}, so it does not see changes of these objects"
+            summary: "the operator cannot watch {{ $labels.type }} objects, so it misses changes to them"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchfails
         - alert: TerdutResourceNotReady
           # Without what people have stopped, and sandboxes whose time or budget is over.
@@ -707,21 +707,28 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month"
+            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppBudget90
           expr: max by (name, owner) (tend_app_budget_ratio) >= 0.9 < 1
           labels:
             severity: warning
           annotations:
-            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month"
+            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppBudget100
           expr: max by (name, owner) (tend_app_budget_ratio) >= 1
           labels:
             severity: warning
           annotations:
-            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its budget for the month"
+            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget"
+            runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
+        - alert: AppExpiresSoon
+          expr: max by (name, owner) (tend_app_expiry_timestamp_seconds) - time() > 0 <= 14 * 24 * 3600
+          labels:
+            severity: warning
+          annotations:
+            summary: "App {{ $labels.name }} of {{ $labels.owner }} expires in {{ $value | humanizeDuration }}, which stops its pods"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppCostsUnknown
           expr: >-
@@ -730,7 +737,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "no budget of AppClass {{ $labels.class }} is enforced, because OpenCost has no costs of its sandboxes"
+            summary: "budgets are not enforced for AppClass {{ $labels.class }}, because OpenCost has no data for its sandboxes"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#telemetrymissing
 ---
 # Source: terdut-operator/templates/tend.yaml
@@ -830,6 +837,12 @@ spec:
         request.operation != 'DELETE' || oldObject.spec.?deletionPolicy.orValue('Retain') == 'Delete'
       message: >-
         with the deletion policy Retain, the sandbox would run on without a budget: set spec.deletionPolicy to Delete, or ask the platform team
+      reason: Forbidden
+    # An App that Tend stored has no class yet.
+    - expression: >-
+        request.operation != 'UPDATE' || !has(oldObject.spec.classRef) || object.spec.classRef == oldObject.spec.classRef
+      message: >-
+        classRef cannot change: ask the platform team to move the App to another class
       reason: Forbidden
     # Without its finalizer, or with an owner that does not exist, an App would go and its sandbox run on.
     - expression: >-
