@@ -34,14 +34,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: oncall, name: terdut, reason: ServerUnreachable}
             exp_annotations:
-              summary: "on-call server oncall/terdut is down and pages nobody: ServerUnreachable"
+              summary: "on-call server oncall/terdut is down and cannot page anyone: ServerUnreachable"
               runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#serverunreachable
       - alertname: TerdutWatchdog
         eval_time: 13m # a short restart does not end it
         exp_alerts:
           - exp_labels: {severity: none}
             exp_annotations:
-              summary: always fires while alerts are evaluated and all on-call servers are available
+              summary: heartbeat that fires as long as Prometheus evaluates alerts and all on-call servers are available
               runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchdog
       - {alertname: TerdutWatchdog, eval_time: 14m}
 
@@ -111,6 +111,21 @@ tests:
           - {labels: '{alertname="AppBudget75",name="a"}', value: 1}
           - {labels: '{alertname="AppBudget90",name="b"}', value: 1}
           - {labels: '{alertname="AppBudget100",name="c"}', value: 1}
+
+  - name: one sandbox expires in two days, one in 15, and one has expired
+    interval: 1m
+    input_series:
+      - {series: 'tend_app_expiry_timestamp_seconds{name="near",owner="alice"}', values: 173100x10}
+      - {series: 'tend_app_expiry_timestamp_seconds{name="far",owner="alice"}', values: 1296000x10}
+      - {series: 'tend_app_expiry_timestamp_seconds{name="past",owner="alice"}', values: 60x10}
+    alert_rule_test:
+      - alertname: AppExpiresSoon
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, name: near, owner: alice}
+            exp_annotations:
+              summary: App near of alice expires in 2d 0h 0m 0s, which stops its pods
+              runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
 
   - name: one class without any costs, and one with an idle sandbox
     interval: 1m
