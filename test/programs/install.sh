@@ -114,6 +114,7 @@ for group; do
 		build_static cnpg tool
 		;;
 	registry) download actionlint actionlint=1.7.12 ;;
+	liveness) ;; # it needs only the group node
 	nodes) ;; # further nodes run the programs of the group node
 	recovery)
 		download postgresql-18 postgresql=18.6 pgvector=0.8.1

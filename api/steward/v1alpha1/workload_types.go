@@ -193,6 +193,7 @@ type Port struct {
 // HealthCheck is an HTTP request, a command or a gRPC call that succeeds in a ready pod.
 //
 // +kubebuilder:validation:XValidation:rule="(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1",message="a health check has one of path, command and grpc"
+// +kubebuilder:validation:XValidation:rule="!has(self.livenessPath) || has(self.path)",message="livenessPath is only for HTTP checks: set path too, or use liveness"
 type HealthCheck struct {
 	// path of an HTTP request, such as /healthz.
 	// +optional
@@ -243,4 +244,10 @@ type HealthCheck struct {
 	// liveness also restarts a container that fails the check. It gets ten minutes to start.
 	// +optional
 	Liveness bool `json:"liveness,omitempty"`
+	// livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+	// and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+	// +optional
+	// +kubebuilder:validation:MaxLength=1024
+	// +kubebuilder:validation:Pattern=`^/`
+	LivenessPath string `json:"livenessPath,omitempty"`
 }

@@ -79,6 +79,7 @@ var (
 		{"workload.healthCheck.initialDelaySeconds", "7", workload, container + ".readinessProbe.initialDelaySeconds}", "7"},
 		{"workload.healthCheck.failureThreshold", "7", workload, container + ".readinessProbe.failureThreshold}", "7"},
 		{"workload.healthCheck.liveness", "true", workload, container + ".livenessProbe.httpGet.path}", "/healthz"},
+		{"workload.healthCheck.livenessPath", "/livez", workload, container + ".livenessProbe.httpGet.path}", "/livez"},
 		{"workload.strategy", "Recreate", workload, "{.spec.strategy.type}", "Recreate"},
 		{"workload.files", "{/etc/shop: '1'}", workload, container + ".volumeMounts[*].mountPath}", "/etc/shop"},
 		{"workload.securityProfile", "Restricted", workload, container + ".securityContext.capabilities.drop[*]}", "ALL"},

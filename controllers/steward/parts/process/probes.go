@@ -31,14 +31,26 @@ func setProbes(p spec.Process, container *corev1ac.ContainerApplyConfiguration) 
 		return
 	}
 	container.WithReadinessProbe(HealthProbe(p))
-	if p.Workload.HealthCheck.Liveness {
-		container.WithLivenessProbe(HealthProbe(p))
+	check := p.Workload.HealthCheck
+	restarts := check.Liveness || check.LivenessPath != ""
+	if restarts {
+		container.WithLivenessProbe(livenessProbe(p))
 	}
-	if p.Workload.HealthCheck.Liveness || p.IsSidecar {
-		container.WithStartupProbe(HealthProbe(p).
+	if restarts || p.IsSidecar {
+		container.WithStartupProbe(livenessProbe(p).
 			WithPeriodSeconds(child.ProbeSeconds).
 			WithFailureThreshold(startupSeconds / child.ProbeSeconds))
 	}
+}
+
+// livenessProbe returns the probe whose failure restarts a container. The startup probe is of that kind too: with the path
+// of the readiness check, it would kill a pod that starts while its database is down.
+func livenessProbe(p spec.Process) *corev1ac.ProbeApplyConfiguration {
+	probe := HealthProbe(p)
+	if path := p.Workload.HealthCheck.LivenessPath; path != "" && probe.HTTPGet != nil {
+		probe.HTTPGet.WithPath(path)
+	}
+	return probe
 }
 
 // HasHealthCheck reports whether the spec has a health check, and the port that it needs.

@@ -26,6 +26,25 @@ func TestFields(t *testing.T) {
 			"workload: {healthCheck: {path: /, port: 81, liveness: true}}", "",
 			stewardtest.Workload, stewardtest.ContainerPath + ".startupProbe.failureThreshold}", "120",
 		},
+		"liveness path for liveness and startup": {
+			"workload: {healthCheck: {path: /ready, port: 81, livenessPath: /live}}", "",
+			stewardtest.Workload, "{..readinessProbe.httpGet.path} {..livenessProbe.httpGet.path} {..startupProbe.httpGet.path}",
+			"/ready /live /live",
+		},
+		"liveness path with the port, host and timing of the check": {
+			"workload: {healthCheck: {path: /ready, port: 81, host: a.example.com, periodSeconds: 7, livenessPath: /live}}", "",
+			stewardtest.Workload, "{..livenessProbe.httpGet.port} {..livenessProbe..value} {..livenessProbe.periodSeconds}",
+			"81 a.example.com 7",
+		},
+		"liveness path of a worker": {
+			"{workload: {}, workers: [{name: api, healthCheck: {path: /ready, port: 81, livenessPath: /live}}]}", "",
+			"Deployment shop-api", "{..livenessProbe.httpGet.path}", "/live",
+		},
+		"liveness path of a sidecar": {
+			"workload: {sidecars: [{name: proxy, image: a, healthCheck: {path: /ready, port: 81, livenessPath: /live}}]}", "",
+			stewardtest.Workload, "{..readinessProbe.httpGet.path} {..livenessProbe.httpGet.path} {..startupProbe.httpGet.path}",
+			"/ready /live /live",
+		},
 		"request below the limit": {
 			"workload: {resources: {requests: {cpu: 2, memory: 1Gi}, limits: {memory: 2Gi}}}", "",
 			stewardtest.Workload, stewardtest.ContainerPath + ".resources.requests}", `{"cpu":"2","memory":"1Gi"}`,

@@ -16,6 +16,7 @@ spec:
         containerPort: 8080
     healthCheck:
       path: /healthz
+      livenessPath: /livez
       port: 8080
     files:
       /etc/app/config.yaml: "debug: false"

@@ -573,13 +573,22 @@
 - base: application
   says: a health check has one of path, command and grpc
   pass:
-    - spec: {workload: {healthCheck: {path: null, command: [ping]}}}
-    - spec: {workload: {healthCheck: {path: null, grpc: true}}}
+    - spec: {workload: {healthCheck: {path: null, livenessPath: null, command: [ping]}}}
+    - spec: {workload: {healthCheck: {path: null, livenessPath: null, grpc: true}}}
     - spec: {workload: {healthCheck: {grpc: false}}}
   fail:
-    - spec: {workload: {healthCheck: {path: null}}}
+    - spec: {workload: {healthCheck: {path: null, livenessPath: null}}}
     - spec: {workload: {healthCheck: {command: [ping]}}}
     - spec: {workload: {sidecars: [{name: a, image: a, healthCheck: {path: /, grpc: true}}]}}
+
+- base: application
+  says: livenessPath is only for HTTP checks
+  pass:
+    - spec: {workload: {healthCheck: {liveness: true}}}
+    - spec: {workers: [{name: a, healthCheck: {path: /, port: 80, livenessPath: /livez}}]}
+  fail:
+    - spec: {workload: {healthCheck: {path: null, command: [ping]}}}
+    - spec: {workload: {sidecars: [{name: a, image: a, healthCheck: {grpc: true, port: 80, livenessPath: /livez}}]}}
 
 - base: application
   says: a variable has value or valueFrom
