@@ -11,6 +11,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/revisions"
 )
 
+// rollbackWaitTimeout is how long --wait waits for the pods without --timeout.
+const rollbackWaitTimeout = 10 * time.Minute
+
 // rollbackResult is the output of rollback for programs.
 type rollbackResult struct {
 	Resource string `json:"resource"`
@@ -20,7 +23,7 @@ type rollbackResult struct {
 
 func (p *plugin) rollback() *cobra.Command {
 	var to int64
-	var cancel bool
+	var cancel, waits bool
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "rollback APPLICATION", Args: rollbackArguments, ValidArgsFunction: p.completeKinds(resource.Application),
@@ -28,7 +31,8 @@ func (p *plugin) rollback() *cobra.Command {
 		Long: "Run the processes of an earlier revision until the spec describes another one. " +
 			"No migration runs, and data stays as it is.\n" +
 			"Without --to, it is the revision that served last before the wanted one. See kubectl terdut history.\n" +
-			"Only --to returns to a revision with another database.",
+			"Only --to returns to a revision with another database.\n" +
+			"With --wait, the command ends when the workload and all workers serve that revision, and fails if they cannot.",
 		Example: `  # Return to the revision that served last
   kubectl terdut rollback shop -n payments
 
@@ -55,14 +59,36 @@ func (p *plugin) rollback() *cobra.Command {
 				return err
 			}
 			result := rollbackResult{Resource: found.Name(), Revision: rollback.To}
-			return p.print(result, false, func() { p.write(found.Describe(rollback)) })
+			if err = p.print(result, false, func() { p.write(found.Describe(rollback)) }); err != nil || !waits {
+				return err
+			}
+			if !cmd.Flags().Changed("timeout") {
+				timeout = rollbackWaitTimeout
+			}
+			return p.awaitRollback(cmd.Context(), c, found, rollback.To, timeout)
 		},
 	}
 	cmd.Flags().Int64Var(&to, "to", 0, "number of the revision")
 	cmd.Flags().BoolVar(&cancel, "cancel", false, "end a rollback, so that the revision of the spec runs")
-	cmd.Flags().DurationVar(&timeout, "timeout", time.Minute, "time to wait for the answer of the operator")
+	cmd.Flags().BoolVar(&waits, "wait", false, "wait until the workload and all workers serve that revision")
+	cmd.Flags().DurationVar(&timeout, "timeout", time.Minute,
+		"time to wait for the operator's answer, and with --wait for the pods, which get 10m unless this is set")
+	cmd.MarkFlagsMutuallyExclusive("wait", "cancel")
 	cmd.MarkFlagsMutuallyExclusive("to", "cancel")
 	return cmd
+}
+
+// awaitRollback waits for the pods of a rollback. Output for programs is complete by then, so only people are told.
+func (p *plugin) awaitRollback(ctx context.Context, c client.Reader, found *revisions.Revisions, to int64, timeout time.Duration) error {
+	ctx, stop := untilSignal(ctx)
+	defer stop()
+	if err := found.Await(ctx, c, to, timeout, p.messages()); err != nil {
+		return err
+	}
+	if !p.isForPrograms() {
+		p.say("Revision %d serves: all its pods are ready.", to)
+	}
+	return nil
 }
 
 func (p *plugin) cancelRollback(ctx context.Context, c client.Client, found *revisions.Revisions) error {

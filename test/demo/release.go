@@ -30,7 +30,7 @@ func (d *demo) release(ctx context.Context) error {
 		{command: "terdut status payments-api --wait", isHealthy: true},
 		{command: "apply -k config/samples/failed-release"},
 		{command: "terdut status payments-api --wait", exitCode: 1},
-		{command: "terdut rollback payments-api", then: func() error { return d.awaitRollback(ctx) }},
+		{command: "terdut rollback payments-api --wait"},
 	} {
 		answer, err := d.show(ctx, line.command, line.exitCode)
 		if err == nil && line.isHealthy && problem.MatchString(answer) {
@@ -57,14 +57,6 @@ func (d *demo) release(ctx context.Context) error {
 // awaitBackup waits for the first backup, which Ready does not wait for.
 func (d *demo) awaitBackup(ctx context.Context) error {
 	return d.play(ctx, "the database starts, and gets its first backup", "wait sapp payments-api --for=condition=BackupReady")
-}
-
-// awaitRollback waits until the Deployment has only pods of the first release.
-func (d *demo) awaitRollback(ctx context.Context) error {
-	return d.play(ctx, "the crashing pod goes",
-		"wait deployment payments-api --for=jsonpath={.spec.template.spec.containers[0].image}=ghcr.io/org/payments-api:v1.0.0",
-		"rollout status deployment/payments-api --timeout="+patience.String(),
-	)
 }
 
 // show runs a command, and prints and returns its standard output. Another exit code is an error.

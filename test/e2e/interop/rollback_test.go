@@ -55,7 +55,7 @@ func rollBackUnder(ctx context.Context, tool gitOpsTool, shop releasedShop) {
 	shop.await(ctx, "Stalled", "RolloutFailed")
 	tool.awaitFailed(ctx)
 	Expect(shop.table(ctx)).To(MatchRegexp(`shop +False +RolloutFailed .* 2 +1 +example.com/shop:1.0 +1 +2`))
-	Expect(shop.plugin(ctx, "history")).To(MatchRegexp(`(?m)^1 .* running\n2 .* never fully +wanted, failed$`))
+	Expect(shop.plugin(ctx, "history")).To(MatchRegexp(`(?m)^1 .* running +-\n2 .* never fully +wanted, failed +image`))
 	Expect(shop.plugin(ctx, "rollback")).To(And(ContainSubstring("returns to revision 1"), ContainSubstring("migration of revision 2")))
 	shop.await(ctx, "Stalled", "RolledBack")
 	Expect(shop.awaitPods(ctx, goodVersion)).To(ConsistOf(pods))

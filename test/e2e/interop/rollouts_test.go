@@ -41,7 +41,7 @@ var _ = Describe("A release that never gets ready", Label("rollouts"), func() {
 		Expect(shop.awaitPods(ctx, goodVersion)).To(ConsistOf(pods))
 		Eventually(ctx, alerts).Should(ContainSubstring("RolledBack"))
 		Expect(shop.table(ctx)).To(MatchRegexp(`shop +False +RolledBack .* 2 +1 +example.com/shop:1.0 `))
-		Expect(shop.plugin(ctx, "history")).To(MatchRegexp(`(?m)^1 .* running\n2 .* never fully +wanted, failed$`))
+		Expect(shop.plugin(ctx, "history")).To(MatchRegexp(`(?m)^1 .* running +-\n2 .* never fully +wanted, failed +image`))
 
 		shop.apply(ctx, fixedVersion)
 		shop.await(ctx, "Ready", "Ready")

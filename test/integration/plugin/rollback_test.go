@@ -92,7 +92,8 @@ func TestRollbackAfterAFailedRollout(t *testing.T) {
 	r.Expect(r.run(1, "rollback --to 7")).To(ContainSubstring("has no revision 7"))
 
 	r.change(`{rollout: {timeout: 1h}}`, ".+")
-	answer := r.run(0, "rollback")
+	answer := r.run(0, "rollback --wait")
+	r.Expect(answer).To(ContainSubstring("Revision 1 serves"))
 	r.Expect(answer).To(ContainSubstring("returns to revision 1, example.com/shop:1"))
 	r.Expect(answer).To(ContainSubstring("the migration of revision 2, example.com/crashes:1, has succeeded"))
 	settle(r.Install, r.app, "RolledBack")
@@ -105,6 +106,10 @@ func TestRollbackAfterAFailedRollout(t *testing.T) {
 	r.Expect(r.run(1, "rollback --cancel")).To(ContainSubstring("kubectl terdut reconcile"))
 	r.change(`{rollout: null, workload: {image: "example.com/shop:1"}}`, "Ready")
 	r.Expect(r.pods()).To(ConsistOf(serving))
+	r.Expect(r.run(0, "history")).To(MatchRegexp(`\n3 .* ago +- .* image\n`), "no migration ran for the first image again")
+
+	r.change(`{rollout: {timeout: 1s}}`, "Ready")
+	r.Expect(r.run(1, "rollback --to 2 --wait --timeout 2m")).To(ContainSubstring("revision 2 cannot serve"))
 }
 
 func TestRefusedRollbackIsTakenBack(t *testing.T) {

@@ -125,22 +125,28 @@ func progress(ctx context.Context, c client.Reader, app *steward.Application) (s
 	}
 	var parts []string
 	for i := range all {
-		d := &all[i]
-		want := ptr.Deref(d.Spec.Replicas, 1)
-		old := d.Status.Replicas - d.Status.UpdatedReplicas
-		ready := min(max(d.Status.AvailableReplicas-old, 0), d.Status.UpdatedReplicas)
-		if d.Status.ObservedGeneration < d.Generation {
-			ready = 0
-		} else if old == 0 && ready >= want {
-			continue
+		if part := Pending(ctx, c, &all[i]); part != "" {
+			parts = append(parts, part)
 		}
-		part := fmt.Sprintf("%s has %d of %d new pods ready", d.Name, ready, want)
-		if cause := obstacle(ctx, c, d); cause != "" {
-			part += ": " + cause
-		}
-		parts = append(parts, part)
 	}
 	return strings.Join(parts, "; "), nil
+}
+
+// Pending describes the rollout of a Deployment. It returns "" if the Deployment has only new pods, which are ready.
+func Pending(ctx context.Context, c client.Reader, d *appsv1.Deployment) string {
+	want := ptr.Deref(d.Spec.Replicas, 1)
+	old := d.Status.Replicas - d.Status.UpdatedReplicas
+	ready := min(max(d.Status.AvailableReplicas-old, 0), d.Status.UpdatedReplicas)
+	if d.Status.ObservedGeneration < d.Generation {
+		ready = 0
+	} else if old == 0 && ready >= want {
+		return ""
+	}
+	text := fmt.Sprintf("%s has %d of %d new pods ready", d.Name, ready, want)
+	if cause := obstacle(ctx, c, d); cause != "" {
+		text += ": " + cause
+	}
+	return text
 }
 
 // obstacle returns what keeps a pod of a Deployment from running, or "" if nothing is known.

@@ -12,6 +12,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
@@ -22,13 +23,15 @@ type Row struct {
 	// Created is nil for a revision that is not recorded yet, and Served for one that has never served.
 	Created *time.Time `json:"created,omitempty"`
 	Served  *time.Time `json:"served,omitempty"`
-	// Migration is Succeeded, Failed, Retried or "".
+	// Migration is Succeeded, Failed or Retried. It is "" if no migration ran for this revision.
 	Migration string `json:"migration,omitempty"`
 	Failed    bool   `json:"failed"`
 	Wanted    bool   `json:"wanted"`
 	Running   bool   `json:"running"`
 	// Database is set only if a revision has another database than the Application's own.
 	Database string `json:"database,omitempty"`
+	// Changes names the fields that differ from the previous row, such as "image" or "env LOG_LEVEL". It has no values.
+	Changes []string `json:"changes,omitempty"`
 
 	// rolledOut is true if the workload has had the revision.
 	rolledOut bool
@@ -41,11 +44,17 @@ func (r *Revisions) Rows() (rows []Row) {
 		record := &r.history[i]
 		row := Row{
 			Number: record.Number, Image: record.Image, Created: &record.Created,
-			Migration: string(record.Migration.Result), Failed: record.Failed, rolledOut: record.WasRolledOut(),
+			Failed: record.Failed, rolledOut: record.WasRolledOut(),
 			Wanted: record.Number == current.Wanted, Running: record.Number == current.Running,
 		}
 		if record.HasServed() {
 			row.Served = &record.Served
+		}
+		if !inheritsMigration(record, r.history[:i]) {
+			row.Migration = string(record.Migration.Result)
+		}
+		if i > 0 {
+			row.Changes = r.changes(&r.history[i-1], record)
 		}
 		rows = append(rows, row)
 	}
@@ -56,6 +65,14 @@ func (r *Revisions) Rows() (rows []Row) {
 	}
 	r.nameDatabases(rows)
 	return rows
+}
+
+// inheritsMigration reports whether a record only repeats the result of an earlier migration: the previous revision's, or the
+// migration of the revision that it took over from.
+func inheritsMigration(record *revision.Record, earlier revision.History) bool {
+	servedLater := func(other revision.Record) bool { return record.HasServed() && other.Turn > record.Turn }
+	predecessor := slices.DeleteFunc(slices.Clone(earlier), servedLater).LastServed()
+	return record.Migration == earlier.Latest().Migration || record.Migration == predecessor.Migration
 }
 
 // nameDatabases sets the database of each row, unless all that have one have the Application's own.
@@ -95,15 +112,15 @@ func Table(rows []Row, now time.Time) string {
 		}
 		return "\t" + terminal.New(w).Printable(cmp.Or(text, "-"))
 	}
-	_, _ = fmt.Fprintf(w, "REVISION\tIMAGE%s\tCREATED\tMIGRATION\tFIRST SERVED\tSTATE\n", databaseCell("DATABASE"))
+	_, _ = fmt.Fprintf(w, "REVISION\tIMAGE%s\tCREATED\tMIGRATION\tFIRST SERVED\tSTATE\tCHANGES\n", databaseCell("DATABASE"))
 	for _, row := range rows {
 		never := "never"
 		if row.rolledOut || row.Running {
 			never = "never fully"
 		}
-		_, _ = fmt.Fprintf(w, "%d\t%s%s\t%s\t%s\t%s\t%s\n",
+		_, _ = fmt.Fprintf(w, "%d\t%s%s\t%s\t%s\t%s\t%s\t%s\n",
 			row.Number, terminal.New(w).Printable(row.Image), databaseCell(row.Database), ago(row.Created, "not recorded"),
-			cmp.Or(row.Migration, "-"), ago(row.Served, never), row.state())
+			cmp.Or(row.Migration, "-"), ago(row.Served, never), row.state(), terminal.New(w).Printable(row.changeSummary()))
 	}
 	_ = w.Flush() // a Builder does not fail
 	return table.String()
@@ -121,4 +138,14 @@ func (r *Row) state() string {
 		words = append(words, "failed")
 	}
 	return cmp.Or(strings.Join(words, ", "), "-")
+}
+
+// maxShownChanges limits the width of the table. JSON has all changes.
+const maxShownChanges = 5
+
+func (r *Row) changeSummary() string {
+	if len(r.Changes) > maxShownChanges {
+		return fmt.Sprintf("%s and %d more", strings.Join(r.Changes[:maxShownChanges], ", "), len(r.Changes)-maxShownChanges)
+	}
+	return cmp.Or(strings.Join(r.Changes, ", "), "-")
 }

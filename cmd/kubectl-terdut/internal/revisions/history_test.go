@@ -20,5 +20,5 @@ func TestHistoryNamesDatabasesAfterASwitch(t *testing.T) {
 	}
 	f.Expect(show()).NotTo(ContainSubstring("DATABASE"))
 	f.Edit("database: {secretRef: {name: copy-db-app}}")
-	f.Expect(show()).To(MatchRegexp(`IMAGE +DATABASE .*\n1 +shop:1 +Cluster shop-db .*\n2 +shop:1 +Cluster copy-db .* wanted\n`))
+	f.Expect(show()).To(MatchRegexp(`IMAGE +DATABASE .*\n1 +shop:1 +Cluster shop-db .*\n2 +shop:1 +Cluster copy-db .* wanted +-\n`))
 }

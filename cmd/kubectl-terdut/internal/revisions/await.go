@@ -1,0 +1,143 @@
+package revisions
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/restart"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+)
+
+// awaitInterval is the time between two looks at the pods of a rollback.
+const awaitInterval = time.Second
+
+// errCannotServe marks a reason to stop waiting. Other errors of a look may pass.
+var errCannotServe = errors.New("cannot serve")
+
+// Await waits until the workload and the workers of the revision that a rollback returns to have only its pods, and all are
+// ready. It returns an error as soon as they cannot get there.
+func (r *Revisions) Await(ctx context.Context, c client.Reader, to int64, timeout time.Duration, status *terminal.Output) error {
+	defer status.Clear()
+	var pending string
+	err := wait.PollUntilContextTimeout(ctx, awaitInterval, timeout, true, func(ctx context.Context) (bool, error) {
+		now, err := r.progress(ctx, c, to)
+		switch {
+		case errors.Is(err, errCannotServe):
+			return false, fmt.Errorf("revision %d %w: see %s", to, err, r.command("status"))
+		case ctx.Err() != nil:
+		case err != nil: // the rollback does not need us, and the next look may succeed
+			pending = err.Error()
+		case now == "":
+			return true, nil
+		default:
+			pending = now
+		}
+		status.Progress("%s", pending)
+		return false, nil //nolint:nilerr // a failed look is shown, and repeated
+	})
+	if wait.Interrupted(err) {
+		return fmt.Errorf("revision %d does not serve yet, and the rollback goes on (%s): see %s", to, pending, r.command("status"))
+	}
+	return err
+}
+
+// progress describes the Deployments of a revision that do not serve yet, or returns "".
+func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (string, error) {
+	app, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
+	if apierrors.IsNotFound(err) {
+		return "", fmt.Errorf("%w, because the Application is deleted", errCannotServe)
+	}
+	if err != nil {
+		return "", err
+	}
+	if reason := r.interruption(app, to); reason != "" {
+		return "", fmt.Errorf("%w, because %s", errCannotServe, reason)
+	}
+	var parts []string
+	for _, name := range r.deploymentNames(to) {
+		d := &appsv1.Deployment{}
+		if err = c.Get(ctx, live.Key(app, name), d); client.IgnoreNotFound(err) != nil {
+			return "", err
+		}
+		if revision.KeyOf(d.Annotations).Number != to || name == app.Name && isHeldBack(app, d) {
+			parts = append(parts, name+" has not started it yet")
+			continue
+		}
+		switch part := restart.Pending(ctx, c, d); {
+		case part == "":
+		case hasFailed(app, d):
+			return "", fmt.Errorf("%w, because its rollout has failed (%s)", errCannotServe, part)
+		default:
+			parts = append(parts, part)
+		}
+	}
+	return strings.Join(parts, "; "), nil
+}
+
+// interruption says what keeps the operator from starting the pods of a rollback, or returns "".
+func (r *Revisions) interruption(app *steward.Application, to int64) string {
+	current := ptr.Deref(app.Status.Revision, steward.RevisionStatus{})
+	switch {
+	case app.Spec.Suspended:
+		return "the Application is suspended"
+	case current.Wanted != r.Wanted():
+		return "the spec has changed, which ends a rollback"
+	case current.Rollback == nil || current.Rollback.To != to:
+		return "the rollback was cancelled or replaced"
+	case current.Rollback.Refusal != "":
+		return "the operator refuses it (" + current.Rollback.Refusal + ")"
+	}
+	return ""
+}
+
+// deploymentNames returns the names of the workload and the workers of a revision.
+func (r *Revisions) deploymentNames(number int64) []string {
+	names := []string{r.app.Name}
+	for _, p := range r.processes[number] {
+		if p.Deployment != nil && p.Name != r.app.Name {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// isHeldBack reports whether the workload has no pods although neither the spec nor an autoscaler wants that, as during a
+// switch of databases.
+func isHeldBack(app *steward.Application, workload *appsv1.Deployment) bool {
+	wantsNone := app.Spec.Workload != nil && ptr.Deref(app.Spec.Workload.Replicas, 1) == 0
+	return live.IsStopped(workload) && !wantsNone && !hasReason(app, steward.ConditionWorkloadReady, steward.ReasonIdle)
+}
+
+// hasFailed reports whether both Kubernetes and the operator say that the rollout of a Deployment has timed out. Either may
+// still describe the previous revision for a moment.
+func hasFailed(app *steward.Application, d *appsv1.Deployment) bool {
+	condition := steward.ConditionWorkersReady
+	if d.Name == app.Name {
+		condition = steward.ConditionWorkloadReady
+	}
+	isStuck := func(c appsv1.DeploymentCondition) bool {
+		return c.Type == appsv1.DeploymentProgressing && c.Status == corev1.ConditionFalse
+	}
+	return d.Status.ObservedGeneration >= d.Generation && slices.ContainsFunc(d.Status.Conditions, isStuck) &&
+		hasReason(app, condition, steward.ReasonRolloutFailed)
+}
+
+func hasReason(app *steward.Application, conditionType, reason string) bool {
+	condition := meta.FindStatusCondition(app.Status.Conditions, conditionType)
+	return condition != nil && condition.Reason == reason
+}

@@ -1,0 +1,67 @@
+package revisions
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+func TestAwaitRollback(t *testing.T) {
+	deployment := func(number, replicas int, status string) string {
+		return fmt.Sprintf("annotations: {%s: '%d'}}, spec: {replicas: %d, selector: {}}, status: {%s}",
+			steward.AnnotationRevision, number, replicas, status)
+	}
+	const (
+		ready      = "replicas: 1, updatedReplicas: 1, availableReplicas: 1"
+		stuck      = "replicas: 1, updatedReplicas: 1, conditions: [{type: Progressing, status: 'False'}]"
+		rolledBack = "revision: {wanted: 2, rollback: {to: 1}}"
+		failed     = rolledBack + ", conditions: [{type: WorkersReady, reason: RolloutFailed}]"
+	)
+	for name, c := range map[string]struct{ spec, status, workload, worker, want string }{
+		"all serve":            {},
+		"an idle worker":       {worker: deployment(1, 0, "")},
+		"no pods are wanted":   {spec: "workload: {replicas: 0}", workload: deployment(1, 0, "")},
+		"a worker lacks a pod": {worker: deployment(1, 1, stuck), want: "goes on (shop-mail has 0 of 1 new pods ready)"},
+		"a worker has failed":  {status: failed, worker: deployment(1, 1, stuck), want: "1 cannot serve, because its rollout has failed"},
+		"the failure is older": {status: failed, worker: deployment(2, 1, stuck), want: "goes on (shop-mail has not started it yet)"},
+		"a migration runs":     {workload: deployment(2, 1, ready), want: "goes on (shop has not started it yet)"},
+		"stopped for a switch": {workload: deployment(1, 0, ""), want: "goes on (shop has not started it yet)"},
+		"suspended":            {spec: "suspended: true", want: "the Application is suspended"},
+		"a new spec":           {status: "revision: {wanted: 3}", want: "the spec has changed"},
+		"cancelled":            {status: "revision: {wanted: 2}", want: "was cancelled"},
+		"refused later":        {status: "revision: {wanted: 2, rollback: {to: 1, refusal: no data}}", want: "refuses it (no data)"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, "{workload: {image: 'shop:1'}, workers: [{name: mail}], jobs: [{name: tidy, schedule: '0 3 * * *'}]}")
+			f.App.Namespace = "prod"
+			f.App.Status.Revision = &steward.RevisionStatus{Wanted: 2}
+			r := &Revisions{app: f.App, processes: map[int64][]revision.Process{1: recorded(f)}}
+			const head = "{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: prod, name: "
+			status := cmp.Or(c.status, rolledBack)
+			cluster := clustertest.New(t).Put(
+				"{kind: Application, metadata: {namespace: prod, name: shop}, spec: {"+c.spec+"}, status: {"+status+"}}",
+				head+"shop, "+cmp.Or(c.workload, deployment(1, 1, ready))+"}",
+				head+"shop-mail, "+cmp.Or(c.worker, deployment(1, 1, ready))+"}",
+			)
+			synctest.Test(t, func(t *testing.T) {
+				err := r.Await(t.Context(), cluster, 1, 3*time.Second, terminal.New(io.Discard))
+				if c.want == "" {
+					NewWithT(t).Expect(err).NotTo(HaveOccurred())
+				} else {
+					NewWithT(t).Expect(err).To(MatchError(ContainSubstring(c.want)))
+				}
+			})
+		})
+	}
+}

@@ -1,0 +1,120 @@
+package revisions
+
+import (
+	"encoding/json"
+	"testing"
+
+	. "github.com/onsi/gomega"
+	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+)
+
+// recorded returns the processes of the fixture's spec, as they come out of a record.
+func recorded(f *stewardtest.Fixture) []revision.Process {
+	var content revision.Content
+	for _, p := range spec.Processes(f.App) {
+		switch p.Kind {
+		case kinds.Deployment:
+			template, _ := process.WantedTemplate(f.App, f.Snap, p)
+			deployment := appsv1ac.DeploymentSpec().WithTemplate(template)
+			content.Processes = append(content.Processes, revision.Process{Name: p.Name, Deployment: deployment})
+		case kinds.CronJob:
+			content.Processes = append(content.Processes, revision.Process{Name: p.Name, CronJob: process.CronJobSpec(f.App, f.Snap, p)})
+		}
+	}
+	data, err := json.Marshal(content)
+	f.Expect(err).NotTo(HaveOccurred())
+	decoded, err := revision.Decode(f.App.Name, data)
+	f.Expect(err).NotTo(HaveOccurred())
+	return decoded.Processes
+}
+
+func TestHistoryNamesChangedFields(t *testing.T) {
+	const first = `
+workload:
+  image: 'shop:1'
+  ports: [{name: http, containerPort: 80}]
+  env: [{name: TOKEN, value: hunter1}]
+  files: {/a: hunter1}
+workers: [{name: mail, args: [mail]}]
+jobs: [{name: tidy, schedule: '0 3 * * *', args: [tidy]}]`
+	for _, c := range []struct{ edit, want string }{
+		{"workload: {image: 'shop:2'}", "image"},
+		{"workload: {env: [{name: TOKEN, value: hunter2}, {name: A, value: hunter2}], args: [hunter2]}", "args, env A, env TOKEN"},
+		{"workload: {files: {/a: hunter2}}", "files"},
+		{"workload: {healthCheck: {path: /}}", "healthCheck"},
+		{"workload: {ports: [{name: web, containerPort: 80}]}", "ports"},
+		{"workload: {envFrom: [{secretRef: {name: more}}], generate: [{name: KEY}]}", "envFrom, generate"},
+		{"workload: {secretFiles: {/tls: tls}, scratch: [{name: tmp, path: /tmp}]}", "scratch, secretFiles"},
+		{"workload: {sidecars: [{name: proxy, image: proxy}]}", "sidecars[proxy] added"},
+		{"workers: [{name: mail, args: [mail], env: [{name: TOKEN, value: hunter2}]}]", "workers[mail].env TOKEN"},
+		{"workers: [{name: post, args: [mail]}]", "workers[mail] removed, workers[post] added"},
+		{"jobs: [{name: tidy, schedule: '0 4 * * *', args: [tidy]}]", "jobs[tidy].schedule"},
+		{
+			"workload: {image: 'shop:2', args: [a], runAsUser: 7, nodeSelector: {a: b}, " +
+				"priorityClassName: high, resources: {limits: {cpu: 1}}}",
+			"args, image, nodeSelector, priorityClassName, resources and 1 more",
+		},
+	} {
+		t.Run(c.want, func(t *testing.T) {
+			f := stewardtest.New(t, first)
+			processes := map[int64][]revision.Process{1: recorded(f)}
+			f.Edit(c.edit)
+			processes[2] = recorded(f)
+			f.App.Status.Revision = &steward.RevisionStatus{Wanted: 2}
+			history := revision.History{{Key: revision.Key{Number: 1}}, {Key: revision.Key{Number: 2}}}
+			rows := (&Revisions{app: f.App, history: history, processes: processes}).Rows()
+			f.Expect(rows[0].Changes).To(BeEmpty())
+			f.Expect(Table(rows, f.Snap.Now)).To(HaveSuffix("   " + c.want + "\n"))
+			f.Expect(json.Marshal(rows)).To(And(ContainSubstring(`"changes":[`), Not(ContainSubstring("hunter"))))
+		})
+	}
+}
+
+func TestHistoryShowsAMigrationOnlyWhereOneRan(t *testing.T) {
+	a := revision.Migration{ID: "a", Result: revision.Succeeded}
+	b := revision.Migration{ID: "b", Result: revision.Succeeded}
+	failed := revision.Migration{ID: "b", Result: revision.Failed, Job: "first"}
+	for name, c := range map[string]struct {
+		facts []revision.Facts
+		want  []string
+	}{
+		"a variable changes": {
+			[]revision.Facts{{Migration: a, Turn: 1}, {Migration: a, Turn: 2}, {Migration: b, Turn: 3}},
+			[]string{"Succeeded", "", "Succeeded"},
+		},
+		"a failure is inherited, and then mended": {
+			[]revision.Facts{{Migration: failed}, {Migration: failed}, {Migration: b, Turn: 1}},
+			[]string{"Failed", "", "Succeeded"},
+		},
+		"the manifest is reverted after a rollback": {
+			[]revision.Facts{{Migration: a, Turn: 3}, {Migration: b, Turn: 2}, {Migration: a, Turn: 4}},
+			[]string{"Succeeded", "Succeeded", ""},
+		},
+		"the manifest is reverted, and rolled back later": {
+			[]revision.Facts{{Migration: a, Turn: 4}, {Migration: b, Turn: 2}, {Migration: a, Turn: 3}},
+			[]string{"Succeeded", "Succeeded", "Succeeded"},
+		},
+	} {
+		f := stewardtest.New(t, "workload: {image: 'shop:1'}")
+		f.App.Status.Revision = &steward.RevisionStatus{Wanted: 3}
+		r := &Revisions{app: f.App, processes: map[int64][]revision.Process{}}
+		for i, facts := range c.facts {
+			number := int64(i + 1)
+			r.history = append(r.history, revision.Record{Key: revision.Key{Number: number}, Facts: facts})
+			r.processes[number] = recorded(f)
+		}
+		rows := r.Rows()
+		for i := range rows {
+			f.Expect(rows[i].Migration).To(Equal(c.want[i]), "%s: row %d", name, i)
+			isEdited := i > 0 && c.facts[i].Migration.ID != c.facts[i-1].Migration.ID
+			f.Expect(rows[i].changeSummary() == "migration").To(Equal(isEdited), "%s: row %d", name, i)
+		}
+	}
+}
