@@ -19,9 +19,8 @@ func TestRemarksComeLast(t *testing.T) {
 	g.Expect(cmd.Execute()).To(Succeed())
 	lines := strings.Split(strings.TrimSpace(screen.String()), "\n")
 	g.Expect(lines[0]).To(Equal("---"))
-	g.Expect(lines[len(lines)-4:]).To(HaveExactElements(
+	g.Expect(lines[len(lines)-3:]).To(HaveExactElements(
 		HavePrefix("warning: shop.yaml:7: Application shop: spec.cache has nothing under it"),
-		Equal("note: Cluster default/shop-db: it starts empty"),
 		HavePrefix("note: Deployment default/shop: spec.workload.env[DATABASE_URL] has a fixed address"),
 		HavePrefix("note: Application default/shop: spec.workload.args has $HOST"),
 	))
@@ -33,4 +32,26 @@ func TestFixedURLPassesStrict(t *testing.T) {
 	_, stderr, err := execute("render --strict -f shop.yaml")
 	NewWithT(t).Expect(stderr, err).To(ContainSubstring("has a fixed address"))
 	NewWithT(t).Expect(strings.Count(stderr, "env[DATABASE_URL]")).To(Equal(1), stderr)
+}
+
+func TestRenderSaysNothingOfAnUnseenSiteOrCluster(t *testing.T) {
+	g := NewWithT(t)
+	_, stderr, err := execute("render -f ../../config/samples/services")
+	g.Expect(stderr, err).NotTo(ContainSubstring("note:"))
+
+	const web = "  workload: {image: a, ports: [{name: http, containerPort: 80}]}\n  "
+	for _, blocks := range []string{
+		"database: {restore: {archive: default-shop-db-20260101t000000-17}}",
+		"database: {backup: {enabled: true, drill: {}}}",
+		"volume: {storage: 1Gi, paths: {a: /a}, shared: true, backup: {}}",
+		"route: {hostnames: [a.example.com], annotations: {a: b}}",
+		"route: {hostnames: [a.example.com], listener: https}\n  network: {}\n  database: {}",
+		"route: {hostnames: [a.example.com]}",
+	} {
+		inDirectory(t, map[string]string{"shop.yaml": shop + web + blocks})
+		_, stderr, err = execute("render -f shop.yaml")
+		g.Expect(stderr, err).To(BeEmpty(), blocks)
+	}
+	_, stderr, err = execute("render -f shop.yaml --steward-backup-store=bucket")
+	g.Expect(stderr, err).To(ContainSubstring("no default Gateway"), "the flags describe a site without one")
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -30,6 +31,7 @@ import (
 func (p *plugin) render() *cobra.Command {
 	in := &input{}
 	flags := &settings{}
+	flags.NoCluster = true
 	cmd := &cobra.Command{
 		Use: "render (-f FILE | -k DIRECTORY)", Args: onlyManifests,
 		Short: "Check a manifest and print the objects that it becomes, without a cluster",
@@ -56,7 +58,7 @@ func (p *plugin) render() *cobra.Command {
 			if err = p.validate(cmd.Context(), manifests); err != nil {
 				return err
 			}
-			objects, err := p.renderAll(cmd.Context(), flags, manifests)
+			objects, err := p.renderAll(cmd.Context(), flags, describesSite(cmd.Flags()), manifests)
 			if err != nil {
 				return err
 			}
@@ -104,7 +106,7 @@ func mistakesError(count int) error {
 }
 
 // renderAll returns the children of manifests. It prints their warnings, and the values that the operator refuses.
-func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []manifest.Manifest) ([]client.Object, error) {
+func (p *plugin) renderAll(ctx context.Context, flags *settings, knowsSite bool, manifests []manifest.Manifest) ([]client.Object, error) {
 	objects, nothing, count := []client.Object{}, preview.NewCluster(nil, previewScheme(), nil), 0
 	for _, m := range manifests {
 		if !hasChildren(m) {
@@ -118,10 +120,13 @@ func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []man
 		if count += p.printMistakes(m, mistakesOf(all)); count > 0 {
 			continue
 		}
+		if i := slices.IndexFunc(all, func(child preview.Change) bool { return child.Object == nil }); i >= 0 {
+			return nil, errors.New(plan.Describe(m.GetNamespace(), &all[i]))
+		}
+		if !knowsSite {
+			dropSiteNotes(ctx, m, all)
+		}
 		for _, child := range all {
-			if child.Object == nil {
-				return nil, errors.New(plan.Describe(m.GetNamespace(), &child))
-			}
 			for _, text := range child.Notes {
 				p.note(resource.Key(child.Kind, m.GetNamespace(), child.Name), text)
 			}
@@ -132,6 +137,31 @@ func (p *plugin) renderAll(ctx context.Context, flags *settings, manifests []man
 		}
 	}
 	return objects, mistakesError(count)
+}
+
+// describesSite reports whether the user has given any setting of the site.
+func describesSite(flags *pflag.FlagSet) (found bool) {
+	flags.Visit(func(f *pflag.Flag) { found = found || strings.HasPrefix(f.Name, "steward-") })
+	return found
+}
+
+// dropSiteNotes removes the notes that come from rendering for a site without settings. It keeps those that also hold for the
+// complete site that plan assumes.
+func dropSiteNotes(ctx context.Context, m manifest.Manifest, all []preview.Change) {
+	if !slices.ContainsFunc(all, func(child preview.Change) bool { return len(child.Notes) > 0 }) {
+		return
+	}
+	assumed, err := children(ctx, preview.NewCluster(nil, previewScheme(), nil), nil, nil, m.Unstructured)
+	if err != nil {
+		return // notes never fail the command
+	}
+	var confirmed []string
+	for i := range assumed {
+		confirmed = append(confirmed, assumed[i].Notes...)
+	}
+	for i := range all {
+		all[i].Notes = slices.DeleteFunc(all[i].Notes, func(note string) bool { return !slices.Contains(confirmed, note) })
+	}
 }
 
 // mistakesOf returns each mistake once: processes inherit those of the workload.

@@ -245,6 +245,37 @@ spec:
 #>   spec.cache: must be a block: remove the line, or set some of deletionPolicy, evictionPolicy, highAvailability, secretRef, size, storage, type
 #> error: the manifest has 1 mistake
 ---
+# steward: the switches of Helm and Flux, whose near names here stop backups or pods.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  suspend: true
+  database: {enabled: false}
+  volume: {storage: 1Gi, paths: {a: /a}, backup: {enable: false}}
+  workload: {image: shop}
+  observability: {enabled: false}
+#> a.yaml: Application default/a
+#>   spec.database.enabled: unknown field: writing spec.database turns it on, so remove this line. To do without it, remove the block, and see with kubectl terdut plan what that deletes
+#>   spec.observability.enabled: unknown field: did you mean spec.observability.metrics.enabled? With false, that field turns off the metrics and their alerts. spec.observability has metrics, objectives
+#>   spec.suspend: unknown field: did you mean suspended? spec.suspended stops all pods. To keep them running and only hold back changes, use kubectl terdut pause. spec also has cache, database, jobs, migration, network, observability, onCall, owner, queue, rollout, route, scaling, team, tier, volume, workers, workload
+#>   spec.volume.backup.enable: unknown field: did you mean enabled? With false, that field turns off the backups. spec.volume.backup also has keep, schedule
+#> error: the manifest has 4 mistakes
+---
+# steward: the size of a disk as the size of a database.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  database: {size: 20Gi}
+#> a.yaml: Application default/a
+#>   spec.database.size: must be one of small, medium, large, xlarge; for the size of the disk, set storage
+#> error: the manifest has 1 mistake
+---
 # steward: a path as a key, as in helm --set.
 apiVersion: platform.steward.sh/v1alpha1
 kind: Application
@@ -312,7 +343,7 @@ spec:
   serverRef: {name: oncall/terdut}
   displayName: Payments
 #> a.yaml: TerdutTeam default/a
-#>   spec.serverRef.name: must be text such as terdut, without "/"
+#>   spec.serverRef.name: must be text such as terdut, without "/": put the namespace into spec.serverRef.namespace
 #> error: the manifest has 1 mistake
 ---
 # terdut: an image as text.

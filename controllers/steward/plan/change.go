@@ -87,6 +87,9 @@ func isOldProblem(before, after error) bool {
 
 // consequences returns what a change means for the data in a child, or for the requests of a route.
 func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes []string) {
+	if c.noCluster {
+		return nil
+	}
 	if change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) &&
 		change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy] == string(v1alpha1.RetentionDelete) {
 		notes = append(notes, "its data will be destroyed with its block or the Application")

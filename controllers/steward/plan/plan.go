@@ -24,6 +24,8 @@ type Settings struct {
 	Site site.Settings
 	// Namespaces are the watched namespaces. None means all.
 	Namespaces []string
+	// NoCluster leaves out the notes on what happens to data and requests, which depend on what a cluster already has.
+	NoCluster bool
 }
 
 // comparison has the outcomes of the stored and of the desired Application.

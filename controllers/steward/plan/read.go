@@ -33,6 +33,7 @@ type previewer struct {
 	// stored is the Application before the change. For a new Application, its spec is empty.
 	stored    *v1alpha1.Application
 	siteKnown bool
+	noCluster bool
 	// wrongGuess is the guess whose opposite is assumed, or "".
 	wrongGuess guess
 }
@@ -78,7 +79,7 @@ func newPreviewer(
 			return nil, err
 		}
 	}
-	p := &previewer{reader: reader, cluster: cluster, stored: stored, siteKnown: settings != nil}
+	p := &previewer{reader: reader, cluster: cluster, stored: stored, siteKnown: settings != nil, noCluster: assumed.NoCluster}
 	p.assumeData(ctx)
 	return p, nil
 }

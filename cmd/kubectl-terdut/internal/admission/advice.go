@@ -116,7 +116,11 @@ func (l *location) accepts(ctx context.Context, value any) bool {
 
 // wrongChoice lists the values of an enumeration, the nearest first.
 func (l *location) wrongChoice() string {
-	if meant := nearest(fmt.Sprint(l.value), l.choices()); meant != "" {
+	text := fmt.Sprint(l.value)
+	if strings.HasSuffix(l.path, ".size") && l.hasSibling("storage") && strings.ContainsAny(text, "0123456789") {
+		return fmt.Sprintf("must be %s; for the size of the disk, set storage", l.form())
+	}
+	if meant := nearest(text, l.choices()); meant != "" {
 		return fmt.Sprintf("did you mean %s? It must be %s", meant, l.form())
 	}
 	return "must be " + l.form()
@@ -125,6 +129,9 @@ func (l *location) wrongChoice() string {
 // wrongPattern gives an example in place of the pattern, and names the characters that have to go.
 func (l *location) wrongPattern() string {
 	text, _ := l.value.(string)
+	if strings.HasSuffix(l.path, ".name") && l.hasSibling("namespace") && strings.Contains(text, "/") {
+		return fmt.Sprintf(`must be %s, without "/": put the namespace into %s.namespace`, l.form(), l.parent.path)
+	}
 	if characters := stray(l.limits().Pattern, text); characters != "" {
 		return fmt.Sprintf("must be %s, without %s", l.form(), characters)
 	}

@@ -56,6 +56,15 @@ func (l *location) entry(index string) *location {
 	return entry
 }
 
+// hasSibling reports whether the block of a field has another field.
+func (l *location) hasSibling(name string) bool {
+	if l.parent == nil {
+		return false
+	}
+	_, found := l.parent.schema.Properties[name]
+	return found
+}
+
 // name returns the path for a message.
 func (l *location) name() string { return cmp.Or(l.path, "the manifest") }
 

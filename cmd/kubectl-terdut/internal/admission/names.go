@@ -16,11 +16,28 @@ var counterparts = map[string]string{
 	"readinessProbe": "healthCheck", "livenessProbe": "healthCheck", "startupProbe": "healthCheck",
 }
 
+// optionalBlocks are the parts of an Application that are on if they are written. Helm charts have a field enabled for that.
+var optionalBlocks = []string{
+	"spec.database", "spec.cache", "spec.queue", "spec.volume",
+	"spec.route", "spec.scaling", "spec.migration", "spec.network", "spec.onCall",
+}
+
+// effects say what a suggested field stops, by the end of its path. Other tools use similar names for something else.
+var effects = []struct{ suffix, text string }{
+	{"spec.suspended", "spec.suspended stops all pods. To keep them running and only hold back changes, use kubectl terdut pause."},
+	{"backup.enabled", "With false, that field turns off the backups."},
+	{"metrics.enabled", "With false, that field turns off the metrics and their alerts."},
+}
+
 // unknownField says what to write in place of a field that a block does not have.
 func unknownField(block *location, name string) string {
 	fields := fieldsOf(block)
 	if first, rest, isPath := strings.Cut(name, "."); isPath && slices.Contains(fields, first) {
 		return fmt.Sprintf("unknown field: a key is no path: write %s on a line of its own, and indent %s below it", first, rest)
+	}
+	if name == "enabled" && slices.Contains(optionalBlocks, block.path) {
+		return fmt.Sprintf("unknown field: writing %s turns it on, so remove this line. "+
+			"To do without it, remove the block, and see with kubectl terdut plan what that deletes", block.path)
 	}
 	near := counterparts[name]
 	if !slices.Contains(fields, near) {
@@ -36,6 +53,14 @@ func unknownField(block *location, name string) string {
 	text := "unknown field:"
 	if len(meant) > 0 {
 		text += fmt.Sprintf(" did you mean %s?", strings.Join(meant, " or "))
+	}
+	for _, effect := range effects {
+		isSuggested := func(field string) bool {
+			return strings.HasSuffix(field, effect.suffix) || strings.HasSuffix(block.path+"."+field, effect.suffix)
+		}
+		if slices.ContainsFunc(meant, isSuggested) {
+			text += " " + effect.text
+		}
 	}
 	if len(fields) > 0 {
 		text += fmt.Sprintf(" %s %s %s", block.name(), has, strings.Join(fields, ", "))

@@ -17,11 +17,13 @@ import (
 type process struct {
 	Name, Image   string
 	Command, Args []string
-	Env           []struct{ Name string }
+	Env           []variable
 	EnvFrom       []struct{}
 	HealthCheck   struct{ Command []string }
 	Sidecars      []process
 }
+
+type variable struct{ Name, Value string }
 
 var (
 	// shellVariable matches $NAME and ${NAME, and the escape $$. Names in lower case usually belong to a template language.
@@ -32,6 +34,10 @@ var (
 	scriptOption = regexp.MustCompile(`^-[eilux]*c[eilux]*$`)
 
 	shells = []string{"sh", "ash", "bash", "dash", "ksh", "zsh"}
+	// shellOperators mean something only to a shell.
+	shellOperators = []string{"&&", "||", "|", ";", "&", ">", ">>", "<", "2>", "2>&1"}
+	// deliberateEscapes removes $$$$ and $$(, whose authors know that Kubernetes reads $$ as $.
+	deliberateEscapes = strings.NewReplacer("$$$$", "", "$$(", "")
 )
 
 // Notes returns hints about habits from Procfiles and Compose files that mean something else in an Application, and about
@@ -88,12 +94,24 @@ func (p *process) notes(field string, parent *process) []string {
 		notes = append(notes, argumentNotes(field+".args", command, p.Args)...)
 		notes = append(notes, variableNotes(field+".command", p.Command, "write $(%s)")...)
 		notes = append(notes, variableNotes(field+".args", p.Args, "write $(%s)")...)
+		notes = append(notes, operatorNotes(field+".command", p.Command)...)
+		notes = append(notes, operatorNotes(field+".args", p.Args)...)
+	}
+	if p.extendsCommandLine(parent) {
+		notes = append(notes, field+".args are appended to the whole command line in spec.workload.command, "+
+			"so the workload's program starts: to run another, write command instead of args")
+	}
+	for _, v := range p.Env {
+		if strings.Contains(deliberateEscapes.Replace(v.Value), "$$") {
+			notes = append(notes, fmt.Sprintf("%s.env[%s] has $$, which Kubernetes turns into one $: for two, write $$$$", field, v.Name))
+		}
 	}
 
 	check := p.HealthCheck.Command
 	notes = append(notes, programNotes(field+".healthCheck.command", check)...)
 	if !hasShell(check) {
 		notes = append(notes, variableNotes(field+".healthCheck.command", check, `write [sh, -c, "... $%s"]`)...)
+		notes = append(notes, operatorNotes(field+".healthCheck.command", check)...)
 	}
 
 	usesPort := slices.ContainsFunc(slices.Concat(p.Command, p.Args, check), portVariable.MatchString)
@@ -108,7 +126,29 @@ func (p *process) notes(field string, parent *process) []string {
 }
 
 func (p *process) maySetPort() bool {
-	return len(p.EnvFrom) > 0 || slices.Contains(p.Env, struct{ Name string }{"PORT"})
+	return len(p.EnvFrom) > 0 || slices.ContainsFunc(p.Env, func(v variable) bool { return v.Name == "PORT" })
+}
+
+// extendsCommandLine reports whether a process inherits a command that is complete without args, and adds more than options.
+// A command that ends in -- or -c expects a command line.
+func (p *process) extendsCommandLine(parent *process) bool {
+	inherits := p.Image == "" && len(p.Command) == 0
+	if !inherits || len(p.Args) == 0 || len(parent.Command) < 2 || len(parent.Args) > 0 {
+		return false
+	}
+	last := parent.Command[len(parent.Command)-1]
+	return last != "--" && !scriptOption.MatchString(last) && !strings.HasPrefix(p.Args[0], "-")
+}
+
+// operatorNotes returns a note for the first item that only a shell would understand. find has its own use for a semicolon.
+func operatorNotes(field string, words []string) []string {
+	for _, word := range words {
+		if slices.Contains(shellOperators, word) && (word != ";" || !slices.Contains(words, "-exec")) {
+			const advice = `write the command as [sh, -c, "..."]`
+			return []string{fmt.Sprintf("%s has %q, which stays an argument without a shell: %s", field, word, advice)}
+		}
+	}
+	return nil
 }
 
 // hasShell reports whether a command line names a shell, or passes a script to an entrypoint that may be one.
