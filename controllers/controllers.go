@@ -126,7 +126,7 @@ var kindsByModule = map[string]map[string]client.ObjectList{
 func CheckModules(names []string) error {
 	for _, name := range names {
 		if modules[name] == nil {
-			return fmt.Errorf("no module %q: there are %s", name, strings.Join(slices.Sorted(maps.Keys(modules)), " and "))
+			return fmt.Errorf("no module %q: choose from %s", name, strings.Join(slices.Sorted(maps.Keys(modules)), ", "))
 		}
 	}
 	return nil

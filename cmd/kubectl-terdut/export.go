@@ -51,6 +51,9 @@ func (p *plugin) export() *cobra.Command {
 				return fmt.Errorf("%w: check --url and %s", err, keyVariable)
 			}
 			p.stopWaiting()
+			if p.overrides.Context.Namespace == "" {
+				p.warn("the manifests have the namespace default: choose another with --namespace")
+			}
 			p.warn(e.warnings()...)
 			return p.manifests(e.out)
 		},

@@ -49,4 +49,8 @@ func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
 	g.Expect(list.UnmarshalJSON([]byte(stdout))).To(Succeed())
 	g.Expect(list.Items).To(HaveLen(2))
 	g.Expect(resource.Text(&list.Items[1], "spec", "existingKeySecretRef", "name")).To(Equal("payments-prod-existing-key"))
+	g.Expect(stderr).NotTo(ContainSubstring("the namespace default"))
+
+	_, stderr, err = execute("export --server terdut --url " + listening.URL)
+	g.Expect(stderr, err).To(ContainSubstring("warning: the manifests have the namespace default"))
 }

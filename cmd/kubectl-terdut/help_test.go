@@ -75,3 +75,10 @@ func TestUnansweredAddressIsWhole(t *testing.T) {
 	err := &url.Error{Op: "Get", URL: "https://api.prod.example.com:6443/apis?timeout=32s", Err: os.ErrDeadlineExceeded}
 	NewWithT(t).Expect(explain(err)).To(HavePrefix("no answer from https://api.prod.example.com:6443: check"))
 }
+
+func TestNamesOfOtherToolsGetASuggestion(t *testing.T) {
+	for typed, want := range map[string]string{"exec": "run", "diff": "plan", "get": "status"} {
+		_, _, err := execute(typed + " shop")
+		NewWithT(t).Expect(err).To(MatchError(MatchRegexp(`Did you mean this\?\s+`+want)), typed)
+	}
+}

@@ -104,11 +104,15 @@ func (p *plugin) command() *cobra.Command {
 	return root
 }
 
+// otherNames are what other tools call a command. They get it as a suggestion.
+var otherNames = map[string][]string{"run": {"exec", "shell", "console"}, "plan": {"diff"}, "status": {"get"}}
+
 // addGroup adds commands under a heading of the help.
 func addGroup(root *cobra.Command, heading string, commands ...*cobra.Command) {
 	root.AddGroup(&cobra.Group{ID: heading, Title: heading + ":"})
 	for _, cmd := range commands {
 		cmd.GroupID = heading
+		cmd.SuggestFor = otherNames[cmd.Name()]
 	}
 	root.AddCommand(commands...)
 }

@@ -11,7 +11,7 @@ import (
 var blockHeader = regexp.MustCompile(`\A[|>][-+0-9]*[ \t]*(#[^\n]*)?\r?\n`)
 
 // countValues estimates the number of values in YAML or JSON without parsing it: it counts the characters that can begin a
-// value. It skips quoted text and block scalars, which are one value whatever they contain.
+// value. It skips comments, and also quoted text and block scalars, which are one value whatever they contain.
 func countValues(text []byte) int {
 	count := 0
 	mayBeginValue := true
@@ -21,6 +21,8 @@ func countValues(text []byte) int {
 		switch {
 		case c == ',', c == '[', c == '{', endsWord && (c == ':' || c == '-' || c == '?'):
 			count++
+		case c == '#' && (i == 0 || text[i-1] <= ' '):
+			i = endOfComment(text, i)
 		case mayBeginValue && (c == '"' || c == '\''):
 			i = endOfQuoted(text, i)
 		case mayBeginValue && (c == '|' || c == '>'):
@@ -31,6 +33,15 @@ func countValues(text []byte) int {
 		}
 	}
 	return count
+}
+
+// endOfComment returns the position before the line break that ends the comment at start.
+func endOfComment(text []byte, start int) int {
+	length := bytes.IndexAny(text[start:], "\n\r\u0085\u2028\u2029")
+	if length < 0 {
+		return len(text) - 1
+	}
+	return start + length - 1
 }
 
 // endOfQuoted returns the position of the quote that closes the text at start, or start if there is none.

@@ -13,6 +13,8 @@ func TestCountValues(t *testing.T) {
 		`{"a":"1,\",2","b":[1,2]}`:            4,
 		"a: '1,'',2'\nb: [1, 2]":              4,
 		"a: it's\nb: [1, 2]\nc: it's":         5,
+		"# a: 'tis\nb: [1, 2]\nc: it's":       4,
+		"a: b#c, d # e, f":                    2,
 		"a: 'open\nb: [1, 2]":                 4,
 		"a: b | c\n  d: [1, 2]":               4,
 	} {
