@@ -464,6 +464,9 @@ var schemaYAML = typed.YAMLObject(`types:
     - name: liveness
       type:
         scalar: boolean
+    - name: livenessPath
+      type:
+        scalar: string
     - name: path
       type:
         scalar: string

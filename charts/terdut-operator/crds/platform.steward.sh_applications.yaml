@@ -889,6 +889,13 @@ spec:
                                 description: liveness also restarts a container that
                                   fails the check. It gets ten minutes to start.
                                 type: boolean
+                              livenessPath:
+                                description: |-
+                                  livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+                                  and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                                maxLength: 1024
+                                pattern: ^/
+                                type: string
                               path:
                                 description: path of an HTTP request, such as /healthz.
                                 maxLength: 1024
@@ -922,6 +929,9 @@ spec:
                               rule: '(has(self.path) ? 1 : 0) + (has(self.command)
                                 ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
                                 1'
+                            - message: 'livenessPath is only for HTTP checks: set
+                                path too, or use liveness'
+                              rule: '!has(self.livenessPath) || has(self.path)'
                           image:
                             description: image of the container, such as nginx:1.29.
                             maxLength: 512
@@ -1560,6 +1570,13 @@ spec:
                               description: liveness also restarts a container that
                                 fails the check. It gets ten minutes to start.
                               type: boolean
+                            livenessPath:
+                              description: |-
+                                livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+                                and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                              maxLength: 1024
+                              pattern: ^/
+                              type: string
                             path:
                               description: path of an HTTP request, such as /healthz.
                               maxLength: 1024
@@ -1591,6 +1608,9 @@ spec:
                           - message: a health check has one of path, command and grpc
                             rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
                               1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
+                          - message: 'livenessPath is only for HTTP checks: set path
+                              too, or use liveness'
+                            rule: '!has(self.livenessPath) || has(self.path)'
                         image:
                           description: image of the container, such as nginx:1.29.
                           maxLength: 512
@@ -2456,6 +2476,13 @@ spec:
                           description: liveness also restarts a container that fails
                             the check. It gets ten minutes to start.
                           type: boolean
+                        livenessPath:
+                          description: |-
+                            livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+                            and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                          maxLength: 1024
+                          pattern: ^/
+                          type: string
                         path:
                           description: path of an HTTP request, such as /healthz.
                           maxLength: 1024
@@ -2486,6 +2513,9 @@ spec:
                       - message: a health check has one of path, command and grpc
                         rule: '(has(self.path) ? 1 : 0) + (has(self.command) ? 1 :
                           0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
+                      - message: 'livenessPath is only for HTTP checks: set path too,
+                          or use liveness'
+                        rule: '!has(self.livenessPath) || has(self.path)'
                     image:
                       description: image replaces the image of the workload, and with
                         it the command. It is a name such as ghcr.io/org/app:v1.0.0.
@@ -2885,6 +2915,13 @@ spec:
                                 description: liveness also restarts a container that
                                   fails the check. It gets ten minutes to start.
                                 type: boolean
+                              livenessPath:
+                                description: |-
+                                  livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+                                  and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                                maxLength: 1024
+                                pattern: ^/
+                                type: string
                               path:
                                 description: path of an HTTP request, such as /healthz.
                                 maxLength: 1024
@@ -2918,6 +2955,9 @@ spec:
                               rule: '(has(self.path) ? 1 : 0) + (has(self.command)
                                 ? 1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) ==
                                 1'
+                            - message: 'livenessPath is only for HTTP checks: set
+                                path too, or use liveness'
+                              rule: '!has(self.livenessPath) || has(self.path)'
                           image:
                             description: image of the container, such as nginx:1.29.
                             maxLength: 512
@@ -3416,6 +3456,13 @@ spec:
                         description: liveness also restarts a container that fails
                           the check. It gets ten minutes to start.
                         type: boolean
+                      livenessPath:
+                        description: |-
+                          livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+                          and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                        maxLength: 1024
+                        pattern: ^/
+                        type: string
                       path:
                         description: path of an HTTP request, such as /healthz.
                         maxLength: 1024
@@ -3446,6 +3493,9 @@ spec:
                     - message: a health check has one of path, command and grpc
                       rule: '(has(self.path) ? 1 : 0) + (has(self.command) ? 1 : 0)
                         + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
+                    - message: 'livenessPath is only for HTTP checks: set path too,
+                        or use liveness'
+                      rule: '!has(self.livenessPath) || has(self.path)'
                   image:
                     description: image of the container.
                     maxLength: 512
@@ -3878,6 +3928,13 @@ spec:
                               description: liveness also restarts a container that
                                 fails the check. It gets ten minutes to start.
                               type: boolean
+                            livenessPath:
+                              description: |-
+                                livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+                                and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                              maxLength: 1024
+                              pattern: ^/
+                              type: string
                             path:
                               description: path of an HTTP request, such as /healthz.
                               maxLength: 1024
@@ -3909,6 +3966,9 @@ spec:
                           - message: a health check has one of path, command and grpc
                             rule: '(has(self.path) ? 1 : 0) + (has(self.command) ?
                               1 : 0) + (has(self.grpc) && self.grpc ? 1 : 0) == 1'
+                          - message: 'livenessPath is only for HTTP checks: set path
+                              too, or use liveness'
+                            rule: '!has(self.livenessPath) || has(self.path)'
                         image:
                           description: image of the container, such as nginx:1.29.
                           maxLength: 512

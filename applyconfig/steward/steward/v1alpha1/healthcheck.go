@@ -28,6 +28,9 @@ type HealthCheckApplyConfiguration struct {
 	FailureThreshold *int32 `json:"failureThreshold,omitempty"`
 	// liveness also restarts a container that fails the check. It gets ten minutes to start.
 	Liveness *bool `json:"liveness,omitempty"`
+	// livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
+	// and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+	LivenessPath *string `json:"livenessPath,omitempty"`
 }
 
 // HealthCheckApplyConfiguration constructs a declarative configuration of the HealthCheck type for use with
@@ -113,5 +116,13 @@ func (b *HealthCheckApplyConfiguration) WithFailureThreshold(value int32) *Healt
 // If called multiple times, the Liveness field is set to the value of the last call.
 func (b *HealthCheckApplyConfiguration) WithLiveness(value bool) *HealthCheckApplyConfiguration {
 	b.Liveness = &value
+	return b
+}
+
+// WithLivenessPath sets the LivenessPath field in the declarative configuration to the given value
+// and returns the receiver, so that objects can be built by chaining "With" function invocations.
+// If called multiple times, the LivenessPath field is set to the value of the last call.
+func (b *HealthCheckApplyConfiguration) WithLivenessPath(value string) *HealthCheckApplyConfiguration {
+	b.LivenessPath = &value
 	return b
 }

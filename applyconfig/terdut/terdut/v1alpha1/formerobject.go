@@ -20,7 +20,7 @@ type FormerObjectApplyConfiguration struct {
 	ID *int64 `json:"id,omitempty"`
 	// createdAt is when the server created the object.
 	CreatedAt *v1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it.
+	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
 	Name *string `json:"name,omitempty"`
 	// ownerUID is the UID of the resource that wrote this record. A record with
 	// another UID was copied or restored, and is ignored.

@@ -21,7 +21,7 @@ type RemoteIdentityApplyConfiguration struct {
 	// createdAt is when the server created the object. Together with the ID it
 	// identifies the object: a server that was restored from a backup reuses IDs.
 	CreatedAt *v1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it.
+	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
 	Name *string `json:"name,omitempty"`
 	// ownerUID is the UID of the resource that wrote this record. A record with
 	// another UID was copied or restored, and is ignored.

@@ -241,7 +241,7 @@ spec:
                       type: integer
                     name:
                       description: name is the object's name as the server last returned
-                        it.
+                        it. An escalation policy has none, and records its TerdutTeam.
                       maxLength: 400
                       type: string
                     ownerUID:
@@ -349,7 +349,7 @@ spec:
                     type: integer
                   name:
                     description: name is the object's name as the server last returned
-                      it.
+                      it. An escalation policy has none, and records its TerdutTeam.
                     maxLength: 400
                     type: string
                   ownerUID:

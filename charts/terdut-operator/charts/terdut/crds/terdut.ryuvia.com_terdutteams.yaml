@@ -272,7 +272,7 @@ spec:
                       type: integer
                     name:
                       description: name is the object's name as the server last returned
-                        it.
+                        it. An escalation policy has none, and records its TerdutTeam.
                       maxLength: 400
                       type: string
                     ownerUID:
@@ -376,7 +376,7 @@ spec:
                     type: integer
                   name:
                     description: name is the object's name as the server last returned
-                      it.
+                      it. An escalation policy has none, and records its TerdutTeam.
                     maxLength: 400
                     type: string
                   ownerUID:
