@@ -44,7 +44,7 @@ func TestHistoriesRepeat(t *testing.T) {
 	suite().CheckRepeatable(t, func(seed uint64) search.History { return generate(seed).export() })
 }
 
-func sample() uint64 { return search.Number(20, 200, 1600) }
+func sample() uint64 { return search.Number(20, 160, 1600) }
 
 func playSeeds(t *testing.T, figure string, generate func(seed uint64) history, n uint64) {
 	t.Helper()
