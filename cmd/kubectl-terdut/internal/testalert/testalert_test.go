@@ -57,6 +57,8 @@ func TestCheckPath(t *testing.T) {
 	c := clustertest.New(t).WithDefinitions().Put(`{apiVersion: v1, kind: Namespace, metadata: {name: payments}}`,
 		`{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule,
 		  metadata: {namespace: payments, name: shop, labels: {app.kubernetes.io/managed-by: terdut-operator}}}`)
+	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed(), "without the kind Prometheus, another program may read the rules")
+	c.Serve("monitoring.coreos.com/v1", "Prometheus", "Alertmanager")
 	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("Prometheus: the cluster has none")))
 
 	const prometheus = `{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: payments, name: main},
