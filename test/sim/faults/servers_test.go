@@ -86,8 +86,14 @@ var creates = map[string]string{
 
 var anID = regexp.MustCompile(`/\d+\b`)
 
-// route returns the path of a request with {id} in place of each number.
-func route(req *http.Request) string { return anID.ReplaceAllString(req.URL.Path, "/{id}") }
+// route returns the path of a request with {id} in place of each number, and {key} in place of a key.
+func route(req *http.Request) string {
+	const webhook = "/api/webhooks/alertmanager/"
+	if strings.HasPrefix(req.URL.Path, webhook) {
+		return webhook + "{key}" // it differs from run to run
+	}
+	return anID.ReplaceAllString(req.URL.Path, "/{id}")
+}
 
 func respond(req *http.Request, answer func(*http.Request) (code int, content any)) *http.Response {
 	code, content := answer(req)
