@@ -164,8 +164,13 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, ch
 			w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
 		}
 	}
+	if change == nil {
+		return
+	}
+	for _, warning := range c.WriteWarnings {
+		w.Warning(v1alpha1.EventSpecWarning, "%s", warning)
+	}
 	switch {
-	case change == nil:
 	case change.Action != apply.Created:
 		withoutExpectedDrift(change, newSpec).Tell(w)
 	case w.IsApplied() && slices.Contains(app.Status.Children, c.String()):

@@ -52,6 +52,8 @@ type Child struct {
 	Cause string
 	// Warnings say where it differs from what the author of the spec may expect.
 	Warnings []string
+	// WriteWarnings say what the next write takes away. They are Events only, because their cause ends with that write.
+	WriteWarnings []string
 }
 
 // Lifecycle says how a child is written and deleted.

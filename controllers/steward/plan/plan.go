@@ -87,7 +87,7 @@ func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Ch
 	change.SetStopped(old.Stopped || old.Suspended, res.Stopped || res.Suspended)
 	change.Action = cmp.Or(c.lifecycleAction(old, res), change.Action)
 	change.AfterMigration = c.after.held.Has(res.Ref) && (waitsForMigration(&change) || c.startsLate(res.Ref, &change))
-	change.Notes = slices.Concat(change.Notes, c.consequences(res.Ref, &change),
+	change.Notes = slices.Concat(change.Notes, c.consequences(res.Ref, &change), res.WriteWarnings,
 		slices.DeleteFunc(res.Warnings, func(warning string) bool { return slices.Contains(old.Warnings, warning) }))
 	problem := res.Err
 	switch {

@@ -92,6 +92,9 @@ func TestSiteFlagRemoved(t *testing.T) {
 				r.doWithinADay(t, restartWithout(name))
 				NewWithT(t).Expect(changesSince(before, r.fingerprints())).To(ConsistOf(row.changes))
 				NewWithT(t).Expect(r.writesAtRest()).To(BeEmpty())
+				if slices.Contains(row.changes, "Ingress blog: annotations") {
+					NewWithT(t).Expect(r.events).To(ContainElement(ContainSubstring("Warning SpecWarning: the Ingress loses")))
+				}
 			})
 		})
 	})
