@@ -115,7 +115,7 @@ func TestReadme(t *testing.T) {
 	output, err := newShell(t, nil).run(t.Context(), command)
 	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
 	for _, kind := range []string{"Deployment", "Service", "HorizontalPodAutoscaler", "Cluster", "PrometheusRule"} {
-		g.Expect(output).To(ContainSubstring("\nkind: " + kind + "\n"))
+		g.Expect(strings.Split(output, "\n")).To(ContainElement("kind: " + kind))
 	}
 }
 
