@@ -86,9 +86,10 @@ func TestAdoptTeam(t *testing.T) {
 		x.Expect(second(x.Peer.Admin().CreateTeam(t.Context(), name))).To(Succeed())
 	}
 	own, f := x.NewTeam(x.Platform, "Platform"), x.NewFull()
-	x.Create(own, f.Team)
+	x.Create(own) // alone: teams that come together share a list, which may be a second older than the teams above
 	x.Ready(own)
 	x.Event(own, "Normal Adopted")
+	x.Create(f.Team)
 	x.Is(f.Team, "Ready", "False NameConflict")
 	x.Expect(x.Condition(f.Team, "Stalled")).To(And(HavePrefix("True NameConflict"), ContainSubstring(`{namespace: `+x.Tenant+`, names: ["Payments"]}`)))
 	x.Expect(x.Peer.Teams()).To(HaveLen(2))
