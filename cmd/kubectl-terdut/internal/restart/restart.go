@@ -84,12 +84,24 @@ func check(app *steward.Application, all []appsv1.Deployment) error {
 
 // Await waits until the workload and the workers have only new pods, which are ready.
 func Await(ctx context.Context, c client.Reader, app *steward.Application, timeout time.Duration, status *terminal.Output) error {
+	pending, err := Poll(ctx, timeout, status, errSuspended, func(ctx context.Context) (string, error) { return progress(ctx, c, app) })
+	if wait.Interrupted(err) {
+		return fmt.Errorf("the restart has not ended, and goes on (%s): see %s", pending, resource.Application.Command("status", app))
+	}
+	return err
+}
+
+// Poll shows what describe returns until that is "", and returns the last text that it has shown. An error that wraps fatal
+// ends the wait. Other errors are shown, and describe is called again.
+func Poll(
+	ctx context.Context, timeout time.Duration, status *terminal.Output, fatal error, describe func(context.Context) (string, error),
+) (string, error) {
 	defer status.Clear()
 	var pending string
 	err := wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(ctx context.Context) (bool, error) {
-		now, err := progress(ctx, c, app)
+		now, err := describe(ctx)
 		switch {
-		case errors.Is(err, errSuspended):
+		case errors.Is(err, fatal):
 			return false, err
 		case ctx.Err() != nil:
 		case err != nil: // the rollout does not need us, and the next look may succeed
@@ -102,10 +114,7 @@ func Await(ctx context.Context, c client.Reader, app *steward.Application, timeo
 		status.Progress("%s", pending)
 		return false, nil //nolint:nilerr // a failed look is shown, and repeated
 	})
-	if wait.Interrupted(err) {
-		return fmt.Errorf("the restart has not ended, and goes on (%s): see %s", pending, resource.Application.Command("status", app))
-	}
-	return err
+	return pending, err
 }
 
 var errSuspended = errors.New("the Application was suspended meanwhile: its pods start when it is resumed")

@@ -23,33 +23,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// awaitInterval is the time between two looks at the pods of a rollback.
-const awaitInterval = time.Second
-
 // errCannotServe marks a reason to stop waiting. Other errors of a look may pass.
 var errCannotServe = errors.New("cannot serve")
 
 // Await waits until the workload and the workers of the revision that a rollback returns to have only its pods, and all are
 // ready. It returns an error as soon as they cannot get there.
 func (r *Revisions) Await(ctx context.Context, c client.Reader, to int64, timeout time.Duration, status *terminal.Output) error {
-	defer status.Clear()
-	var pending string
-	err := wait.PollUntilContextTimeout(ctx, awaitInterval, timeout, true, func(ctx context.Context) (bool, error) {
-		now, err := r.progress(ctx, c, to)
-		switch {
-		case errors.Is(err, errCannotServe):
-			return false, fmt.Errorf("revision %d %w: see %s", to, err, r.command("status"))
-		case ctx.Err() != nil:
-		case err != nil: // the rollback does not need us, and the next look may succeed
-			pending = err.Error()
-		case now == "":
-			return true, nil
-		default:
-			pending = now
-		}
-		status.Progress("%s", pending)
-		return false, nil //nolint:nilerr // a failed look is shown, and repeated
-	})
+	progress := func(ctx context.Context) (string, error) { return r.progress(ctx, c, to) }
+	pending, err := restart.Poll(ctx, timeout, status, errCannotServe, progress)
+	if errors.Is(err, errCannotServe) {
+		return fmt.Errorf("revision %d %w: see %s", to, err, r.command("status"))
+	}
 	if wait.Interrupted(err) {
 		return fmt.Errorf("revision %d does not serve yet, and the rollback goes on (%s): see %s", to, pending, r.command("status"))
 	}
