@@ -328,7 +328,8 @@ func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 
 // unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps, the default ServiceAccounts
 // and the pods of highly available caches: they do not have our label, and a cache has one filter for a kind.
-// Of the metadata it keeps names, versions and the hostnames of certificates only; kubectl puts whole values into an annotation.
+// Of the metadata it keeps names, versions and the hostnames and issuers of certificates only; kubectl puts whole values
+// into an annotation.
 func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	ofCaches, err := labels.Parse(spec.LabelFailover)
 	if err != nil {

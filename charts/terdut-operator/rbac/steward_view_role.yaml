@@ -14,7 +14,7 @@ rules:
     resources: [objectstores]
     verbs: [get, list, watch]
   - apiGroups: [cert-manager.io]
-    resources: [certificates]
+    resources: [certificaterequests, certificates]
     verbs: [get, list, watch]
   - apiGroups: [databases.spotahome.com]
     resources: [redisfailovers]

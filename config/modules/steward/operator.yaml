@@ -314,6 +314,7 @@ rules:
   - apiGroups:
     - cert-manager.io
     resources:
+    - certificaterequests
     - certificates
     verbs:
     - get

@@ -339,7 +339,7 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 		return nil
 	}
 	logs := pod.Name
-	if isSidecar(pod, s.Name) {
+	if slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == s.Name }) {
 		logs += " -c " + s.Name
 	}
 	return &problem{2, crashLooping, fmt.Sprintf(

@@ -11,18 +11,19 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
 // patchUrgent makes two changes in a child that cannot be applied: it stops its pods, and records
 // the policy Retain. Neither waits for anything.
-func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Application, c child.Child, existing client.Object) error {
+func (x *executor) patchUrgent(ctx context.Context, c child.Child, existing client.Object) error {
 	before := existing.DeepCopyObject().(client.Object)
 	if c.Stopped || c.Suspended {
-		live.SetStopped(existing)
+		x.snap.SetStopped(x.app, existing)
 	}
-	for _, data := range spec.Persistent(app) {
+	for _, data := range spec.Persistent(x.app) {
 		if data.Ref == c.Ref && data.Policy(existing.GetAnnotations()) == v1alpha1.RetentionRetain {
 			live.Annotate(existing, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
 		}
@@ -30,7 +31,28 @@ func patchUrgent(ctx context.Context, w *status.Writer, app *v1alpha1.Applicatio
 	if equality.Semantic.DeepEqual(before, existing) {
 		return nil
 	}
-	switch err := w.Client.Patch(ctx, existing, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
+	return x.patch(ctx, c, before, existing)
+}
+
+// patchStopGate keeps KEDA from starting the pods of an applied Deployment during a suspension, and otherwise removes the gate
+// that a stop has left.
+func (x *executor) patchStopGate(ctx context.Context, c child.Child) error {
+	if c.Kind != kinds.Deployment {
+		return nil
+	}
+	existing := x.snap.PodsOf(x.app, c.Ref)
+	needsGate := x.app.Spec.Suspended && (existing.ScaledObject != "" || existing.IsGated())
+	if existing.Deployment == nil || needsGate == existing.IsGated() {
+		return nil
+	}
+	before := existing.Deployment.DeepCopy()
+	live.SetStopGate(&existing.Deployment.Spec.Template.Spec, needsGate)
+	return x.patch(ctx, c, before, existing.Deployment)
+}
+
+// patch writes the changes to a child, unless somebody else has changed it since it was read.
+func (x *executor) patch(ctx context.Context, c child.Child, before, changed client.Object) error {
+	switch err := x.w.Client.Patch(ctx, changed, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
 	case apierrors.IsNotFound(err):
 		return status.ErrStale
 	case err != nil:

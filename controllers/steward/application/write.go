@@ -38,6 +38,9 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 		write := func(c child.Child) (*apply.Change, error) { return x.write(ctx, c) }
 		change, res.Err = x.outdated.write(res.Child, write, x.w.RequeueAfter)
 	}
+	if res.Err == nil {
+		res.Err = x.patchStopGate(ctx, res.Child)
+	}
 	if change != nil && res.Cause != "" {
 		change.Cause = res.Cause
 		if res.Name == x.app.Name { // the workload stands for all processes
@@ -47,7 +50,7 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 	res.Ours = res.Err == nil
 	if !res.Ours && res.Kind != kinds.Secret {
 		if existing := Inspect(ctx, x.reader, x.app, x.snap, &res); existing != nil {
-			res.Err = cmp.Or(patchUrgent(ctx, x.w, x.app, res.Child, existing), res.Err)
+			res.Err = cmp.Or(x.patchUrgent(ctx, res.Child, existing), res.Err)
 		}
 	}
 	recordEvents(x.w, x.app, res.Child, change)

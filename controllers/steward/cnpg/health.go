@@ -18,14 +18,6 @@ const PhaseDiskFull = "Not enough disk space"
 // phaseApplying is the phase of a Cluster whose new parameters need a restart. That begins once all instances are ready.
 const phaseApplying = "Applying configuration"
 
-// StalledPhases are the phases of a Cluster that only a person ends.
-var StalledPhases = sets.New(
-	"Cluster is unrecoverable and needs manual intervention",
-	"Cluster has incomplete or invalid image catalog",
-	"Invalid cluster definition",
-	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
-)
-
 // restartPhases are the phases in which CloudNativePG restarts the primary. It goes on listing the primary as healthy.
 var restartPhases = sets.New(
 	"Primary instance is being restarted in-place",

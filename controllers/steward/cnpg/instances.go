@@ -37,12 +37,23 @@ func hasOtherResources(pod *corev1.Pod, wanted corev1.ResourceRequirements) bool
 // KilledForMemory returns when PostgreSQL in a pod was killed for lack of memory, if that was its last end. Otherwise it
 // returns the zero time.
 func KilledForMemory(pod *corev1.Pod) time.Time {
-	for i := range pod.Status.ContainerStatuses {
-		container := &pod.Status.ContainerStatuses[i]
-		end := cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
-		if container.Name == postgresContainer && end != nil && end.Reason == "OOMKilled" {
-			return end.FinishedAt.Time
-		}
+	if end := lastEnd(findStatus(pod.Status.ContainerStatuses, postgresContainer)); end != nil && end.Reason == "OOMKilled" {
+		return end.FinishedAt.Time
 	}
 	return time.Time{}
+}
+
+// findStatus returns the status of a container, which is empty until the kubelet has reported it.
+func findStatus(statuses []corev1.ContainerStatus, name string) *corev1.ContainerStatus {
+	for i := range statuses {
+		if statuses[i].Name == name {
+			return &statuses[i]
+		}
+	}
+	return &corev1.ContainerStatus{}
+}
+
+// lastEnd returns how a container has last ended, or nil.
+func lastEnd(container *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
+	return cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
 }

@@ -26,8 +26,8 @@ type Pods struct {
 	Service    *corev1.Service
 	// Autoscaler is the name of an external HorizontalPodAutoscaler for the Deployment, or "".
 	Autoscaler string
-	// IsScaledObject is true if Autoscaler names a ScaledObject of KEDA instead.
-	IsScaledObject bool
+	// ScaledObject is the name of the object of KEDA that scales the Deployment, or "". It has no Autoscaler while it is paused.
+	ScaledObject string
 	// ScaledObjectsHidden is true if there is no right to read ScaledObjects.
 	ScaledObjectsHidden bool
 	// Run is the current run of the CronJob.
@@ -78,11 +78,14 @@ func (p Pods) Image() string {
 
 // Scaler returns the external autoscaler. Its name is "" if there is none.
 func (p Pods) Scaler() kinds.Ref {
-	if p.IsScaledObject {
-		return kinds.ScaledObject.Named(p.Autoscaler)
+	if p.ScaledObject != "" {
+		return kinds.ScaledObject.Named(p.ScaledObject)
 	}
 	return kinds.Autoscaler.Named(p.Autoscaler)
 }
+
+// HasScaler reports whether the Deployment has an external autoscaler.
+func (p Pods) HasScaler() bool { return p.Autoscaler != "" || p.ScaledObject != "" }
 
 // ScalingFault returns the condition that says why an autoscaler cannot measure, or nil. It has nothing to measure at zero pods.
 func ScalingFault(hpa *autoscalingv2.HorizontalPodAutoscaler) *autoscalingv2.HorizontalPodAutoscalerCondition {
@@ -100,8 +103,22 @@ func (p Pods) HasStopped() bool {
 	if c := p.CronJob; c != nil {
 		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
 	}
-	d := p.Deployment
-	return ptr.Deref(d.Spec.Replicas, 1) == 0 && d.Status.Replicas == 0 && d.Status.ObservedGeneration >= d.Generation
+	return p.HasNoPods() && (p.ScaledObject == "" || p.IsGated())
+}
+
+// HasNoPods reports whether an existing Deployment neither has nor wants pods that can run. Deleted pods may still be ending.
+func (p Pods) HasNoPods() bool {
+	status := &p.Deployment.Status
+	ungated := status.Replicas
+	if p.IsGated() {
+		ungated -= status.UpdatedReplicas
+	}
+	return p.IsScaledToZero() && ungated == 0 && status.ObservedGeneration >= p.Deployment.Generation
+}
+
+// IsGated reports whether the Deployment exists, and its template has the stop gate.
+func (p Pods) IsGated() bool {
+	return p.Deployment != nil && HasStopGate(&p.Deployment.Spec.Template.Spec)
 }
 
 // ScaledByOthers reports whether another field manager has set the number of pods. It parses managedFields, so ask it last.
@@ -109,9 +126,9 @@ func (p Pods) ScaledByOthers() bool {
 	return p.Deployment != nil && !apply.Owns(p.Deployment, "spec", "replicas")
 }
 
-// IsScaledToZero reports whether the Deployment exists and should have no pods.
+// IsScaledToZero reports whether the Deployment exists and should have no pods that can run.
 func (p Pods) IsScaledToZero() bool {
-	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0
+	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0 || p.IsGated()
 }
 
 // IsScaledWithoutAutoscaler reports whether somebody has set the number of pods, and no HorizontalPodAutoscaler
@@ -162,11 +179,18 @@ func IsStopped(object client.Object) bool {
 	return object.GetAnnotations()[cnpg.AnnotationHibernation] == "on"
 }
 
-// SetStopped sets the field that stops a Deployment, a CronJob or a Cluster.
-func SetStopped(object client.Object) {
+// SetStopped sets the fields that stop a Deployment, a CronJob or a Cluster of an Application.
+func (snap *Snapshot) SetStopped(app *v1alpha1.Application, object client.Object) {
 	switch o := object.(type) {
 	case *appsv1.Deployment:
+		existing := snap.PodsOf(app, kinds.Deployment.Named(o.Name))
+		if existing.IsGated() && existing.HasNoPods() { // KEDA would only set its number again
+			return
+		}
 		o.Spec.Replicas = ptr.To[int32](0)
+		if existing.ScaledObject != "" {
+			SetStopGate(&o.Spec.Template.Spec, true)
+		}
 	case *batchv1.CronJob:
 		o.Spec.Suspend = ptr.To(true)
 	default:

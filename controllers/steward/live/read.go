@@ -165,6 +165,9 @@ func (reader *Reader) readDeployment(
 		if existing.Autoscaler == "" || existing.Autoscaler == hpa.Name {
 			existing.ScalingFault = ScalingFault(hpa)
 		}
+		if owner := metav1.GetControllerOfNoCopy(hpa); owner != nil && owner.Kind == kinds.ScaledObject.Kind {
+			existing.ScaledObject = max(existing.ScaledObject, owner.Name)
+		}
 	}
 	return nil
 }

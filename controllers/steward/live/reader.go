@@ -101,7 +101,8 @@ func (reader *Reader) ObjectStore(ctx context.Context, app *v1alpha1.Application
 	return store.(*unstructured.Unstructured).Object, nil
 }
 
-// ListPods returns the pods with the labels. Only the pods of highly available caches are cached.
+// ListPods returns the pods with the labels, except those that the stop gate keeps from running.
+// Only the pods of highly available caches are cached.
 func ListPods(
 	ctx context.Context, app *v1alpha1.Application, source client.Reader, selector map[string]string,
 ) ([]corev1.Pod, error) {
@@ -109,7 +110,22 @@ func ListPods(
 	if err := source.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(selector)); err != nil {
 		return nil, fmt.Errorf("list the pods with %v: %w", selector, err)
 	}
-	return list.Items, nil
+	return slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool { return HasStopGate(&pod.Spec) }), nil
+}
+
+// LimitRanges returns the rules of all LimitRanges in the namespace. Without the right to read them, it returns none.
+func (reader *Reader) LimitRanges(ctx context.Context, app *v1alpha1.Application) (rules []corev1.LimitRangeItem, err error) {
+	if watched, err := reader.Watches.Ensure(ctx, kinds.LimitRange); !watched {
+		return nil, err
+	}
+	list := &corev1.LimitRangeList{}
+	if err = reader.Unlabeled.List(ctx, list, client.InNamespace(app.Namespace)); err != nil {
+		return nil, fmt.Errorf("list the LimitRanges: %w", err)
+	}
+	for i := range list.Items {
+		rules = append(rules, list.Items[i].Spec.Limits...)
+	}
+	return rules, nil
 }
 
 // UsersOf returns the sorted names of the other Applications that use the credentials of a service.

@@ -63,7 +63,7 @@ func TestSetStopped(t *testing.T) {
 	for _, kind := range []*kinds.Kind{kinds.Deployment, kinds.CronJob, kinds.Cluster} {
 		object := live.NewObject(kind)
 		g.Expect(live.IsStopped(object)).To(BeFalse(), kind.Kind)
-		live.SetStopped(object)
+		new(live.Snapshot).SetStopped(shop(t, ""), object)
 		g.Expect(live.IsStopped(object)).To(BeTrue(), kind.Kind)
 	}
 }

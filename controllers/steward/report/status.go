@@ -24,14 +24,15 @@ func (rep *Report) Deployment(
 	choice *rollout.Choice, condition string, ref kinds.Ref,
 ) (string, error) {
 	deployment := snap.OwnedDeployment(ref.Name)
-	autoscaler := snap.PodsOf(app, ref).Scaler()
+	existing := snap.PodsOf(app, ref)
+	existing.Deployment = deployment // it may have been created since
 	switch {
 	case rep.WantsStopped(ref):
-		return "", stopProblem(deployment)
+		return "", stopProblem(app, existing)
 	case deployment == nil:
 		return "", pods.Changed()
-	case live.IsStopped(deployment) && autoscaler.Name != "":
-		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", autoscaler)
+	case live.IsStopped(deployment) && existing.HasScaler():
+		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", existing.Scaler())
 	case live.IsStopped(deployment):
 		return "", NotReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
 	}
@@ -64,17 +65,26 @@ func (rep *Report) degradedOrDown(ref kinds.Ref, d *appsv1.Deployment, problem *
 	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
 }
 
-// stopProblem returns how far the stop of a Deployment is. The Deployment may be nil.
-func stopProblem(d *appsv1.Deployment) error {
-	switch {
-	case d == nil:
-	case !live.IsStopped(d):
+// stopProblem returns how far the stop of a Deployment is, which may not exist.
+func stopProblem(app *v1alpha1.Application, existing live.Pods) error {
+	switch d := existing.Deployment; {
+	case d == nil, existing.HasNoPods():
+		return status.Waiting("", v1alpha1.ReasonSuspended, SuspendedMessage)
+	case existing.IsScaledToZero():
+		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
+	case existing.ScaledObject != "":
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "%s keeps scaling up Deployment %s: %s",
+			existing.Scaler(), d.Name, PauseAdvice(app, existing.ScaledObject))
+	default:
 		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
 			"somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
-	case d.Status.Replicas > 0 || d.Status.ObservedGeneration < d.Generation:
-		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
 	}
-	return status.Waiting("", v1alpha1.ReasonSuspended, SuspendedMessage)
+}
+
+// PauseAdvice says how to keep KEDA from starting the pods of a stopped Deployment.
+func PauseAdvice(app *v1alpha1.Application, scaledObject string) string {
+	return fmt.Sprintf("pause it with kubectl -n %s annotate scaledobject %s autoscaling.keda.sh/paused-replicas=0 "+
+		"--field-manager=terdut-plugin", app.Namespace, scaledObject)
 }
 
 // PrefixProblem puts the name of a Deployment before its problem, which may be nil.

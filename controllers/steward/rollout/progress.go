@@ -125,7 +125,7 @@ func (choice *Choice) anyDeployment(
 func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	existing := snap.PodsOf(app, ref)
 	deployment := existing.Deployment
-	isAutoscaled := existing.Autoscaler != "" || existing.HasOwnAutoscaler
+	isAutoscaled := existing.HasScaler() || existing.HasOwnAutoscaler
 	if deployment == nil || ptr.Deref(deployment.Spec.Replicas, 1) > 1 || isAutoscaled {
 		return false
 	}

@@ -28,6 +28,10 @@ func routes() []scenario {
 		return apply("{apiVersion: v1, kind: Secret, metadata: {name: shop.route.tls, namespace: platform, "+
 			"annotations: {cert-manager.io/alt-names: %q}}}", names)
 	}
+	issuedBy := func(issuer string) step {
+		return apply("{apiVersion: v1, kind: Secret, metadata: {name: shop.route.tls, namespace: platform, "+
+			"annotations: {cert-manager.io/alt-names: a.example.com, cert-manager.io/issuer-name: %s}}}", issuer)
+	}
 	withLogin := routed("shop", "ingressClass: traefik, annotations: {login: staff}")
 	isKept := together(shows(theRoute, "{.kind}", "HTTPRoute"), mentions("RouteReady", "HTTPRoute shop stays as it was"))
 	noAddress := says(theShop, "Ready", "False RouteNotAccepted")
@@ -49,6 +53,12 @@ func routes() []scenario {
 			change("ingressClass: misspelt"), noAddress,
 			change("ingressClass: null, gateway: {name: public}"), ready(theShop), absent(theIngress),
 		}},
+		{name: "issuer-does-not-answer", before: start.and(issuedBy("acme"), routed("shop", "ingressClass: traefik, certificateIssuer: acme")),
+			steps: steps{
+				omits("RouteReady", "not renewed"), change("certificateIssuer: misspelt"), ready(theShop),
+				mentions("RouteReady", "is from acme, and is not renewed until ClusterIssuer misspelt answers"),
+				issuedBy("misspelt"), omits("RouteReady", "not renewed"),
+			}},
 		{name: "hostname-of-two-applications", before: start.and(routed("shop", "ingressClass: traefik")), steps: steps{
 			apply(stranger, web), mentions("RouteReady", "another namespace routes a.example.com too"),
 			remove("Application payments/api"), omits("RouteReady", "too"),

@@ -48,6 +48,7 @@ var actions = map[string]func(r *run, args []string){
 	"overrun":   func(r *run, _ []string) { r.cluster.startCronJobs(true) },
 	"manual":    (*run).createManualJob,
 	"console":   (*run).openConsole,
+	"keda":      (*run).createScaledObject,
 }
 
 func (r *run) take(s step) {

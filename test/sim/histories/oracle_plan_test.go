@@ -86,15 +86,22 @@ func (o *oracle) recordWrite(before, after *unstructured.Unstructured) {
 
 // recordPods records what a change of a Deployment does to its pods. A stop and a start are a restart.
 func (o *oracle) recordPods(name string, before, after *unstructured.Unstructured) {
+	wasStopped := runsNoPods(before)
+	stopsNow := runsNoPods(after)
 	switch {
-	case isStopped(before) && isStopped(after):
-	case isStopped(after):
+	case wasStopped && stopsNow:
+	case stopsNow:
 		o.stopped.Insert(name)
-	case isStopped(before) && !o.stopped.Has(name):
+	case wasStopped && !o.stopped.Has(name):
 		o.written[name] = cmp.Or(o.written[name], preview.Started)
-	case isStopped(before), !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
+	case wasStopped, !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
 		o.written[name] = cmp.Or(o.written[name], preview.Restarted)
 	}
+}
+
+// runsNoPods reports whether a Deployment wants no pods, or only pods that a scheduling gate keeps from running.
+func runsNoPods(deployment *unstructured.Unstructured) bool {
+	return isStopped(deployment) || len(field[[]any](deployment, "spec", "template", "spec", "schedulingGates")) > 0
 }
 
 // checkPlan compares a plan, which may be nil, with the writes since. A plan assumes that the change succeeds.

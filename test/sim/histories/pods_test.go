@@ -102,6 +102,7 @@ func (c *cluster) work() time.Time {
 		kind string
 		sync func(*unstructured.Unstructured)
 	}{
+		{"ScaledObject", c.syncScaledObject},
 		{"HorizontalPodAutoscaler", c.syncAutoscaler}, {"Deployment", c.syncDeployment}, {"Job", c.syncJob}, {"CronJob", c.syncCronJob},
 		{"PersistentVolumeClaim", c.syncClaim}, {"Cluster", c.syncDatabase}, {"Database", c.syncExtensions}, {"Backup", c.syncBackup},
 		{"RabbitmqCluster", c.syncQueue}, {"RedisFailover", c.syncFailover}, {"HTTPRoute", c.syncRoute}, {"Ingress", c.syncIngress},
@@ -226,6 +227,7 @@ func (c *cluster) runPod(p *pod) {
 		c.log("gone: %s", p.id.Name)
 		c.world.Erase(p.id)
 		p.gone = true
+	case len(p.spec.SchedulingGates) > 0:
 	case p.started.IsZero():
 		c.startPod(p)
 	case p.terminates(), p.exit != nil:

@@ -19,6 +19,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -95,6 +96,7 @@ func commandPod(
 	}
 	pod.Containers[0], pod.Containers[i] = pod.Containers[i], pod.Containers[0]
 	pod.TopologySpreadConstraints = nil
+	live.SetStopGate(pod, false)
 	// A sidecar may probe the program that does not run here. It keeps its startup probe, for which the command waits.
 	for _, containers := range [][]corev1.Container{pod.InitContainers, pod.Containers} {
 		for j := range containers {

@@ -52,7 +52,7 @@ func backupOfRequest(snap *live.Snapshot, facts *Facts, request *v1alpha1.Backup
 func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts) *v1alpha1.BackupPart {
 	cluster := snap.Database
 	_, folder := cnpg.Archive(cluster)
-	stopped := database.WhyStopped(app, snap)
+	stopped := database.WhyStopped(app, snap, dbFacts)
 	switch noStore := lacksDatabaseStore(snap); {
 	case spec.Effective(app).BackupSchedule == "":
 		return failedPart(snap, "its backups were turned off")

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,21 +37,22 @@ func Advance(ctx context.Context, w *status.Writer, app *v1alpha1.Application, s
 
 // stop stops the processes that have the old database, and then ends the runs of their jobs. Their next apply starts them again.
 func stop(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	setStopped := func(o client.Object) { snap.SetStopped(app, o) }
 	if !facts.marked {
 		workload := kinds.Deployment.Named(app.Name)
 		done, err := patch(ctx, w, snap, workload, func(o client.Object) {
 			live.Annotate(o, spec.AnnotationOldDatabase, facts.move.from)
-			live.SetStopped(o)
+			setStopped(o)
 		})
 		if !done {
 			return err
 		}
 	}
 	for _, ref := range facts.running {
-		if live.IsStopped(snap.Owned(ref)) || ref.Name == app.Name && !facts.marked {
+		if ref.Name == app.Name && !facts.marked {
 			continue
 		}
-		if done, err := patch(ctx, w, snap, ref, live.SetStopped); !done {
+		if done, err := patch(ctx, w, snap, ref, setStopped); !done {
 			return err
 		}
 	}
@@ -93,6 +95,9 @@ func patch(ctx context.Context, w *status.Writer, snap *live.Snapshot, ref kinds
 	existing := snap.Owned(ref)
 	changed := existing.DeepCopyObject().(client.Object)
 	change(changed)
+	if equality.Semantic.DeepEqual(existing, changed) {
+		return true, nil
+	}
 	switch err := w.Client.Patch(ctx, changed, client.MergeFromWithOptions(existing, client.MergeFromWithOptimisticLock{})); {
 	case apierrors.IsConflict(err):
 		return false, nil

@@ -2,7 +2,6 @@ package database
 
 import (
 	"fmt"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -21,8 +20,8 @@ type FailedBootstrap struct {
 	ClaimWithData string
 }
 
-// retryBootstrap marks a Cluster that has failed to start as obsolete, if a retry is asked for. CloudNativePG makes no
-// further attempt, and accepts no other source, locale or earlier version for an existing Cluster.
+// retryBootstrap marks a Cluster that has failed to start as obsolete, if a retry is asked for. CloudNativePG accepts
+// no other source, locale or earlier version for an existing Cluster.
 func retryBootstrap(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
 	switch bootstrap := facts.Bootstrap; {
 	case !mayRecreate(app, snap), !bootstrap.Failed && !isDowngrade:
@@ -64,10 +63,5 @@ func retryAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string
 
 // failsToStart reports whether CloudNativePG has given a new Cluster up, or its attempts have failed so far.
 func failsToStart(cluster *cnpg.Cluster, attempts []corev1.Pod) bool {
-	has := func(phase corev1.PodPhase) bool {
-		return slices.ContainsFunc(attempts, func(p corev1.Pod) bool {
-			return p.Status.Phase == phase && !p.CreationTimestamp.Before(&cluster.CreationTimestamp)
-		})
-	}
-	return cnpg.StalledPhases.Has(cluster.Status.Phase) || has(corev1.PodFailed) && !has(corev1.PodSucceeded)
+	return cnpg.HasGivenUp(cluster, attempts) || cnpg.FailedAttempts(cnpg.OwnPods(cluster, attempts)) > 0
 }

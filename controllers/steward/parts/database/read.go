@@ -21,7 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// CloudNativePG marks a claim as initializing until the Job that fills it has succeeded. No instance runs on it before.
+// CloudNativePG marks a claim as initializing until it has been filled. No instance runs on it before.
 const (
 	annotationClaimStatus = "cnpg.io/pvcStatus"
 	claimInitializing     = "initializing"
@@ -34,6 +34,8 @@ const nodesPerPage = 20
 type Facts struct {
 	// LogicalDatabases has the existing Databases by the name of the object.
 	LogicalDatabases map[string]*cnpg.Database
+	// GivenUp is true if CloudNativePG will get the Cluster no further without a person.
+	GivenUp bool
 	// Bootstrap is read only if a retry is asked for, and the Cluster has never started.
 	Bootstrap FailedBootstrap
 	// Disks are read only while one of them is full.
@@ -73,7 +75,21 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	if err := readDisks(ctx, reader, app, snap, facts); err != nil {
 		return err
 	}
+	if err := readGivenUp(ctx, reader, app, snap, facts); err != nil {
+		return err
+	}
 	return readFailedBootstrap(ctx, reader, app, snap, facts)
+}
+
+// readGivenUp reads whether CloudNativePG has given up. It lists the pods only while the phase asks for a person.
+func readGivenUp(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
+	cluster := snap.ClusterOrEmpty()
+	if !spec.Database(app).Managed || !cluster.Status.AsksForHelp() {
+		return nil
+	}
+	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
+	facts.GivenUp = cnpg.HasGivenUp(cluster, members)
+	return err
 }
 
 // readLogicalDatabases reads the children by which CloudNativePG creates databases and installs extensions.
@@ -143,7 +159,7 @@ func takesInstances(node *corev1.Node) bool {
 	return !reserved && node.Labels[corev1.LabelOSStable] != string(corev1.Windows)
 }
 
-// readUpgrade reads the catalog and the Job that checks the image, while a major upgrade has not begun.
+// readUpgrade reads the catalog, and the Job that checks the image with what it has to fit, while a major upgrade has not begun.
 func readUpgrade(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) error {
@@ -158,7 +174,11 @@ func readUpgrade(
 	}
 	check := ImageCheckRef(app)
 	err := reader.Load(ctx, app, snap, check, reader.Cached, reader.API)
+	if err != nil {
+		return err
+	}
 	facts.Upgrade.Check, _ = snap.Owned(check).(*batchv1.Job)
+	facts.Upgrade.LimitRanges, err = reader.LimitRanges(ctx, app)
 	return err
 }
 

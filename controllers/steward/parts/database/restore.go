@@ -42,14 +42,32 @@ func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
 	if restore == nil || snap.Database != nil {
 		return 0
 	}
-	if match := archiveVersion.FindStringSubmatch(restore.Archive); match != nil {
+	return archiveMajor(app, restore.Archive)
+}
+
+// archiveMajor returns the major version of an archive, or 0 if neither its name nor the status has it.
+func archiveMajor(app *v1alpha1.Application, archive string) int {
+	if match := archiveVersion.FindStringSubmatch(archive); match != nil {
 		major, _ := strconv.Atoi(match[1])
 		return major
 	}
-	if last := app.Status.Database; last != nil && last.Archive == restore.Archive {
+	if last := app.Status.Database; last != nil && last.Archive == archive {
 		return int(cmp.Or(last.ArchiveVersion, last.Version))
 	}
 	return 0
+}
+
+// versionAdvice returns sentences for a failed restore whose archive may be of another major version, or "".
+func versionAdvice(app *v1alpha1.Application, cluster *cnpg.Cluster) string {
+	if archiveMajor(app, cluster.Spec.RestoredFrom().Archive) != 0 {
+		return ""
+	}
+	version := "the default version of CloudNativePG"
+	if major := cluster.Spec.Major(); major != 0 {
+		version = fmt.Sprint("PostgreSQL ", major)
+	}
+	return fmt.Sprintf("It runs %s, which cannot read an archive of another version: "+
+		"set spec.database.version to the version of the original. ", version)
 }
 
 // imageSource returns the spec whose image a database keeps. A restore takes the image of the lost database, which may be

@@ -102,6 +102,8 @@ func TestFailsToStart(t *testing.T) {
 		failed    = "{metadata: {creationTimestamp: '2026-01-03T00:00:00Z'}, status: {phase: Failed}}"
 		succeeded = "{metadata: {creationTimestamp: '2026-01-03T00:00:00Z'}, status: {phase: Succeeded}}"
 		earlier   = "{metadata: {creationTimestamp: '2026-01-01T00:00:00Z'}, status: {phase: Failed}}"
+		restarted = "{metadata: {creationTimestamp: '2026-01-03T00:00:00Z'}, status: {initContainerStatuses: " +
+			"[{name: bootstrap-instance, restartCount: 1, state: {running: {}}, lastState: {terminated: {exitCode: 1}}}]}}"
 	)
 	for name, c := range map[string]struct {
 		phase, pods string
@@ -109,6 +111,7 @@ func TestFailsToStart(t *testing.T) {
 	}{
 		"no attempt yet":              {"", "", false},
 		"a failed attempt":            {"", failed, true},
+		"a failed init container":     {"", restarted, true},
 		"a later success":             {"", failed + ", " + succeeded, false},
 		"a pod of an earlier Cluster": {"", earlier, false},
 		"CloudNativePG has given up":  {"Invalid cluster definition", "", true},

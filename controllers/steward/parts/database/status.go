@@ -36,7 +36,7 @@ func Status(
 		return "", err
 	}
 	stopped := rep.Results.Find(service.Ref).Stopped
-	phase := strings.TrimSuffix(cluster.Status.Phase+": "+cluster.Status.PhaseReason, ": ")
+	phase := describePhase(cluster, facts)
 	switch written := snap.Owned(service.Ref); {
 	case stopped && written != nil && !live.IsStopped(written):
 		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
@@ -46,8 +46,8 @@ func Status(
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
 	case cluster.Spec.RestoredFrom() != nil && !cnpg.HasStarted(cluster):
-		return "", restoreProblem(ctx, reader, app, cluster, phase)
-	case cnpg.StalledPhases.Has(cluster.Status.Phase):
+		return "", restoreProblem(ctx, reader, app, facts, cluster, phase)
+	case facts.GivenUp:
 		return "", stalledProblem(app, cluster, phase)
 	case StopsForUpgrade(app, snap, facts), cnpg.IsUpgrading(cluster):
 		return "", upgradeProblem(ctx, reader, app, cluster, phase)
@@ -57,6 +57,14 @@ func Status(
 		return "", err
 	}
 	return message, cmp.Or(pendingUpgradeProblem(ctx, reader, app, snap, facts), logicalDatabasesProblem(app, snap, facts))
+}
+
+// describePhase returns the phase of a Cluster with its reason, unless the phase asks for help that is not needed yet.
+func describePhase(cluster *cnpg.Cluster, facts *Facts) string {
+	if cluster.Status.AsksForHelp() && !facts.GivenUp {
+		return "an attempt to set up an instance has failed, and is repeated"
+	}
+	return strings.TrimSuffix(cluster.Status.Phase+": "+cluster.Status.PhaseReason, ": ")
 }
 
 // appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
@@ -235,10 +243,10 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, fac
 	return nil
 }
 
-// restoreProblem returns how far the restore of a Cluster is. CloudNativePG reports a failure only after seven attempts,
-// so their pods are read.
+// restoreProblem returns how far the restore of a Cluster is. The phase does not count the attempts, so their pods
+// are read.
 func restoreProblem(
-	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string,
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, facts *Facts, cluster *cnpg.Cluster, phase string,
 ) error {
 	attempts, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
@@ -251,13 +259,13 @@ func restoreProblem(
 	}
 	if failsToStart(cluster, attempts) {
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
-			"the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers --tail=-1. "+
+			"the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers --tail=-1. %s"+
 				"Check that the store answers, that it has the archive and the backup, "+
 				"and that the time is after a backup and before the last archived transaction: "+
 				"for a recent time, back up the original first. "+
 				"Mend that or correct spec.database.restore, and then start again with %s",
-			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, spec.RetryCommand(app))
-		problem.Stalled = cnpg.StalledPhases.Has(cluster.Status.Phase)
+			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, versionAdvice(app, cluster), spec.RetryCommand(app))
+		problem.Stalled = facts.GivenUp
 	}
 	return status.RetryAfter(problem, live.PollInterval)
 }

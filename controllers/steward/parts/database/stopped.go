@@ -16,7 +16,7 @@ import (
 const restartTime = 5 * time.Minute
 
 // WhyStopped returns why a database that should run does not, or "" if it serves or may be starting.
-func WhyStopped(app *v1alpha1.Application, snap *live.Snapshot) string {
+func WhyStopped(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	cluster := snap.ClusterOrEmpty()
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
 	isChanging := app.Status.ObservedGeneration != app.Generation // it may be on its way back from a suspension
@@ -25,7 +25,7 @@ func WhyStopped(app *v1alpha1.Application, snap *live.Snapshot) string {
 		return ""
 	case hasFullDisk(app, snap):
 		return "its disk is full"
-	case cnpg.StalledPhases.Has(cluster.Status.Phase):
+	case facts.GivenUp:
 		return status.Shorten(cluster.Status.Phase)
 	case !cluster.Status.IsDown(), isChanging:
 		return ""

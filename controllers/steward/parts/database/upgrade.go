@@ -46,6 +46,8 @@ type Upgrade struct {
 type UpgradeFacts struct {
 	// Check is the Job of [ImageCheckRef], or nil.
 	Check *batchv1.Job
+	// LimitRanges has the rules that a new Job has to meet.
+	LimitRanges []corev1.LimitRangeItem
 	// CatalogImage is the image that the catalog has for the version, or "".
 	CatalogImage string
 	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
@@ -117,10 +119,8 @@ func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	}
 	ref := ImageCheckRef(app)
 	label := app.Name + ".db"
-	resources := child.FixedResources("64Mi")
-	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	container := corev1ac.Container().WithName("postgres").WithImage(upgrade.Image).
-		WithCommand("postgres", "--version").WithResources(resources)
+		WithCommand("postgres", "--version").WithResources(child.ClientResources(facts.Upgrade.LimitRanges, 1))
 	template := child.Pod(app, snap, label, container, child.ProfileRestricted, defaults.Latest)
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
 		WithServiceAccountName(cmp.Or(snap.Database.Spec.ServiceAccountName, snap.Database.Name)).

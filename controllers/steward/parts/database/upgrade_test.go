@@ -23,6 +23,17 @@ func checkEnds(f *stewardtest.Fixture, condition batchv1.JobConditionType) {
 	f.Facts.Database.Upgrade.Check = job
 }
 
+func TestImageCheckFitsTheLimitRanges(t *testing.T) {
+	const resources = "{..requests.memory} {..limits.memory}"
+	f := stewardtest.New(t, "database: {version: '17'}")
+	f.Applied()
+	f.ClusterReports("{currentPrimary: a, pgDataImageInfo: {majorVersion: 17}}")
+	f.Edit("database: {version: '18'}")
+	f.Expect(f.Field(imageCheck, resources)).To(Equal("64Mi 64Mi"))
+	f.Facts.Database.Upgrade.LimitRanges = *stewardtest.Parse[[]corev1.LimitRangeItem](t, "[{type: Container, min: {memory: 100Mi}}]")
+	f.Expect(f.Field(imageCheck, resources)).To(Equal("100Mi 100Mi"))
+}
+
 func TestUpgradeWaitsForItsImage(t *testing.T) {
 	const state = "{.spec.imageName} " + archivePath
 	f := stewardtest.New(t, "database: {version: '17'}")

@@ -78,7 +78,11 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, nil
 	}
 	ref := *decision.Create
-	_, err := batch.ApplyExact(ctx, render(d.app, snap, ref, runName(decision.Status.Running)), nil)
+	limitRanges, err := d.reader.LimitRanges(ctx, d.app)
+	if err != nil {
+		return decision, err
+	}
+	_, err = batch.ApplyExact(ctx, render(d.app, snap, ref, runName(decision.Status.Running), limitRanges), nil)
 	if err == nil || child.IsStale(err) {
 		return decision, err
 	}

@@ -43,7 +43,9 @@ ORDER BY branch[1]::int DESC LIMIT 1`
 var script string
 
 // renderJob returns one of the two Jobs, with the image and the pull secrets of the instances.
-func renderJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) *batchv1ac.JobApplyConfiguration {
+func renderJob(
+	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string, limitRanges []corev1.LimitRangeItem,
+) *batchv1ac.JobApplyConfiguration {
 	cluster := snap.Database
 	var containers []*corev1ac.ContainerApplyConfiguration
 	if ref == startJob(app) {
@@ -54,6 +56,9 @@ func renderJob(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, ru
 		containers = append(containers,
 			psqlContainer(snap, containerReplayed, name, "postgres", replayedSQL),
 			psqlContainer(snap, containerQuery, name, "app", settingsOf(app).Query).WithEnv(child.LiteralEnv("VERDICT", "true")))
+	}
+	for _, container := range containers {
+		container.WithResources(child.ClientResources(limitRanges, int64(len(containers))))
 	}
 	template := child.Pod(app, snap, Label(app), containers[0], child.ProfileRestricted, defaults.Latest).
 		WithLabels(markerLabels(app)).
@@ -79,12 +84,9 @@ func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1
 		secret = cluster + "-superuser"
 	}
 	password := corev1ac.EnvVarSource().WithSecretKeyRef(corev1ac.SecretKeySelector().WithName(secret).WithKey("password"))
-	resources := child.FixedResources("64Mi")
-	resources.WithLimits(*resources.Requests) // a quota may ask for both
 	return corev1ac.Container().WithName(name).
 		WithImage(cmp.Or(snap.Database.Status.Data.Image, snap.Database.Spec.ImageName)).
 		WithCommand("sh", "-c", child.Unexpanded(script)).
-		WithResources(resources).
 		WithEnv(
 			child.LiteralEnv("SQL", sql),
 			child.LiteralEnv("PGHOST", cluster+"-rw"),

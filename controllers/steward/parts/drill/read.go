@@ -87,13 +87,9 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 		return err
 	}
 	object.Done = cnpg.IsComplete(restored)
-	object.Failed = cnpg.StalledPhases.Has(restored.Status.Phase)
 	members, err := live.ListPods(ctx, d.app, d.reader.API, CopyLabels(d.app))
-	for i := range members {
-		if !members[i].CreationTimestamp.Before(&restored.CreationTimestamp) { // else it is of an earlier copy
-			object.Pods = append(object.Pods, members[i])
-		}
-	}
+	object.Failed = cnpg.HasGivenUp(restored, members)
+	object.Pods = cnpg.OwnPods(restored, members)
 	return err
 }
 

@@ -3,6 +3,7 @@ package drill
 import (
 	"cmp"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -28,9 +29,11 @@ type copySpec struct {
 }
 
 // render returns the copy or a Job of a drill. The [Source] must have no obstacle.
-func render(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string) runtime.ApplyConfiguration {
+func render(
+	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string, limitRanges []corev1.LimitRangeItem,
+) runtime.ApplyConfiguration {
 	if ref.Kind == kinds.Job {
-		return renderJob(app, snap, ref, run)
+		return renderJob(app, snap, ref, run, limitRanges)
 	}
 	metadata := metav1.ObjectMeta{Labels: objectLabels(app), Annotations: map[string]string{annotationRun: run}}
 	return child.Custom(app, ref, metadata, newCopySpec(app, snap)).Object

@@ -39,7 +39,7 @@ func TestDrillGolden(t *testing.T) {
 	f.App.Status.Database = &v1alpha1.DatabaseStatus{Archive: archive, MaxConnections: 300}
 	got := "---\n" + f.YAML(f.Child("NetworkPolicy shop.drill").Object)
 	for _, ref := range []kinds.Ref{drill.StartJob(f.App), drill.CopyRef(f.App), drill.CheckJob(f.App)} {
-		object := drill.Render(f.App, f.Snap, ref, "run")
+		object := drill.Render(f.App, f.Snap, ref, "run", nil)
 		if ref.Kind == kinds.Job {
 			job := apply.As[batchv1.Job](object)
 			for i := range job.Spec.Template.Spec.Containers {
@@ -56,7 +56,7 @@ func TestDrillGolden(t *testing.T) {
 func TestCopyKeepsInheritedLabels(t *testing.T) {
 	f := newDrillFixture(t)
 	f.Given("database: {spec: {inheritedMetadata: {labels: {azure.workload.identity/use: 'true', velero.io/exclude-from-backup: 'false'}}}}")
-	f.Expect(apply.As[cnpg.Cluster](drill.Render(f.App, f.Snap, drill.CopyRef(f.App), "run")).Spec.Inherited.Labels).To(Equal(
+	f.Expect(apply.As[cnpg.Cluster](drill.Render(f.App, f.Snap, drill.CopyRef(f.App), "run", nil)).Spec.Inherited.Labels).To(Equal(
 		map[string]string{"azure.workload.identity/use": "true", "velero.io/exclude-from-backup": "true", v1alpha1.LabelDrillOf: "shop"}))
 	f.Expect(f.Field(stewardtest.Cluster, "{.spec.inheritedMetadata}")).To(BeEmpty(), "they stay the administrator's")
 }
@@ -81,7 +81,7 @@ func TestDrillScript(t *testing.T) {
 	programs, _ := postgres.Programs()
 	report := filepath.Join(t.TempDir(), "report")
 	run := func(job kinds.Ref, index int, password string) string {
-		container := apply.As[batchv1.Job](drill.Render(f.App, f.Snap, job, "run")).Spec.Template.Spec.Containers[index]
+		container := apply.As[batchv1.Job](drill.Render(f.App, f.Snap, job, "run", nil)).Spec.Template.Spec.Containers[index]
 		expand := strings.NewReplacer("$$", "$", "$(PGUSER)", "app").Replace
 		command := exec.CommandContext(t.Context(), container.Command[0], container.Command[1], expand(container.Command[2]))
 		for _, variable := range append(container.Env, corev1.EnvVar{Name: "PGPASSWORD", Value: password}) {
@@ -124,7 +124,7 @@ func TestCopyUsesTheAccountOfTheDatabase(t *testing.T) {
 	} {
 		f := newDrillFixture(t)
 		f.Given(inputs)
-		restored := apply.As[cnpg.Cluster](drill.Render(f.App, f.Snap, drill.CopyRef(f.App), "run"))
+		restored := apply.As[cnpg.Cluster](drill.Render(f.App, f.Snap, drill.CopyRef(f.App), "run", nil))
 		f.Expect(restored.Spec.ServiceAccountName).To(Equal(want), inputs)
 		f.Expect(restored.Spec.ServiceAccountTemplate).To(BeNil(), "CloudNativePG refuses both at once")
 	}

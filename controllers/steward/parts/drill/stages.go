@@ -6,11 +6,10 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
@@ -18,7 +17,7 @@ import (
 const (
 	// podTimeout is how long a Job or the copy may be without a pod. Nothing but an Event shows that a quota refuses it.
 	podTimeout = 5 * time.Minute
-	// restoreAttempts is the number of failed pods that end a drill. CloudNativePG would try seven times.
+	// restoreAttempts is the number of failed attempts that end a drill. CloudNativePG would try at least seven times.
 	restoreAttempts = 3
 )
 
@@ -116,11 +115,7 @@ func (m *machine) restore() {
 	if restored == nil {
 		return
 	}
-	phases := map[corev1.PodPhase]int{}
-	for i := range restored.Pods {
-		phases[restored.Pods[i].Status.Phase]++
-	}
-	if restored.Failed || phases[corev1.PodFailed] >= restoreAttempts && phases[corev1.PodSucceeded] == 0 {
+	if restored.Failed || cnpg.FailedAttempts(restored.Pods) >= restoreAttempts {
 		m.fail(v1alpha1.ReasonRestoreFailed, "%s cannot be restored. Check that the bucket answers. If it does, the last backup "+
 			"may be damaged: take a new one with kubectl terdut backup -n %s %s. "+
 			"While a drill runs, kubectl -n %[2]s logs --tail=-1 -l cnpg.io/cluster=%[4]s --all-containers shows the cause",

@@ -185,8 +185,7 @@ func readScaledObjects(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 		case err != nil:
 			return fmt.Errorf("list the ScaledObjects: %w", err)
 		default:
-			existing.Autoscaler = scaledObjectOf(list.(*unstructured.UnstructuredList), p.Name)
-			existing.IsScaledObject = existing.Autoscaler != ""
+			existing.ScaledObject = scaledObjectOf(list.(*unstructured.UnstructuredList), p.Name)
 		}
 		snap.SetPods(app, p.Ref, existing)
 	}

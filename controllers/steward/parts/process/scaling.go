@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -108,13 +109,13 @@ func renderScaling(
 // HasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each
 // other.
 func HasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
-	hasExternal := snap.PodsOf(app, p.Ref).Autoscaler != ""
+	hasExternal := snap.PodsOf(app, p.Ref).HasScaler()
 	return p.Scaling != nil && !app.Spec.Suspended && !hasExternal && !currentSize(app, snap, choice, p).alone
 }
 
 // MayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
 func MayScale(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
-	return p.Scaling != nil || snap.PodsOf(app, p.Ref).Autoscaler != ""
+	return p.Scaling != nil || snap.PodsOf(app, p.Ref).HasScaler()
 }
 
 // isAutoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
@@ -122,7 +123,7 @@ func MayScale(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bo
 func isAutoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	existing := snap.PodsOf(app, p.Ref)
 	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
-	isActive := existing.Autoscaler != "" || HasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
+	isActive := existing.HasScaler() || HasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
 	return isActive && existing.ScaledByOthers()
 }
 
@@ -161,7 +162,7 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	}
 	overruled := overruledWarning(app, snap, p)
 	switch existing := snap.PodsOf(app, p.Ref); {
-	case p.Scaling != nil && existing.Autoscaler != "":
+	case p.Scaling != nil && existing.HasScaler():
 		return []string{fmt.Sprintf("spec.%s has no effect, because %s scales the Deployment: remove one of them",
 			scalingField(p), existing.Scaler())}
 	case p.Scaling != nil && ptr.Deref(p.Workload.Replicas, 1) == 0:
@@ -185,8 +186,12 @@ func overruledWarning(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pro
 	if existing.Autoscaler == "" || app.Spec.Suspended || p.Workload == nil || SizeInSpec(app, snap, p).Replicas > 0 {
 		return ""
 	}
-	return fmt.Sprintf("spec.%s.replicas: 0 takes back each pod that %s starts: remove it to let that scale from zero",
+	warning := fmt.Sprintf("spec.%s.replicas: 0 takes back each pod that %s starts: remove it to let that scale from zero",
 		p.Field, existing.Scaler())
+	if existing.ScaledObject != "" {
+		warning += ", or " + report.PauseAdvice(app, existing.ScaledObject)
+	}
+	return warning
 }
 
 // measuringWarnings returns a warning if the autoscaler of a Deployment has lacked its metrics for some time. It leaves out

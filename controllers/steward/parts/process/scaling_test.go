@@ -46,6 +46,13 @@ func TestOverruledAutoscaler(t *testing.T) {
 	f.Snap.Workload.Autoscaler = "keda-hpa-shop"
 	f.Expect(f.Child(stewardtest.Workload).Warnings).To(ConsistOf(
 		HavePrefix("spec.workload.replicas: 0 takes back each pod that HorizontalPodAutoscaler keda-hpa-shop starts")))
+	f.Snap.Workload.ScaledObject = "consumer"
+	f.Expect(f.Child(stewardtest.Workload).Warnings).To(ConsistOf(And(
+		ContainSubstring("each pod that ScaledObject consumer starts"),
+		ContainSubstring("annotate scaledobject consumer autoscaling.keda.sh/paused-replicas=0"))))
+	f.Snap.Workload.Autoscaler = ""
+	f.Expect(f.Child(stewardtest.Workload).Warnings).To(BeEmpty(), "a paused ScaledObject has no autoscaler")
+	f.Snap.Workload.Autoscaler = "keda-hpa-shop"
 	f.Edit("suspended: true")
 	f.Expect(f.Child(stewardtest.Workload).Warnings).To(BeEmpty())
 }

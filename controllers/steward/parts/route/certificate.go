@@ -2,6 +2,7 @@ package route
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -9,19 +10,36 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// annotationAltNames is where cert-manager lists the DNS names of the certificate in a Secret, separated by commas.
-const annotationAltNames = "cert-manager.io/alt-names"
+// cert-manager notes on the Secret of a certificate its DNS names, separated by commas, and who has issued it.
+const (
+	annotationAltNames   = "cert-manager.io/alt-names"
+	annotationIssuerName = "cert-manager.io/issuer-name"
+)
 
-// CachedAnnotations returns the annotations that the cache of all Secrets has to keep: the names of a route's certificate.
-// For other objects it returns nil.
+// CachedAnnotations returns the annotations that the cache of all Secrets has to keep: the names and the issuer of a route's
+// certificate. For other objects it returns nil.
 func CachedAnnotations(o metav1.Object) map[string]string {
-	names := o.GetAnnotations()[annotationAltNames]
-	if names == "" || !strings.HasSuffix(o.GetName(), v1alpha1.CertificateSecretName("")) {
+	if o.GetAnnotations()[annotationAltNames] == "" || !strings.HasSuffix(o.GetName(), v1alpha1.CertificateSecretName("")) {
 		return nil
 	}
-	return map[string]string{annotationAltNames: names}
+	kept := maps.Clone(o.GetAnnotations())
+	maps.DeleteFunc(kept, func(key, _ string) bool { return key != annotationAltNames && key != annotationIssuerName })
+	return kept
+}
+
+// issuerWarning returns a warning if the certificate of an Ingress is known to come from another issuer than the wanted one, or "".
+// cert-manager keeps such a certificate until the wanted issuer answers, and no longer asks the other one.
+func issuerWarning(app *v1alpha1.Application, settings site.Settings, facts *Facts) string {
+	wanted := certificateIssuer(app, settings)
+	if wanted == "" || facts.CertificateIssuer == "" || facts.CertificateIssuer == wanted {
+		return ""
+	}
+	return fmt.Sprintf("the certificate is from %s, and is not renewed until ClusterIssuer %s answers: "+
+		"if that lasts, check the name, and see kubectl -n %s describe certificaterequests",
+		status.Shorten(facts.CertificateIssuer), wanted, app.Namespace)
 }
 
 // certificateWarning returns a warning if the certificate of an Ingress is known to lack a hostname, or "".

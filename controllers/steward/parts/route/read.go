@@ -33,6 +33,8 @@ type Facts struct {
 	HasCertificate bool
 	// CertificateNames are the DNS names that cert-manager has noted on that Secret, separated by commas, or "".
 	CertificateNames string
+	// CertificateIssuer is the issuer that cert-manager has noted there, or "".
+	CertificateIssuer string
 	Neighbours       []Neighbour
 	Siblings         []Sibling
 }
@@ -80,6 +82,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	}
 	facts.HasCertificate = err == nil
 	facts.CertificateNames = secret.GetAnnotations()[annotationAltNames]
+	facts.CertificateIssuer = secret.GetAnnotations()[annotationIssuerName]
 	return nil
 }
 

@@ -39,7 +39,7 @@ site: {%s}`
 	}{
 		{"", issuer + ", " + annotation, true, nil},
 		{"", issuer, true, []any{ContainSubstring("loses the site's annotations scheme,")}},
-		{"", annotation, true, []any{ContainSubstring("no longer renewed")}},
+		{"", annotation, true, []any{ContainSubstring("may not be renewed")}},
 		{"", annotation, false, []any{ContainSubstring("loses its certificate")}},
 		{"certificateIssuer: none", issuer + ", " + annotation, true, nil},
 	} {

@@ -38,7 +38,7 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	}
 	message = strings.Join(append(d.Notes, message), "; ") + formerRouteNote(app, snap, d) + uncheckedNote(app.Spec.Route)
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
-	for _, warning := range []string{facts.rivalWarning(d), certificateWarning(app, facts)} {
+	for _, warning := range []string{facts.rivalWarning(d), certificateWarning(app, facts), issuerWarning(app, snap.Site, facts)} {
 		if warning == "" {
 			continue
 		}
@@ -105,7 +105,7 @@ func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	case issuer != "":
 		return "", status.Waiting("", v1alpha1.ReasonCertificateMissing,
 			"%s waits for Secret %s from ClusterIssuer %s: if that lasts, "+
-				"check that cert-manager is installed, and see kubectl -n %s describe certificate %[2]s",
+				"check that cert-manager is installed, and see kubectl -n %s describe certificaterequests",
 			ref, secret, issuer, app.Namespace).AtFirst()
 	}
 	return message + ", and no certificate of its own", nil

@@ -37,7 +37,7 @@ func lossWarnings(
 			"set spec.route.certificateIssuer, or ask the platform team for the site's certificateIssuer",
 			v1alpha1.CertificateSecretName(existing.Name)))
 	case isLost(annotationIssuer):
-		warnings = append(warnings, "the Ingress loses its issuer, so its certificate is no longer renewed: "+
+		warnings = append(warnings, "the Ingress loses its issuer, so its certificate gets no new hostname, and may not be renewed: "+
 			"set spec.route.certificateIssuer, or ask the platform team for the site's certificateIssuer")
 	}
 	ofTeam := teamAnnotations(existing)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	batchv1 "k8s.io/api/batch/v1"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -106,19 +105,10 @@ func decodeStore(name string, content map[string]any) (*restic.Store, error) {
 }
 
 // readLimitRanges reads the rules that the resources of restic's pods have to meet.
-func readLimitRanges(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
-	if watched, err := reader.Watches.Ensure(ctx, kinds.LimitRange); !watched {
-		snap.Volume.LimitRangesHidden = reader.Watches.IsRefused(kinds.LimitRange)
-		return err
-	}
-	list := &corev1.LimitRangeList{}
-	if err := reader.Unlabeled.List(ctx, list, client.InNamespace(app.Namespace)); err != nil {
-		return fmt.Errorf("list the LimitRanges: %w", err)
-	}
-	for i := range list.Items {
-		snap.Volume.LimitRanges = append(snap.Volume.LimitRanges, list.Items[i].Spec.Limits...)
-	}
-	return nil
+func readLimitRanges(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
+	snap.Volume.LimitRanges, err = reader.LimitRanges(ctx, app)
+	snap.Volume.LimitRangesHidden = reader.Watches.IsRefused(kinds.LimitRange)
+	return err
 }
 
 // ReadPods adds the pods that name the claim to the snapshot.

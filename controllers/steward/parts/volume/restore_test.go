@@ -12,7 +12,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 )
 
@@ -60,7 +59,7 @@ func TestRestoreOfALostClaim(t *testing.T) {
 	f.Expect(f.Child(stewardtest.Workload).Stopped).To(BeTrue(), "its pods would mount the empty claim")
 	f.Expect(f.Child(claim).SkipApply).To(MatchError("Progressing: waiting for the users of the previous " + claim + " to stop"))
 
-	live.SetStopped(f.Snap.Workload.Deployment)
+	f.Snap.SetStopped(f.App, f.Snap.Workload.Deployment)
 	f.Given("volume: {pods: [{metadata: {name: shop-1}}]}")
 	f.Expect(f.Child(claim).SkipApply).To(MatchError(HavePrefix("Progressing: waiting for pod shop-1 to end")))
 	f.Snap.Volume.Pods = nil

@@ -711,6 +711,7 @@ rules:
   - apiGroups:
     - cert-manager.io
     resources:
+    - certificaterequests
     - certificates
     verbs:
     - get

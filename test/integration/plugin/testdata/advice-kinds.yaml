@@ -1,11 +1,11 @@
 # Kinds that advice names, and that other tests need to be missing.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
-metadata: {name: certificates.cert-manager.io}
+metadata: {name: certificaterequests.cert-manager.io}
 spec:
   group: cert-manager.io
   scope: Namespaced
-  names: {kind: Certificate, plural: certificates}
+  names: {kind: CertificateRequest, plural: certificaterequests}
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
 ---
 apiVersion: apiextensions.k8s.io/v1
@@ -16,3 +16,12 @@ spec:
   scope: Namespaced
   names: {kind: postgresql, plural: postgresqls}
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: scaledobjects.keda.sh}
+spec:
+  group: keda.sh
+  scope: Namespaced
+  names: {kind: ScaledObject, plural: scaledobjects}
+  versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]

@@ -41,7 +41,9 @@ spec:
 ---
 {apiVersion: acid.zalan.do/v1, kind: postgresql, metadata: {namespace: TENANT, name: shop}}
 ---
-{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {namespace: TENANT, name: shop}}
+{apiVersion: cert-manager.io/v1, kind: CertificateRequest, metadata: {namespace: TENANT, name: shop}}
+---
+{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: {namespace: TENANT, name: shop}}
 ---
 {apiVersion: metrics.k8s.io/v1beta1, kind: PodMetrics, metadata: {namespace: TENANT, name: shop}}
 ---
@@ -55,3 +57,15 @@ apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata: {namespace: TENANT, name: shop}
 spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: other}, maxReplicas: 2}
+---
+# A team that uses KEDA has written its ScaledObject. The chart gives no such right.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {namespace: TENANT, name: keda}
+rules: [{apiGroups: [keda.sh], resources: [scaledobjects], verbs: [get, patch]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {namespace: TENANT, name: keda}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: keda}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: member}]
