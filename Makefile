@@ -183,6 +183,11 @@ test-image:
 	@mkdir -p bin/release
 	go -C hack/release run . -version $(VERSION) -out $(CURDIR)/bin/release -for-tests
 
+# The same for the image of make trial-image.
+.PHONY: test-trial-image
+test-trial-image:
+	go -C hack/release run . -trial -version $(VERSION) -out $(CURDIR)/bin -for-tests
+
 .PHONY: e2e
 e2e: ## Play the whole life of an installation on a real node. docs/development/testing.md says what it needs.
 	@rm -f .figures/e2e*
@@ -190,54 +195,9 @@ e2e: ## Play the whole life of an installation on a real node. docs/development/
 	@$(MAKE) --no-print-directory test-image
 	E2E=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=60m ./test/e2e -v -ginkgo.v
 
-PARTS ?= backups files drills upgrade monitoring scaling routing services recipes queue gitops rollouts flux commands tekton isolation nodes recovery velero registry local pager platform
-# The parts isolation, nodes, registry and those of the guides each need a cluster of their own, and recovery has one with velero.
-# The part queue needs none, and the others share one.
-NODE_PARTS = $(filter-out queue,$(PARTS))
-GUIDE_PARTS = $(filter local pager platform,$(PARTS))
-RECOVERY_PARTS = $(filter recovery velero,$(PARTS))
-ISOLATION_PARTS = $(filter isolation sample-class,$(PARTS))
-SHARED_PARTS = $(filter-out $(ISOLATION_PARTS) nodes registry $(GUIDE_PARTS) $(RECOVERY_PARTS),$(NODE_PARTS))
-
 .PHONY: interop
 interop: ## Run Applications with real neighbours and services on a node. PARTS chooses some; KEEP=1 leaves the node running.
-	@rm -f .figures/interop*
-	$(PROGRAMS) $(if $(NODE),,$(if $(NODE_PARTS),node helm)) $(PARTS)
-	$(if $(filter queue,$(PARTS)),INTEROP=1 $(GO_TEST) -tags=e2e -count=1 -parallel=3 -timeout=30m ./test/e2e/interop/queue -v)
-	$(if $(filter gitops,$(PARTS)),INTEROP=1 $(GO_TEST) -tags=e2e -count=1 ./test/e2e/interop/pruning -v)
-	$(if $(filter monitoring,$(PARTS)),INTEROP=1 $(GO_TEST) -count=1 ./controllers/steward/alerts && INTEROP=1 $(GO_TEST) -tags=integration -count=1 ./test/integration/chart -run Alerts)
-ifneq ($(NODE_PARTS),)
-	@$(MAKE) --no-print-directory test-image
-endif
-	$(if $(filter pager,$(PARTS)),go -C hack/release run . -trial -version $(VERSION) -out $(CURDIR)/bin -for-tests)
-ifneq ($(SHARED_PARTS),)
-	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-		-ginkgo.timeout=2h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(strip $(SHARED_PARTS)))'
-endif
-ifneq ($(ISOLATION_PARTS),)
-	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(ISOLATION_PARTS))'
-endif
-ifneq ($(GUIDE_PARTS),)
-	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	for part in $(GUIDE_PARTS); do \
-		INTEROP=1 NODE= $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop -v \
-			-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=$$part || exit; \
-	done
-endif
-ifneq ($(filter nodes,$(PARTS)),)
-	INTEROP=1 NODE= $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
-		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter=nodes
-endif
-ifneq ($(RECOVERY_PARTS),)
-	go build -o /dev/null ./cmd/kubectl-terdut # the node has no network to download its modules
-	INTEROP=1 $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/nodes -v \
-		-ginkgo.timeout=1h -ginkgo.fail-on-empty -ginkgo.silence-skips -ginkgo.label-filter='$(subst $(eval ) ,||,$(or $(CASES),$(RECOVERY_PARTS)))'
-endif
-ifneq ($(filter registry,$(PARTS)),)
-	INTEROP=1 NODE= $(GO_TEST) -tags=e2e -exec "$$PWD/test/framework/node/enter.sh" -count=1 -timeout=0 ./test/e2e/interop/registry -v -ginkgo.timeout=1h
-endif
+	@test/e2e/run.sh $(PARTS)
 
 .PHONY: smoke
 smoke: ## Install the files of make release on a real node, and bring the samples to Ready. Needs what make e2e needs.

@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Installs programs that tests run: install.sh kubernetes|helm|gitea|node|<part of make interop> ...
+# Installs programs that tests run: install.sh kubernetes|helm|gitea|node|<another group below> ...
 #
-# With micromamba, mamba or conda in PATH, Kubernetes, Helm and Gitea are pinned builds of conda-forge. Otherwise they are
-# built from the modules in this directory, as all other programs are. KUBERNETES_VERSION and HELM_VERSION choose versions.
+# With micromamba, mamba or conda in PATH, Kubernetes, Helm, Gitea, runc and the CNI plugins are pinned builds of conda-forge.
+# Otherwise they are built from the modules in this directory, as most other programs are. KUBERNETES_VERSION, HELM_VERSION
+# and CNPG_VERSION choose versions.
 set -euo pipefail
 cd "$(dirname "$0")"
 root=${XDG_CACHE_HOME:-$HOME/.cache}/terdut-operator/programs
@@ -88,6 +89,28 @@ install_gitea() {
 	fi
 }
 
+# install_runtime installs runc and the CNI plugins beside containerd, where the node looks for them.
+install_runtime() {
+	local programs=(runc bridge host-local loopback portmap) program
+	mkdir -p "$root/node/bin"
+	if [[ $conda ]]; then
+		download runtime runc=1.4.1 cni-plugins=1.3.0
+		for program in "${programs[@]}"; do ln -sf "$root/runtime/bin/$program" "$root/node/bin/"; done
+	else
+		find "$root/node/bin" -type l -delete
+		build_static cni tool
+		CGO_ENABLED=1 build node runc tool -tags=seccomp # needs gcc, pkg-config and libseccomp-dev
+	fi
+}
+
+install_cnpg() {
+	case ${CNPG_VERSION:-1.31} in
+	1.30) directory=cnpg-1.30 build_static cnpg-1.30 tool ;;
+	1.31) directory=cnpg build_static cnpg tool ;;
+	*) fail "CNPG_VERSION is $CNPG_VERSION: choose 1.30 or 1.31" ;;
+	esac
+}
+
 # install_prometheus builds Prometheus 3 and its promtool, which neither Debian nor conda-forge has. Module v0.316.0 is release 3.16.0.
 install_prometheus() {
 	local version
@@ -106,86 +129,41 @@ for group; do
 	gitea) install_gitea ;;
 	node)
 		install_kubernetes tool
-		build_static cni tool
+		install_runtime
 		build_static containerd tool -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
 		build_static coredns ". ./pause"
-		CGO_ENABLED=1 build node runc tool -tags=seccomp # needs gcc, pkg-config and libseccomp-dev
 		build_static alertmanager tool
-		build_static cnpg tool
+		install_cnpg
 		;;
-	registry) download actionlint actionlint=1.7.12 ;;
-	liveness) ;; # it needs only the group node
-	nodes) ;; # further nodes run the programs of the group node
-	recovery)
-		download postgresql-18 postgresql=18.6 pgvector=0.8.1
-		./install.sh backups
-		;;
-	velero)
-		directory=velero build_static velero ". tool" -tags=disable_grpc_modules
-		./install.sh backups
-		;;
-	backups | drills | site-values)
+	actionlint) download actionlint actionlint=1.7.12 ;;
+	django) download django python=3.13 django=6.0.3 celery=5.6.3 gunicorn=25.3.0 psycopg2=2.9.11 redis-py=7.4.0 ;;
+	ntfy) download ntfy ntfy=2.21.0 ;;
+	postgresql-17) download postgresql-17 postgresql=17.10 pgvector=0.8.0 ;;
+	postgresql-18) download postgresql-18 postgresql=18.6 pgvector=0.8.1 ;;
+	rabbitmq) download rabbitmq rabbitmq-server=4.2.5 ;;
+	restic) download restic restic=0.18.1 ;;
+	traefik) download traefik traefik=3.7.1 ;;
+	valkey) download valkey valkey-server=9.1.0 ;;
+	cert-manager | kube-router) build_static "$group" . ;;
+	kube-state-metrics | metrics-server | miniflux | prometheus-operator) build_static "$group" tool ;;
+	keda | tekton) directory=$group build_static "$group" tool ;;
+	prometheus) install_prometheus ;;
+	monitoring) ./install.sh prometheus kube-state-metrics prometheus-operator ;;
+	velero) directory=velero build_static velero ". tool" -tags=disable_grpc_modules ;;
+	backups)
 		directory=barman build_static barman tool
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
 		download seaweedfs seaweedfs=4.18
 		;;
-	restic) download restic restic=0.18.1 ;;
-	files) ./install.sh restic backups gitea valkey routing ;;
-	upgrade)
-		download postgresql-17 postgresql=17.10 pgvector=0.8.0
-		download postgresql-18 postgresql=18.6 pgvector=0.8.1
-		./install.sh backups
-		;;
-	monitoring)
-		install_prometheus
-		build_static kube-state-metrics tool
-		build_static prometheus-operator tool
-		./install.sh routing
-		;;
-	isolation)
-		install_prometheus
-		build_static kube-router .
-		./install.sh backups routing valkey
-		;;
-	sample-class)
-		build_static kube-router .
-		./install.sh routing
-		;;
-	ntfy) download ntfy ntfy=2.21.0 ;;
-	platform)
-		build_static miniflux tool
-		./install.sh ntfy backups monitoring
-		;;
-	pager)
-		build_static prometheus-operator tool
-		./install.sh ntfy
-		;;
-	local) build_static miniflux tool ;;
-	scaling) build_static metrics-server tool ;;
-	routing | shared-routes) download traefik traefik=3.7.1 ;;
-	queue) download rabbitmq rabbitmq-server=4.2.5 ;;
-	recipes) ./install.sh routing ;;
-	valkey) download valkey valkey-server=9.1.0 ;;
-	gitops)
+	argocd)
 		download kustomize kustomize=5.7.1
 		HELM_VERSION=3 ./install.sh helm gitea valkey # Argo CD 3.2 comes with Helm 3
 		directory=argocd build_static argocd .
 		;;
-	rollouts) ./install.sh gitops ;;
-	commands)
-		build_static kube-router .
-		./install.sh flux valkey backups restic
-		;;
 	flux)
-		./install.sh gitea
+		install_gitea
 		directory=flux build_static flux tool
 		;;
-	tekton) directory=tekton build_static tekton tool ;;
-	services)
-		download django python=3.13 django=6.0.3 celery=5.6.3 gunicorn=25.3.0 psycopg2=2.9.11 redis-py=7.4.0
-		build_static miniflux tool
-		./install.sh gitea valkey routing monitoring
-		;;
-	*) fail "unknown group $group: choose kubernetes, helm, gitea, node, or a part of make interop" ;;
+	*) fail "unknown group $group: choose kubernetes, helm, gitea, node, or a program of the table in test/e2e/run.sh" ;;
 	esac
 done

@@ -4,5 +4,6 @@ import "strconv"
 
 // Postgres returns the path of postgres in a major version from conda-forge, which has pgvector.
 func Postgres(major int) (string, error) {
-	return find("postgres", "upgrade", "postgresql-"+strconv.Itoa(major))
+	group := "postgresql-" + strconv.Itoa(major)
+	return find("postgres", group, group)
 }

@@ -9,14 +9,25 @@ import (
 	"path/filepath"
 )
 
-// Path returns the path of a program, in the version that KUBERNETES_VERSION or HELM_VERSION chooses.
+// Path returns the path of a program, in the version that KUBERNETES_VERSION, HELM_VERSION or CNPG_VERSION chooses.
 func Path(name string) (string, error) {
 	group, directory := locate(name)
 	return find(name, group, directory)
 }
 
 // Helm3 returns the path of the Helm that Argo CD runs, whatever HELM_VERSION is.
-func Helm3() (string, error) { return find("helm", "gitops", "helm-3") }
+func Helm3() (string, error) { return find("helm", "argocd", "helm-3") }
+
+// KEDA returns the path of KEDA's operator or adapter. The Prometheus operator has a program named operator too.
+func KEDA(name string) (string, error) { return find(name, "keda", "keda") }
+
+// CloudNativePG returns the directory here that pins the version in CNPG_VERSION.
+func CloudNativePG() string {
+	if os.Getenv("CNPG_VERSION") == "1.30" {
+		return "cnpg-1.30"
+	}
+	return "cnpg"
+}
 
 func find(name, group, directory string) (string, error) {
 	cache := os.Getenv("XDG_CACHE_HOME")
@@ -44,6 +55,8 @@ func locate(name string) (group, directory string) {
 		return "node", kubernetes
 	case "helm":
 		return "helm", "helm-" + cmp.Or(os.Getenv("HELM_VERSION"), "default")
+	case "manager":
+		return "node", CloudNativePG()
 	}
 	if location, ok := locations[name]; ok {
 		return location.group, location.directory
@@ -53,32 +66,33 @@ func locate(name string) (group, directory string) {
 
 // locations has the programs with one version that are not part of the node.
 var locations = map[string]struct{ group, directory string }{
-	"actionlint":                 {"registry", "actionlint"},
+	"actionlint":                 {"actionlint", "actionlint"},
+	"cert-manager":               {"cert-manager", "node"},
 	"gitea":                      {"gitea", "gitea"},
 	"plugin-barman-cloud":        {"backups", "barman"},
 	"weed":                       {"backups", "seaweedfs"},
 	"velero":                     {"velero", "velero"},
 	"velero-plugin-for-aws":      {"velero", "velero"},
 	"restic":                     {"restic", "restic"},
-	"rabbitmq-server":            {"queue", "rabbitmq"},
+	"rabbitmq-server":            {"rabbitmq", "rabbitmq"},
 	"kube-state-metrics":         {"monitoring", "node"},
 	"operator":                   {"monitoring", "node"},
 	"prometheus-config-reloader": {"monitoring", "node"},
 	"prometheus":                 {"monitoring", "prometheus-3"},
 	"promtool":                   {"monitoring", "prometheus-3"},
-	"kube-router":                {"isolation", "node"},
-	"metrics-server":             {"scaling", "node"},
+	"kube-router":                {"kube-router", "node"},
+	"metrics-server":             {"metrics-server", "node"},
 	"ntfy":                       {"ntfy", "ntfy"},
-	"traefik":                    {"routing", "traefik"},
-	"miniflux.app":               {"services", "node"},
+	"traefik":                    {"traefik", "traefik"},
+	"miniflux.app":               {"miniflux", "node"},
 	"valkey-server":              {"valkey", "valkey"},
-	"argocd":                     {"gitops", "argocd"},
-	"kustomize":                  {"gitops", "kustomize"},
+	"argocd":                     {"argocd", "argocd"},
+	"kustomize":                  {"argocd", "kustomize"},
 	"kustomize-controller":       {"flux", "flux"},
 	"source-controller":          {"flux", "flux"},
 	"controller":                 {"tekton", "tekton"},
 	"entrypoint":                 {"tekton", "tekton"},
 	"resolvers":                  {"tekton", "tekton"},
 	"webhook":                    {"tekton", "tekton"},
-	"django-admin":               {"services", "django"},
+	"django-admin":               {"django", "django"},
 }

@@ -98,7 +98,8 @@ var _ = Describe("The barman-cloud plugin", Label("backups"), Ordered, ContinueO
 
 	It("reports an archive that does not exist", func(ctx SpecContext) {
 		applyCopy(ctx, "no-such-archive", midpoint)
-		Expect(duplicate.await(ctx, "DatabaseReady", "RestoreFailed").Message).To(ContainSubstring("no-such-archive"))
+		Expect(duplicate.await(ctx, "DatabaseReady", "RestoreFailed").Message).To(And(
+			ContainSubstring("no-such-archive"), ContainSubstring("set spec.database.version")))
 	})
 
 	DescribeTable("reports a time that the archive does not have", func(ctx SpecContext, offset time.Duration) {

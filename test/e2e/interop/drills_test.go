@@ -19,6 +19,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/wait"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
@@ -85,6 +86,9 @@ var _ = Describe("A restore drill", Label("drills"), Ordered, ContinueOnFailure,
 		Eventually(ctx, requestJSON[[]int]).WithArguments(http.MethodPost, "http://shop.drills.svc:8080/payments?id=1").
 			MustPassRepeatedly(5).Should(ConsistOf(1))
 		primary = instance(ctx)
+		// All drills run under a minimum that is above the usual request of their Jobs.
+		cluster.Apply(ctx, namespace, "{apiVersion: v1, kind: LimitRange, metadata: {name: minimum}, "+
+			"spec: {limits: [{type: Container, min: {memory: 100Mi}}]}}")
 
 		load, stop := context.WithCancel(context.WithoutCancel(ctx))
 		DeferCleanup(stop)
@@ -120,7 +124,16 @@ var _ = Describe("A restore drill", Label("drills"), Ordered, ContinueOnFailure,
 
 	It("fails and alerts if the base backup is damaged", func(ctx SpecContext) {
 		changeFile(ctx, http.MethodPut, findFile(ctx, bucket, "data.tar"), strings.Repeat("damaged ", 1000))
+		attempts := 0
+		stop := inBackground(func(ctx context.Context) {
+			wait.UntilWithContext(ctx, func(ctx context.Context) {
+				attempts = max(attempts, startedAttempts(ctx, namespace, "shop-db-drill"))
+			}, 200*time.Millisecond)
+		})
 		drill(ctx, "RestoreFailed", failed, annotate(ctx, steward.AnnotationDrill))
+		stop()
+		cluster.Say("      the restore has had %d attempts", attempts)
+		Expect(attempts).To(BeNumerically(">=", 3))
 	})
 
 	It("passes again after a new backup and a request to reconcile", func(ctx SpecContext) {

@@ -23,6 +23,7 @@ var _ = Describe("docs/start/local-cluster.md", Label(local), func() {
 	It("leads from an empty cluster to a sign-in on localhost", func(ctx SpecContext) {
 		// These stand in for the first block of the page, and for the registry of Miniflux.
 		cluster.InstallCloudNativePG(ctx)
+		cluster.LoadSamplePostgres(ctx)
 		Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
 		cluster.Load(ctx, minifluxImage("2.3.5"))
 

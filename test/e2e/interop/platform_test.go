@@ -106,6 +106,7 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 // installPlatformNeighbours stands in for the blocks of the page that need the internet, and for the registries of its images.
 func installPlatformNeighbours(ctx context.Context) {
 	cluster.InstallCloudNativePG(ctx)
+	cluster.LoadSamplePostgres(ctx)
 	cluster.InstallBackups(ctx)
 	installGateway(ctx)
 	cluster.Kubectl(ctx, "delete gateway public -n infra") // the page has its own

@@ -38,6 +38,7 @@ func applyExample(ctx context.Context, file, name string, images ...node.Image) 
 	installGateway(ctx)
 	cluster.Say("loading the images of %s", file)
 	cluster.Load(ctx, images...)
+	cluster.LoadSamplePostgres(ctx)
 	newNamespace(ctx, file)
 	e := &example{application: application{file, name}, browser: gatewayClient(ctx)}
 	e.apply(ctx)

@@ -77,7 +77,7 @@ func (a *ArgoCD) install(ctx context.Context) error {
 	source, err := exec.CommandContext(ctx, "go", "-C", filepath.Join(figures.Root(), "test", "programs", "argocd"),
 		"list", "-m", "-f={{.Dir}}", "github.com/argoproj/argo-cd/v3").Output()
 	if err != nil {
-		return fmt.Errorf("find its source: run test/programs/install.sh gitops first: %w", err)
+		return fmt.Errorf("find its source: run test/programs/install.sh argocd first: %w", err)
 	}
 	manifests := filepath.Join(strings.TrimSpace(string(source)), "manifests")
 	apply := func(from ...string) []string {

@@ -133,6 +133,11 @@ func CondaPostgresImage(major int) node.Image {
 	}
 }
 
+// LoadSamplePostgres loads the version of PostgreSQL that the samples ask for.
+func LoadSamplePostgres(ctx context.Context) {
+	InstallOnce("PostgreSQL 18", func() { Load(ctx, CondaPostgresImage(18)) })
+}
+
 // PostgresImageName returns the image that the operator renders for a major version.
 func PostgresImageName(major int) string {
 	return fmt.Sprintf("ghcr.io/cloudnative-pg/postgresql:%d-standard-trixie", major)

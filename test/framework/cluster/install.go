@@ -10,6 +10,7 @@ import (
 	"github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
 // The namespace and the name of the operator's Helm release.
@@ -28,7 +29,7 @@ func InstallChart(ctx context.Context, flags ...string) {
 
 // InstallCloudNativePG installs the manifest of its release, with [PostgresImage] as the default, and waits until it runs.
 func InstallCloudNativePG(ctx context.Context) {
-	source, version := Source(ctx, "cnpg", "github.com/cloudnative-pg/cloudnative-pg")
+	source, version := Source(ctx, programs.CloudNativePG(), "github.com/cloudnative-pg/cloudnative-pg")
 	operator, database := ProgramImage("ghcr.io/cloudnative-pg/cloudnative-pg:"+version[1:], Program("manager")), PostgresImage(ctx)
 	operator.Links = map[string]string{"/manager": "program", "/operator/manager_" + runtime.GOARCH: "../program"}
 	Load(ctx, operator, database)

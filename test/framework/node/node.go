@@ -174,6 +174,9 @@ func (n *Node) run(h host, name string, args ...string) error {
 	return errors.Join(err, log.Close())
 }
 
+// RunBeside starts a program on the first node, with the access of an administrator. It runs for as long as the node does.
+func RunBeside(logs, name string) error { return (&Node{Logs: logs}).run(first, name) }
+
 // log returns the path of a program's log.
 func (n *Node) log(h host, program string) string {
 	if h != first {
