@@ -18,4 +18,4 @@ spec:
       - {name: RUN_MIGRATIONS, value: "1"}
       - {name: CREATE_ADMIN, value: "1"}
       - {name: ADMIN_USERNAME, value: admin}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}

@@ -74,7 +74,7 @@ spec:
     storage: 20Gi
     shared: true
     paths: {logs: /opt/airflow/logs}
-  database: {size: medium}
+  database: {version: "18", size: medium}
   cache: {storage: 1Gi}
   route: {hostnames: [airflow.example.com]}
   observability: {metrics: {enabled: false}}

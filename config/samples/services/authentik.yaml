@@ -24,6 +24,6 @@ spec:
   volume:
     storage: 5Gi
     paths: {data: /data}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [auth.example.com]}
   observability: {metrics: {enabled: false}}

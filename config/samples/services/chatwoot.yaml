@@ -26,6 +26,7 @@ spec:
     storage: 20Gi
     paths: {storage: /app/storage}
   database:
+    version: "18"
     extensions: [vector, pg_stat_statements]
   cache: {storage: 1Gi}
   route: {hostnames: [support.example.com]}

@@ -36,6 +36,7 @@ spec:
     storage: 50Gi
     paths: {shared: /shared}
   database:
+    version: "18"
     size: medium
     locale: en_US.UTF-8
     extensions: [hstore, pg_trgm, unaccent, vector]

@@ -31,7 +31,7 @@ spec:
     - {name: beat, args: [celery, -A, config.celery_app, beat]} # must not run twice
   jobs:
     - {name: sessions, schedule: "0 4 * * *", args: [python, manage.py, clearsessions]}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {storage: 1Gi}
   route: {hostnames: [orders.example.com]}
   observability: {metrics: {enabled: false}}

@@ -17,7 +17,7 @@ spec:
   volume:
     storage: 10Gi
     paths: {storage: /app/data/storage}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {storage: 1Gi}
   route: {hostnames: [wiki.example.com]}
   observability: {metrics: {enabled: false}}

@@ -20,6 +20,6 @@ spec:
       - {name: FIRST_SUPERUSER, value: web@example.com}
   migration: {args: [bash, scripts/prestart.sh]}
   scaling: {minReplicas: 2, maxReplicas: 6}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [portal.example.com]}
   observability: {metrics: {enabled: false}}

@@ -30,6 +30,6 @@ spec:
   volume:
     storage: 5Gi
     paths: {upload: /var/www/html/storage/upload}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [money.example.com]}
   observability: {metrics: {enabled: false}}

@@ -31,7 +31,7 @@ spec:
   volume:
     storage: 10Gi
     paths: {data: /var/lib/gitea, config: /etc/gitea}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {type: redis}
   route: {hostnames: [git.example.com]}
   observability: {metrics: {enabled: false}}

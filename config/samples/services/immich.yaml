@@ -20,6 +20,7 @@ spec:
     storage: 200Gi
     paths: {library: /data}
   database:
+    version: "18"
     size: medium
     extensions: [vector, cube, earthdistance]
   cache: {storage: 1Gi}

@@ -29,5 +29,5 @@ spec:
       - {name: KC_DB_URL_DATABASE, value: $(PGDATABASE)}
       - {name: KC_DB_USERNAME, value: $(PGUSER)}
       - {name: KC_DB_PASSWORD, value: $(PGPASSWORD)}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [login.example.com]}

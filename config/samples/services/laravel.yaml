@@ -51,7 +51,7 @@ spec:
       terminationGracePeriodSeconds: 90
     - {name: scheduler, command: [php, artisan, "schedule:work"]} # must not run twice
   scaling: {minReplicas: 2, maxReplicas: 10}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {storage: 1Gi}
   route: {hostnames: [store.example.com]}
   observability: {metrics: {enabled: false}}

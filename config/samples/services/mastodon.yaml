@@ -34,7 +34,7 @@ spec:
   volume:
     storage: 100Gi
     paths: {system: /mastodon/public/system}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {storage: 2Gi}
   route: {hostnames: [social.example.com]}
   observability: {metrics: {enabled: false}}

@@ -28,6 +28,6 @@ spec:
       data: /mattermost/data
       plugins: /mattermost/plugins
       client-plugins: /mattermost/client/plugins
-  database: {size: medium}
+  database: {version: "18", size: medium}
   route: {hostnames: [team.example.com], timeout: 10m}
   observability: {metrics: {enabled: false}}

@@ -30,5 +30,5 @@ spec:
   jobs:
     - {name: refresh, schedule: "*/15 * * * *", args: [-refresh-feeds]}
     - {name: cleanup, schedule: "0 4 * * *", args: [-run-cleanup-tasks]}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [feeds.example.com]}

@@ -35,7 +35,7 @@ spec:
   volume:
     storage: 5Gi
     paths: {home: /home/node/.n8n}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {storage: 1Gi}
   route: {hostnames: [n8n.example.com]}
   observability: {metrics: {enabled: false}}

@@ -30,7 +30,7 @@ spec:
   volume:
     storage: 100Gi
     paths: {html: /var/www/html}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {type: redis}
   route: {hostnames: [cloud.example.com], timeout: 1h} # large uploads and downloads
   observability: {metrics: {enabled: false}}

@@ -24,6 +24,7 @@ spec:
     storage: 20Gi
     paths: {data: /data}
   database:
+    version: "18"
     extensions: [vector]
   cache: {type: redis}
   route: {hostnames: [chat.example.com], timeout: 30m} # streamed answers

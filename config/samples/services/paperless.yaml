@@ -29,7 +29,7 @@ spec:
       media: /usr/src/paperless/media
       export: /usr/src/paperless/export
       consume: /usr/src/paperless/consume
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {storage: 1Gi}
   route: {hostnames: [documents.example.com]}
   observability: {metrics: {enabled: false}}

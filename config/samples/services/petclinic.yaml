@@ -19,6 +19,6 @@ spec:
       - {name: POSTGRES_URL, value: "jdbc:postgresql://$(PGHOST):$(PGPORT)/$(PGDATABASE)"}
       - {name: POSTGRES_USER, value: $(PGUSER)}
       - {name: POSTGRES_PASS, value: $(PGPASSWORD)}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [petclinic.example.com]}
   observability: {metrics: {enabled: false}}

@@ -42,7 +42,7 @@ spec:
         periodSeconds: 60
         liveness: true
   scaling: {minReplicas: 2, maxReplicas: 6}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   cache: {size: medium, storage: 4Gi, evictionPolicy: volatile-lru} # evicts results, and keeps queued queries
   route: {hostnames: [bi.example.com], timeout: 5m} # slow queries
   observability: {metrics: {enabled: false}}

@@ -52,4 +52,9 @@ spec:
       image: docker.io/temporalio/ui:2.42.1
       ports: [{name: http, containerPort: 8080}]
       env: [{name: TEMPORAL_ADDRESS, value: "temporal:7233"}]
-  database: {size: medium, maxConnections: 300, extensions: [btree_gin], additionalDatabases: [visibility]}
+  database:
+    version: "18"
+    size: medium
+    maxConnections: 300
+    extensions: [btree_gin]
+    additionalDatabases: [visibility]

@@ -14,6 +14,6 @@ spec:
     generate: [{name: APP_SECRET}]
     env:
       - {name: DATABASE_TYPE, value: postgresql}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [analytics.example.com]}
   observability: {metrics: {enabled: false}}

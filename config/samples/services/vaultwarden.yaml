@@ -17,6 +17,6 @@ spec:
   volume:
     storage: 5Gi
     paths: {data: /data}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   route: {hostnames: [vault.example.com]}
   observability: {metrics: {enabled: false}}

@@ -19,7 +19,7 @@ spec:
       - {name: RUN_MIGRATIONS, value: "1"}
       - {name: CREATE_ADMIN, value: "1"}
       - {name: ADMIN_USERNAME, value: admin}
-  database: {type: postgres}
+  database: {type: postgres, version: "18"}
   observability:
     metrics: {enabled: false} # Miniflux serves none by default
   route: {hostnames: [feeds.example.com]}
