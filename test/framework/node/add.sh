@@ -9,6 +9,7 @@ for directory in /run/containerd /run/netns /run/cni /run/nri /var/lib/container
 	mkdir -p "$directory"
 	mount -t tmpfs tmpfs "$directory"
 done
+mount --make-shared /var/lib/kubelet # see enter.sh
 mkdir /var/log/pods
 hostname "$0"
 echo 1 >/proc/sys/net/ipv4/ip_forward

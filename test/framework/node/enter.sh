@@ -30,6 +30,9 @@ shift
 for directory in /run /var/lib /var/log; do
 	mount -t tmpfs tmpfs "$directory"
 done
+# Otherwise the kubelet mounts this itself while it creates a socket there, and now and then fails to start.
+mkdir /var/lib/kubelet
+mount --bind --make-shared /var/lib/kubelet /var/lib/kubelet
 # The kubelet sets these for the whole machine. It finds what it wants in copies.
 while read -r name value; do
 	if [ -e "/proc/sys/$name" ]; then
