@@ -4,6 +4,10 @@ SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 
+# Without information for a debugger, the same code compiles and links faster; stack traces keep their lines. All targets and
+# .ci/run share these flags, and so Go's build cache. Export the same GOFLAGS to let go test share it too.
+export GOFLAGS := $(sort $(shell go env GOFLAGS) -gcflags=all=-dwarf=false -ldflags=-w)
+
 # Tools are pinned in modules of their own and built once into Go's cache.
 TOOL := go tool -modfile=hack/tools/go.mod
 LINT := go tool -modfile=hack/lint/go.mod golangci-lint-kube-api-linter
@@ -79,20 +83,13 @@ generate: ## Regenerate everything that is generated, and tidy the modules.
 	for m in hack/tools hack/lint hack/compat; do (cd $$m && go mod tidy); done
 	{ grep -rl '^// Code generated' applyconfig || true; } | xargs rm -f
 	$(TOOL) controller-gen object crd applyconfiguration paths=./api/... output:crd:dir=config/crd
-	@# The usual pattern of quantities permits 1e1.5, which Go cannot read. Module terdut has always admitted 129e6.
-	sed -i 's/|(\[eE\].*/|[eE][-+]?[0-9]{1,2})?$$/' config/crd/terdut*_*.yaml
-	sed -i 's/|(\[eE\].*/)?$$/' config/crd/*_*.yaml
-	@# Not every API server checks the range of int32, and one value outside of it would fail the list of the whole kind.
-	sed -i -E '/format: int32$$/{n;s/^( *)type:/\1maximum: 2147483647\n\1minimum: -2147483648\n&/}' config/crd/*_*.yaml
+	go run ./hack/definitions $(VERSION) config
 	$(TOOL) controller-gen rbac:roleName=terdut-operator paths=./controllers/terdut/... output:rbac:dir=config/rbac
 	for m in steward tend; do \
 		$(TOOL) controller-gen rbac:roleName=terdut-operator-$$m paths=./controllers/$$m/... output:rbac:dir=config/rbac/$$m; done
-	sed -i '/controller-gen.kubebuilder.io/a\    terdut.ryuvia.com/version: $(VERSION)' config/crd/*_*.yaml
-	@# Pruning a definition would delete all its objects.
-	sed -i '/controller-gen.kubebuilder.io/a\    kustomize.toolkit.fluxcd.io/prune: disabled' config/crd/*_*.yaml
-	sed -i '/controller-gen.kubebuilder.io/i\    argocd.argoproj.io/sync-options: Prune=false' config/crd/*_*.yaml
-	sed -i 's/newTag: .*/newTag: $(VERSION)/' config/manager/kustomization.yaml
 	@$(MAKE) --no-print-directory chart
+	$(PROGRAMS) helm
+	go run ./hack/chartfiles
 	rm -rf config/schemas
 	go run ./hack/schemas config/crd config/schemas
 	$(TOOL) oapi-codegen -config terdutapi/cfg.yaml openapi/terdut.yaml
@@ -139,8 +136,13 @@ docs: ## Build a site of the documentation in bin/site, and check it in Chromium
 .PHONY: versions
 versions: ## Test the chart and the getting-started pages with the oldest Kubernetes and Helm.
 	$(OLDEST) $(PROGRAMS) kubernetes helm gitea
-	$(OLDEST) $(LESS_GC) $(GO_TEST) -tags=integration -count=1 ./test/integration/chart/... ./test/integration/cel
+	$(OLDEST) $(LESS_GC) $(GO_TEST) -tags=integration -count=1 ./test/integration/chart/... ./test/integration/cel ./hack/chartfiles
 	$(OLDEST) $(LESS_GC) $(GO_TEST) -tags=integration -count=1 ./test/integration/guides
+
+# The tests of the release tool, which is a module of its own.
+.PHONY: test-hack
+test-hack:
+	go -C hack/release test ./...
 
 .PHONY: test-release
 test-release: race ## Run the tests that need a build of their own: make race, and the policies that need the newest Kubernetes.
@@ -239,7 +241,7 @@ trial-image: ## Make the image of the reference server, a stand-in for terdut-se
 release: export GOGC = 400
 release: ## Write all files of a release, in bin/release. With REGISTRY, they name the image that make publish pushes.
 	$(PROGRAMS) kubernetes helm
-	go -C hack/release test ./...
+	@$(MAKE) --no-print-directory test-hack
 	rm -rf bin/release
 	@$(MAKE) --no-print-directory images
 	hack/release/release.sh $(VERSION)

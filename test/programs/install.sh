@@ -91,11 +91,10 @@ install_gitea() {
 
 # install_runtime installs runc and the CNI plugins beside containerd, where the node looks for them.
 install_runtime() {
-	local programs=(runc bridge host-local loopback portmap) program
 	mkdir -p "$root/node/bin"
 	if [[ $conda ]]; then
 		download runtime runc=1.4.1 cni-plugins=1.3.0
-		for program in "${programs[@]}"; do ln -sf "$root/runtime/bin/$program" "$root/node/bin/"; done
+		ln -sf "$root"/runtime/{bin/runc,lib/cni/{bridge,host-local,loopback,portmap}} "$root/node/bin/"
 	else
 		find "$root/node/bin" -type l -delete
 		build_static cni tool

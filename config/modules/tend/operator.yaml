@@ -1,4 +1,4 @@
-# Generated from the chart by go test -tags integration ./test/integration/chart -update. Do not edit.
+# Generated from the chart by make generate. Do not edit.
 ---
 apiVersion: v1
 kind: ServiceAccount

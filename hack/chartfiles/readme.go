@@ -1,47 +1,45 @@
-//go:build integration
-
-package chart_test
+package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
-	"testing"
 
-	. "github.com/onsi/gomega"
 	"sigs.k8s.io/yaml"
-
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/golden"
 )
 
-// TestReadme compares the table of values in README.md with the comments in values.yaml.
-func TestReadme(t *testing.T) {
-	g := NewWithT(t)
+// readme returns the README of a chart, with a table of the values that follows the comments in values.yaml.
+func readme(chart string) (string, error) {
 	values, err := os.ReadFile(filepath.Join(chart, "values.yaml"))
-	g.Expect(err).NotTo(HaveOccurred())
-	path := filepath.Join(chart, "README.md")
-	readme, err := os.ReadFile(path)
-	g.Expect(err).NotTo(HaveOccurred())
-
+	if err != nil {
+		return "", err
+	}
+	existing, err := os.ReadFile(filepath.Join(chart, "README.md"))
+	if err != nil {
+		return "", err
+	}
 	const begin, end = "<!-- values -->\n", "<!-- end of values -->"
-	before, rest, _ := strings.Cut(string(readme), begin)
+	before, rest, _ := strings.Cut(string(existing), begin)
 	_, after, found := strings.Cut(rest, end)
-	g.Expect(found).To(BeTrue(), "README.md has no place for the values")
-	golden.Compare(t, path, before+begin+table(t, string(values))+end+after)
+	if !found {
+		return "", errors.New("README.md has no place for the values")
+	}
+	rows, err := table(string(values))
+	return before + begin + rows + end + after, err
 }
 
 var keyLine = regexp.MustCompile(`^( *)([A-Za-z]+):(.*)$`)
 
 // table returns a row for each value with a comment that begins with "# --". A value without one is an error, unless it is
 // part of a documented value.
-func table(t *testing.T, values string) string {
-	t.Helper()
+func table(values string) (string, error) {
 	var defaults any
 	if err := yaml.UnmarshalStrict([]byte(values), &defaults); err != nil {
-		t.Fatal(err)
+		return "", err
 	}
 	out := "| Value | Default | |\n|---|---|---|\n"
 	var path, comment []string
@@ -63,29 +61,25 @@ func table(t *testing.T, values string) string {
 		switch {
 		case isDocumented:
 			documented = depth
-			out += fmt.Sprintf("| `%s` | %s | %s |\n", name, defaultOf(t, defaults, path), text)
+			out += fmt.Sprintf("| `%s` | %s | %s |\n", name, defaultOf(defaults, path), text)
 		case documented >= 0 && depth > documented:
 		case strings.TrimSpace(key[3]) != "":
-			t.Errorf("values.yaml does not document %s: add a comment that begins with \"# --\"", name)
+			return "", fmt.Errorf("values.yaml does not document %s: add a comment that begins with \"# --\"", name)
 		default:
 			documented = -1
 		}
 	}
-	return out
+	return out, nil
 }
 
 // defaultOf returns the default of a value; nothing if it is empty.
-func defaultOf(t *testing.T, defaults any, path []string) string {
-	t.Helper()
+func defaultOf(defaults any, path []string) string {
 	for _, key := range path {
 		defaults = defaults.(map[string]any)[key]
 	}
 	if defaults == nil || defaults == "" {
 		return ""
 	}
-	raw, err := json.Marshal(defaults)
-	if err != nil {
-		t.Fatal(err)
-	}
+	raw, _ := json.Marshal(defaults) // it was read from YAML
 	return "`" + string(raw) + "`"
 }
