@@ -28,8 +28,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
-// kinds are all kinds with a finalizer, which is named after their group.
-var kinds = []schema.GroupVersionKind{
+// Kinds are all kinds with a finalizer, which is named after their group.
+var Kinds = []schema.GroupVersionKind{
 	steward.SchemeGroupVersion.WithKind("Application"),
 	tend.SchemeGroupVersion.WithKind("App"),
 	v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource"),
@@ -68,7 +68,7 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 	}
 	var errs []error
 	released := 0
-	for _, kind := range kinds {
+	for _, kind := range Kinds {
 		for _, namespace := range o.Namespaces {
 			n, err := releaseKind(ctx, c, kind, namespace, o)
 			released += n
