@@ -53,6 +53,8 @@ type Applier struct {
 	Resync time.Duration
 	Now    func() time.Time
 
+	settled settledChildren
+
 	mu     sync.Mutex
 	fights map[types.UID]*fight
 }

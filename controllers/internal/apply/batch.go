@@ -39,8 +39,8 @@ func (b *Batch) Cached(ctx context.Context, config runtime.ApplyConfiguration) (
 // Apply makes the child as rendered. It returns nil if there is nothing to do. It sets the hash annotation and the controller
 // reference, or an annotation for a cluster-scoped owner. A conflict is returned as the error of the API server.
 func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
-	want, err := b.applier.render(b.owner, config)
-	if err != nil || seen != nil && compare(want, seen) == nil {
+	want, err := b.pending(config, seen)
+	if err != nil || want == nil {
 		return nil, err
 	}
 	if seen == nil && b.New {
@@ -56,20 +56,18 @@ func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, se
 // ApplyExact is for a configuration that depends on the child itself. It returns a conflict if the
 // child is not the version that was seen, and overwrites seen with the result of a write.
 func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
-	want, err := b.applier.render(b.owner, config)
-	if err != nil {
+	want, err := b.pending(config, seen)
+	if err != nil || want == nil {
 		return nil, err
 	}
 	change, err := b.exact(ctx, want, seen)
 	return change, named(want, err)
 }
 
+// exact writes a child that is not settled, unless it has changed since it was seen.
 func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen client.Object) (*Change, error) {
 	if seen == nil {
 		return b.create(ctx, want)
-	}
-	if compare(want, seen) == nil {
-		return nil, nil
 	}
 	want.SetResourceVersion(seen.GetResourceVersion())
 	change, err := b.write(ctx, want)

@@ -47,6 +47,9 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 	if want, err = b.applier.annotated(b.owner, client.ApplyConfigurationFromUnstructured(want)); err != nil {
 		return nil, err
 	}
+	if seen != nil && compare(want, seen) == nil {
+		return nil, nil
+	}
 	change, err := b.exact(ctx, want, seen)
 	switch {
 	case change == nil:

@@ -47,7 +47,8 @@ func (w *Writer) summarize(known []*Error) {
 		summary = append(summary, *w.reduced)
 	}
 	for _, t := range []string{reconciling, stalled, paused, degraded} {
-		if meta.FindStatusCondition(summary, t) == nil && (t != paused || !isPaused) {
+		isOver := meta.FindStatusCondition(*conditions, t) != nil && meta.FindStatusCondition(summary, t) == nil
+		if isOver && (t != paused || !isPaused) {
 			meta.RemoveStatusCondition(conditions, t)
 		}
 	}

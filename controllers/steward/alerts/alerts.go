@@ -90,9 +90,9 @@ type rule struct {
 
 // For returns the rules of an Application.
 func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) Group {
-	var rules []rule
+	rules := make([]rule, 0, 32) // enough for most
 	if parts.Requests {
-		rules = requestRules(app, effective.Availability)
+		rules = append(rules, requestRules(app, effective.Availability)...)
 	}
 	if parts.Route {
 		rules = append(rules, addressRules(app)...)
@@ -103,7 +103,9 @@ func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) 
 	for _, d := range parts.Deployments {
 		rules = append(rules, d.alerts(app)...)
 	}
-	rules = slices.Concat(rules, processAlerts(app, parts), dataAlerts(app, effective, parts), nodeAlerts(app, parts))
+	rules = append(rules, processAlerts(app, parts)...)
+	rules = append(rules, dataAlerts(app, effective, parts)...)
+	rules = append(rules, nodeAlerts(app, parts)...)
 	rules = append(rules, testAlerts(app, parts.TestAlert)...)
 	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
 }

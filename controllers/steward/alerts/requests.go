@@ -129,10 +129,17 @@ func enough(window string) string { return during(window, failures) + " >= 10" }
 
 // burns returns that failures use up the error budget of 30 days at a multiple of the rate
 // that would just last, both in a long window and now.
-func burns(availability string, rate float64, long, short string) string {
-	limit := fmt.Sprintf("%g * (1 - %s / 100)", rate, availability)
+func burns(rate float64, long, short string) string {
+	limit := fmt.Sprintf("%g * (1 - $objective / 100)", rate)
 	return fmt.Sprintf("(%s > %s and %s > %s and %s)", share(long), limit, share(short), limit, enough(long))
 }
+
+// These expressions are long and the same for all Applications, so they are put together once.
+var (
+	burnsFast   = burns(14.4, "1h", "5m") + " or " + burns(6, "6h", "30m")
+	burnsSlowly = burns(3, "1d", "2h") + " or " + burns(1, "3d", "6h")
+	failsDaily  = share("1d") + " > 0.05 and " + enough("1d")
+)
 
 func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule) {
 	const look = "Look at what changed last (kubectl terdut history -n $namespace $app) " +
@@ -140,20 +147,20 @@ func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule
 	if app.Spec.Tier != v1alpha1.TierDevelopment {
 		out = append(out, rule{
 			name: "ErrorBudgetBurnsFast", severity: urgent(app),
-			expr:        burns(objective, 14.4, "1h", "5m") + " or " + burns(objective, 6, "6h", "30m"),
+			expr:        strings.ReplaceAll(burnsFast, "$objective", objective),
 			summary:     "many requests to $app are failing",
 			description: "At this rate, the 30-day error budget for " + objective + "% availability is spent within 5 days. " + look,
 		})
 	}
 	out = append(out, rule{
 		name: "ErrorBudgetBurnsSlowly", severity: warning,
-		expr:        burns(objective, 3, "1d", "2h") + " or " + burns(objective, 1, "3d", "6h"),
+		expr:        strings.ReplaceAll(burnsSlowly, "$objective", objective),
 		summary:     "the error rate of $app has been above its objective for a long time",
 		description: "At this rate, it will miss its 30-day objective of " + objective + "% availability. " + look,
 	}, rule{
 		// There is no short window here, which is empty most of the time if requests are rare.
 		name: "RequestsFail", severity: warning,
-		expr:        share("1d") + " > 0.05 and " + enough("1d"),
+		expr:        failsDaily,
 		summary:     "over 5% of requests to $app failed in the last day",
 		description: "Unlike the alerts on the error budget, this also fires for a service with little traffic. " + look,
 	})

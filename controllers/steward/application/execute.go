@@ -35,6 +35,7 @@ func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1al
 // the rendered children, and the problems of the others.
 func (x *executor) execute(ctx context.Context, steps []decide.Step) (done child.Results, errs error) {
 	keeper := retention.Keeper{App: x.app, Status: x.w}
+	done = make(child.Results, 0, len(steps))
 	x.app.Status.Retained = nil
 	if database := spec.Database(x.app).Ref; !decide.Destroys(steps, database) {
 		errs = keeper.CancelDeletion(ctx, x.snap.Owned(database))

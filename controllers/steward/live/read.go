@@ -72,9 +72,11 @@ func (reader *Reader) readChildren(ctx context.Context, app *v1alpha1.Applicatio
 	load := func(ref kinds.Ref, wanted bool) {
 		errs = errors.Join(errs, reader.LoadChild(ctx, app, snap, ref, wanted))
 	}
-	for _, service := range append(spec.Persistent(app), spec.Cache(app)) {
+	for _, service := range spec.Persistent(app) {
 		load(service.Ref, service.Managed)
 	}
+	cache := spec.Cache(app)
+	load(cache.Ref, cache.Managed)
 	for _, p := range spec.Processes(app) {
 		load(p.Ref, true)
 	}

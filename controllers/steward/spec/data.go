@@ -2,7 +2,8 @@ package spec
 
 import (
 	"cmp"
-	"fmt"
+	"slices"
+	"strconv"
 
 	"k8s.io/utils/ptr"
 
@@ -131,26 +132,27 @@ func Volume(app *v1alpha1.Application) DataService {
 }
 
 // CacheVolumes returns the claim of a single cache, and then the claims of a highly available cache.
-func CacheVolumes(app *v1alpha1.Application) []DataService {
+func CacheVolumes(app *v1alpha1.Application) (volumes [1 + FailoverInstances]DataService) {
 	cache := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{})
-	names := []string{v1alpha1.CacheName(app.Name)}
-	for i := range FailoverInstances { // a StatefulSet uses existing claims that have its names
-		names = append(names, fmt.Sprintf("%s-rfr-%s-%d", DataVolume, names[0], i))
-	}
-	volumes := make([]DataService, 0, len(names))
-	for i, name := range names {
+	single := v1alpha1.CacheName(app.Name)
+	for i := range volumes {
+		name := single
+		if i > 0 { // a StatefulSet uses existing claims that have its names
+			name = DataVolume + "-rfr-" + single + "-" + strconv.Itoa(i-1)
+		}
 		s := DataService{Ref: kinds.Claim.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady}
 		if cache.Storage != "" && cache.HighAvailability == (i > 0) {
 			s = s.configured(app, nil, cache.DeletionPolicy)
 		}
-		volumes = append(volumes, s)
+		volumes[i] = s
 	}
 	return volumes
 }
 
 // Persistent returns all that may hold data and outlive the Application, whether or not the spec has it.
 func Persistent(app *v1alpha1.Application) []DataService {
-	return append([]DataService{Database(app), Queue(app), Volume(app)}, CacheVolumes(app)...)
+	volumes := CacheVolumes(app)
+	return slices.Concat([]DataService{Database(app), Queue(app), Volume(app)}, volumes[:])
 }
 
 // configured completes a service whose block is in the spec. Without a secretRef, the service is managed.
