@@ -78,6 +78,7 @@ func TestCompletionProposesWhatTheCommandTakes(t *testing.T) {
 	c := clustertest.New(t).WithDefinitions().Put(readyShop, readySource, "{kind: TerdutTeam, metadata: {namespace: payments, name: a}}")
 	for args, want := range map[string][]string{
 		"rotate t": {"terdutalertsource/shop"}, "rotate a": {}, "history t": {}, "history sh": {"shop"},
+		"logs s": {"shop"}, "logs sapp/": {"sapp/shop"},
 		"pause t": {"terdutteam/a", "terdutalertsource/shop"},
 	} {
 		stdout, _, err := executeIn(t, c, "__complete "+strings.Replace(args, " ", " -n payments ", 1))

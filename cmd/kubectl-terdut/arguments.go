@@ -50,7 +50,7 @@ func rollbackArguments(cmd *cobra.Command, args []string) error {
 const typing = "2s"
 
 // completeKinds returns the function that proposes resources of some kinds to the shell. If they include Application,
-// it also proposes the names of those alone.
+// it also proposes the names of those alone, and prefers them if there is no other kind.
 func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {
@@ -69,7 +69,11 @@ func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 		for _, r := range all {
 			k := resource.KindOf(r.Kind)
 			spellings := []string{strings.ToLower(k.Kind) + "/" + r.Name, k.Short + "/" + r.Name}
-			if k == resource.Application {
+			switch {
+			case k != resource.Application:
+			case len(kinds) == 1:
+				spellings = slices.Insert(spellings, 0, r.Name)
+			default:
 				spellings = append(spellings, r.Name)
 			}
 			i := slices.IndexFunc(spellings, func(spelling string) bool { return strings.HasPrefix(spelling, typed) })

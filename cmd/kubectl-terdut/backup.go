@@ -11,13 +11,14 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/backup"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/database"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 func (p *plugin) backup() *cobra.Command {
 	var lists bool
 	var timeout time.Duration
 	cmd := &cobra.Command{
-		Use: "backup APPLICATION", ValidArgsFunction: p.completeApplication,
+		Use: "backup APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Back up the database and the volume of an Application now, or list what can be restored",
 		Long: "Ask the operator to back up the database and then the volume, and wait for both. Then print the YAML that\n" +
 			"restores these backups. The exit code is 0 only if every configured backup succeeded.",

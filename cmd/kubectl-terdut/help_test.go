@@ -25,7 +25,7 @@ func TestMisuse(t *testing.T) {
 		"rotate alertmanager": `"alertmanager" needs its kind: write tsrc/alertmanager for an alert source, ` +
 			`or tsrv/alertmanager for a server`,
 		"rotate sapp/shop":        "an Application has no key: use TerdutServer or TerdutAlertSource",
-		"history tapp/shop":       "an App has no revisions: name an Application",
+		"history tapp/shop":       "this command is not for an App: name an Application",
 		"rollback shop 1":         "name the revision with --to, as in: kubectl terdut rollback shop --to 1",
 		"rollback sapp shop 1":    "name the revision with --to, as in: kubectl terdut rollback sapp shop --to 1",
 		"render shop.yaml":        `render takes no argument such as "shop.yaml": name a file with -f, or a kustomization with -k`,

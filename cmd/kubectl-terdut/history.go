@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -33,12 +32,9 @@ func (p *plugin) history() *cobra.Command {
 
 // readRevisions returns a client, and the revisions of the Application that the arguments name.
 func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Client, *revisions.Revisions, error) {
-	k, name, err := resource.FindOrApplication(args)
+	name, err := applicationName(args)
 	if err != nil {
 		return nil, nil, err
-	}
-	if k != resource.Application {
-		return nil, nil, fmt.Errorf("%s has no revisions: name an Application", k.WithArticle())
 	}
 	c, namespace, err := p.connect()
 	if err != nil {

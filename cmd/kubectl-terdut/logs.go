@@ -6,12 +6,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/logs"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
 func (p *plugin) logs() *cobra.Command {
 	var options logs.Options
 	cmd := &cobra.Command{
-		Use: "logs APPLICATION", ValidArgsFunction: p.completeApplication,
+		Use: "logs APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
 		Annotations: map[string]string{onlyText: "leave it out"},
 		Short:       "Print the logs of all processes of an Application",
 		Long:        "Print the logs of the workload, the migration, the workers and the jobs. Each line begins with its process and pod.",

@@ -20,6 +20,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for a kubeconfig with auth-provider
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -58,8 +59,10 @@ type plugin struct {
 	// remarks are the warnings and notes that were kept back while holdsRemarks was true.
 	remarks      []string
 	holdsRemarks bool
-	// api is the client, once there is one.
-	api client.Client
+	// api is the client, once there is one, and access is its configuration.
+	api                   client.Client
+	access                *rest.Config
+	ignoresServerWarnings bool
 }
 
 func (p *plugin) command() *cobra.Command {
@@ -142,34 +145,6 @@ func (p *plugin) checkOutput(cmd *cobra.Command) error {
 	}
 	last := len(known) - 1
 	return fmt.Errorf("--output is %q: use %s or %s", p.output, strings.Join(known[:last], ", "), known[last])
-}
-
-// kubeconfig returns the configuration with the flags applied.
-func (p *plugin) kubeconfig() clientcmd.ClientConfig {
-	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(p.rules, &p.overrides)
-}
-
-// connect returns a client, and the namespace of the flag or the context.
-func (p *plugin) connect() (client.Client, string, error) {
-	config := p.kubeconfig()
-	if p.api == nil {
-		access, err := config.ClientConfig()
-		if err != nil {
-			return nil, "", err
-		}
-		access.UserAgent = "kubectl-terdut/" + charts.Version()
-		access.QPS = -1
-		access.WarningHandlerWithContext = &serverWarnings{plugin: p}
-		p.waitFor(access.Host)
-		// With Strict, a field with a mistake is an error.
-		api, err := client.New(access, client.Options{FieldOwner: fieldManager, FieldValidation: "Strict"})
-		if err != nil {
-			return nil, "", err
-		}
-		p.api = api
-	}
-	namespace, _, err := config.Namespace()
-	return p.api, namespace, err
 }
 
 // print writes a value for programs, or calls text for people. It returns errFinding if something was found.

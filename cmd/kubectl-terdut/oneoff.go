@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/oneoff"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
@@ -97,7 +98,7 @@ func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Ru
 	runner := &oneoff.Runner{In: os.Stdin, Out: p.out, Err: p.errOut, Status: p.messages()}
 	cmd.Flags().DurationVar(&runner.Limit, "timeout", time.Hour, "time after which the command is stopped")
 	cmd.Flags().DurationVar(&runner.StartLimit, "start-timeout", 5*time.Minute, "time to wait for the pod to start")
-	cmd.ValidArgsFunction = p.completeApplication
+	cmd.ValidArgsFunction = p.completeKinds(resource.Application)
 	cmd.Annotations = map[string]string{onlyText: "put the options of a program after --"}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if runner.Limit <= 0 || runner.StartLimit <= 0 {

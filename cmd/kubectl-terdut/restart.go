@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/restart"
 )
 
@@ -13,7 +14,7 @@ func (p *plugin) restart() *cobra.Command {
 	var waits bool
 	var timeout time.Duration
 	cmd := &cobra.Command{
-		Use: "restart APPLICATION", ValidArgsFunction: p.completeApplication,
+		Use: "restart APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
 		Annotations: map[string]string{onlyText: "leave it out"},
 		Short:       "Replace the pods of the workload and the workers of an Application",
 		Long: "Replace the pods of the workload and the workers, as a rollout does. No migration runs, and no revision is created.\n" +

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/testalert"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/alerts"
 )
@@ -14,7 +15,7 @@ func (p *plugin) testAlert() *cobra.Command {
 	var waits, force bool
 	var timeout time.Duration
 	cmd := &cobra.Command{
-		Use: "test-alert APPLICATION", ValidArgsFunction: p.completeApplication,
+		Use: "test-alert APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
 		Annotations: map[string]string{onlyText: "leave it out"},
 		Short:       "Page the team of an Application with a test alert",
 		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager. The Application needs onCall.\n" +

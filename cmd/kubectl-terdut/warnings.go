@@ -21,7 +21,7 @@ func withSubject(ctx context.Context, name string) context.Context {
 // HandleWarningHeaderWithContext implements rest.WarningHandlerWithContext.
 func (w *serverWarnings) HandleWarningHeaderWithContext(ctx context.Context, code int, _, text string) {
 	const ofKubernetes = 299 // other codes come from HTTP caches
-	if code != ofKubernetes || text == "" {
+	if code != ofKubernetes || text == "" || w.plugin.ignoresServerWarnings {
 		return
 	}
 	if subject, found := ctx.Value(subjectKey{}).(string); found {

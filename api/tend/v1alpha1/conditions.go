@@ -25,6 +25,11 @@ const (
 	ConditionCostKnown = "CostKnown"
 )
 
+// IsAdvisory reports whether a condition of an App never counts for Ready.
+func IsAdvisory(conditionType string) bool {
+	return conditionType == ConditionBuild || conditionType == ConditionPromotion || conditionType == ConditionCostKnown
+}
+
 // Reasons of conditions. docs/troubleshooting.md has an entry for each.
 const (
 	ReasonReady       = "Ready"

@@ -1,6 +1,8 @@
 package v1alpha1
 
 import (
+	"time"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 )
@@ -19,6 +21,9 @@ type Duration string
 // +kubebuilder:validation:MaxLength=32
 // +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')",message="not a grace period: use h, m and s, such as 0s, 15m or 1h30m"
 type Grace string
+
+// DefaultRotationGrace is how long the previous key of a TerdutAlertSource works, unless its spec says so.
+const DefaultRotationGrace = time.Hour
 
 // SecretKeyRef names one key of a Secret in the namespace of the resource.
 type SecretKeyRef struct {

@@ -30,9 +30,6 @@ func (w *Writer) Warning(reason, format string, args ...any) {
 	Emit(w.Recorder, w.obj, corev1.EventTypeWarning, reason, fmt.Sprintf(format, args...))
 }
 
-// WarningSeparator precedes each warning at the end of the message of a True condition. kubectl terdut doctor looks for it.
-const WarningSeparator = "; warning: "
-
 // IsNews reports whether a condition is True, and its message has room for a text and lacks it.
 func (w *Writer) IsNews(condition, text string) bool {
 	conditions, _, _ := w.saved.StatusFields()

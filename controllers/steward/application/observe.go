@@ -9,6 +9,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
@@ -33,23 +34,12 @@ import (
 // part is a group of children with a condition.
 type part struct {
 	condition string
-	role      role
+	// stoppable is true if a suspension waits for the pods of the part to end. It waits for no other part.
+	stoppable bool
 	// observe is called when all its children are as rendered. It returns the message of a True
 	// condition, or the problem, or neither if the Application does not have the part.
 	observe func() (string, error)
 }
-
-// role says when a part counts for Ready.
-type role int
-
-const (
-	// required parts count unless the Application is suspended.
-	required role = iota
-	// stoppable parts always count: a suspension waits for their pods to end.
-	stoppable
-	// advisory parts never count.
-	advisory
-)
 
 // parts returns the parts in the order in which they become the reason of Ready: causes first.
 func parts(
@@ -57,36 +47,36 @@ func parts(
 	choice *rollout.Choice, facts *Facts, rep *report.Report,
 ) []part {
 	return []part{
-		{v1alpha1.ConditionDatabaseReady, required,
-			func() (string, error) { return database.Status(ctx, reader, app, snap, &facts.Database, rep) }},
-		{v1alpha1.ConditionQueueReady, required,
-			func() (string, error) { return queue.Status(ctx, reader, app, snap, rep) }},
-		{v1alpha1.ConditionCacheReady, stoppable,
-			func() (string, error) { return cache.Status(ctx, reader, app, snap, choice, rep) }},
-		{v1alpha1.ConditionMigrationReady, stoppable,
-			func() (string, error) { return migration.Status(ctx, reader, app, snap, choice, rep) }},
-		{v1alpha1.ConditionWorkloadReady, stoppable,
-			func() (string, error) { return process.WorkloadStatus(ctx, reader, app, snap, choice, rep) }},
-		{v1alpha1.ConditionVolumeReady, required,
-			func() (string, error) { return volume.Status(app, snap, rep) }},
-		{v1alpha1.ConditionWorkersReady, stoppable,
-			func() (string, error) { return process.WorkersStatus(ctx, reader, app, snap, choice, rep) }},
-		{v1alpha1.ConditionJobsReady, stoppable,
-			func() (string, error) { return process.JobsStatus(app, snap, rep) }},
-		{v1alpha1.ConditionRouteReady, required,
-			func() (string, error) { return route.Status(app, snap, choice, &facts.Route, rep) }},
-		{v1alpha1.ConditionNetworkReady, required,
-			func() (string, error) { return isolation.Status(app, snap, rep) }},
-		{v1alpha1.ConditionOnCallReady, required,
-			func() (string, error) { return monitoring.OnCallStatus(app, snap, rep) }},
-		{v1alpha1.ConditionBackupReady, advisory,
-			func() (string, error) { return backup.DatabaseStatus(app, snap, &facts.Backup) }},
-		{v1alpha1.ConditionVolumeBackupReady, advisory,
-			func() (string, error) { return backup.VolumeStatus(app, snap) }},
-		{v1alpha1.ConditionRestoreVerified, advisory,
-			func() (string, error) { return drill.Status(&facts.Drill) }},
-		{v1alpha1.ConditionMonitoringReady, advisory,
-			func() (string, error) { return monitoring.Status(app, rep) }},
+		{condition: v1alpha1.ConditionDatabaseReady,
+			observe: func() (string, error) { return database.Status(ctx, reader, app, snap, &facts.Database, rep) }},
+		{condition: v1alpha1.ConditionQueueReady,
+			observe: func() (string, error) { return queue.Status(ctx, reader, app, snap, rep) }},
+		{condition: v1alpha1.ConditionCacheReady, stoppable: true,
+			observe: func() (string, error) { return cache.Status(ctx, reader, app, snap, choice, rep) }},
+		{condition: v1alpha1.ConditionMigrationReady, stoppable: true,
+			observe: func() (string, error) { return migration.Status(ctx, reader, app, snap, choice, rep) }},
+		{condition: v1alpha1.ConditionWorkloadReady, stoppable: true,
+			observe: func() (string, error) { return process.WorkloadStatus(ctx, reader, app, snap, choice, rep) }},
+		{condition: v1alpha1.ConditionVolumeReady,
+			observe: func() (string, error) { return volume.Status(app, snap, rep) }},
+		{condition: v1alpha1.ConditionWorkersReady, stoppable: true,
+			observe: func() (string, error) { return process.WorkersStatus(ctx, reader, app, snap, choice, rep) }},
+		{condition: v1alpha1.ConditionJobsReady, stoppable: true,
+			observe: func() (string, error) { return process.JobsStatus(app, snap, rep) }},
+		{condition: v1alpha1.ConditionRouteReady,
+			observe: func() (string, error) { return route.Status(app, snap, choice, &facts.Route, rep) }},
+		{condition: v1alpha1.ConditionNetworkReady,
+			observe: func() (string, error) { return isolation.Status(app, snap, rep) }},
+		{condition: v1alpha1.ConditionOnCallReady,
+			observe: func() (string, error) { return monitoring.OnCallStatus(app, snap, rep) }},
+		{condition: v1alpha1.ConditionBackupReady,
+			observe: func() (string, error) { return backup.DatabaseStatus(app, snap, &facts.Backup) }},
+		{condition: v1alpha1.ConditionVolumeBackupReady,
+			observe: func() (string, error) { return backup.VolumeStatus(app, snap) }},
+		{condition: v1alpha1.ConditionRestoreVerified,
+			observe: func() (string, error) { return drill.Status(&facts.Drill) }},
+		{condition: v1alpha1.ConditionMonitoringReady,
+			observe: func() (string, error) { return monitoring.Status(app, rep) }},
 	}
 }
 
@@ -117,6 +107,7 @@ func observe(
 			found.Add(status.On(err, p.condition))
 		case message != "":
 			found.SetCondition(status.True(p.condition, v1alpha1.ReasonReady, message))
+		case meta.FindStatusCondition(app.Status.Conditions, p.condition) == nil: // a removal would copy all others
 		case errs == nil: // else its data may still be there
 			meta.RemoveStatusCondition(&app.Status.Conditions, p.condition)
 		}
@@ -146,7 +137,7 @@ func (p part) check(app *v1alpha1.Application, snap *live.Snapshot, rep *report.
 			continue
 		}
 		for _, warning := range res.Warnings {
-			warnings += status.WarningSeparator + warning
+			warnings += conditiontext.WarningSeparator + warning
 		}
 	}
 	message, err := p.state(app, snap, rep)
@@ -187,16 +178,17 @@ func isExpectedWait(app *v1alpha1.Application, snap *live.Snapshot, rep *report.
 
 // problemOfPart turns the error of a child into a problem of its part, unless a retry may end it.
 func problemOfPart(err error, p part) error {
+	isAdvisory := v1alpha1.IsAdvisory(p.condition)
 	var problem *status.Error
 	if !errors.As(status.On(status.Refused(err, p.condition, "an object of the application"), p.condition), &problem) {
-		if p.role != advisory {
+		if !isAdvisory {
 			return err
 		}
 		problem = status.Waiting(p.condition, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
 	}
 	problem.Stalled = problem.Stalled || apierrors.IsInvalid(err)
-	isRefused := p.role == advisory && problem.Unwrap() != nil
-	lacksKind := p.role != advisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled
+	isRefused := isAdvisory && problem.Unwrap() != nil
+	lacksKind := !isAdvisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled
 	if isRefused || lacksKind {
 		problem.After = live.PollInterval
 	}
@@ -207,12 +199,10 @@ func problemOfPart(err error, p part) error {
 // waits only for its pods to end, for its own writes, and for people.
 func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bool {
 	switch {
-	case p.role == advisory, report.IsRequestedStop(problem), monitoring.CannotPage(problem):
-		return false
-	case problem.Reason == v1alpha1.ReasonJobFailed, problem.Reason == v1alpha1.ReasonJobNotStarted:
+	case !v1alpha1.CountsForReady(p.condition, problem.Reason):
 		return false
 	case app.Spec.Suspended:
-		return problem.Stalled || problem.Unwrap() != nil || p.role == stoppable
+		return problem.Stalled || problem.Unwrap() != nil || p.stoppable
 	}
 	return true
 }

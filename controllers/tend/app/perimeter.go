@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
@@ -123,7 +124,7 @@ func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (wa
 	if box.Class.Spec.Domain != "" { // else there is nothing to check, and the request is saved
 		switch err = r.Live.List(ctx, ingresses, client.InNamespace(box.Name())); {
 		case apierrors.IsForbidden(err):
-			warning = status.WarningSeparator +
+			warning = conditiontext.WarningSeparator +
 				"Ingresses are not checked, because the operator may not list them: ask the platform team to update its role"
 		case err != nil:
 			return "", fmt.Errorf("list Ingress: %w", err)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
@@ -18,7 +19,7 @@ func (s Sandbox) RunningMessage(now time.Time) string {
 	budgetOutlook, budgetWarning := s.describeBudget(now)
 	message += budgetOutlook
 	if days := WarningDue(expiry, now); days != 0 {
-		message += status.WarningSeparator + "it expires within " + status.Count(days, "day", "days") + ": set a later spec.expiry"
+		message += conditiontext.WarningSeparator + "it expires within " + status.Count(days, "day", "days") + ": set a later spec.expiry"
 	}
 	return message + budgetWarning
 }
@@ -37,7 +38,7 @@ func (s Sandbox) describeBudget(now time.Time) (outlook, warning string) {
 	outlook = fmt.Sprintf("; it stops when it has spent %s in a month", limit)
 	cost := s.App.Status.CostStatus
 	if cost != nil && (cost.State == v1alpha1.CostWarning90 || cost.State == v1alpha1.CostExceeded) {
-		warning = status.WarningSeparator + "it has spent 90% or more of its budget: run less, or ask the platform team for more"
+		warning = conditiontext.WarningSeparator + "it has spent 90% or more of its budget: run less, or ask the platform team for more"
 	}
 	return outlook, warning
 }

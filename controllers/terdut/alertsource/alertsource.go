@@ -14,6 +14,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -29,9 +30,6 @@ import (
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources/status,verbs=update
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources/finalizers,verbs=update
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch;delete
-
-// defaultGrace is how long a key works after it was replaced, unless the spec says it.
-const defaultGrace = time.Hour
 
 // Kind is the lifecycle.Kind of TerdutAlertSources. Secrets is required.
 type Kind struct {
@@ -92,7 +90,7 @@ func (m *member) warnOfOlderKey() string {
 	if synced == nil || !strings.Contains(synced.Message, warning) {
 		m.w.Warning(v1alpha1.ReasonNameConflict, "%s", warning)
 	}
-	return status.WarningSeparator + warning
+	return conditiontext.WarningSeparator + warning
 }
 
 func (m *member) syncIntegration(ctx context.Context) error {
@@ -143,7 +141,7 @@ func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
 
 // Grace returns how long a key works after it was replaced.
 func (m *member) Grace() time.Duration {
-	return secrets.GracePeriod(m.source.Spec.RotationGrace, defaultGrace)
+	return secrets.GracePeriod(m.source.Spec.RotationGrace, v1alpha1.DefaultRotationGrace)
 }
 
 func (m *member) Desired() remote.Desired {

@@ -2,8 +2,8 @@ package doctor
 
 import (
 	"slices"
-	"strings"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
@@ -28,9 +28,6 @@ func (s *cluster) pagesSomebody() bool {
 	return len(s.others["AlertmanagerConfig"]) > 0 || slices.ContainsFunc(s.resources, isRoutedBySite)
 }
 
-// warningSeparator precedes each warning that the operator appends to the message of a True condition.
-const warningSeparator = "; warning: "
-
 // warnings returns what the operator warns of in the parts that are ready.
 func warnings(r *resource.Resource) []Finding {
 	var out []Finding
@@ -38,7 +35,7 @@ func warnings(r *resource.Resource) []Finding {
 		if !isGood(r, c) {
 			continue
 		}
-		for _, warning := range strings.Split(c.Message, warningSeparator)[1:] {
+		for _, warning := range conditiontext.Warnings(c.Message) {
 			out = append(out, Finding{r.Key(), warning, fill(describe, r)})
 		}
 	}

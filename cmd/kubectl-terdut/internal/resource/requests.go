@@ -6,6 +6,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/duration"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
@@ -76,7 +77,7 @@ func NewKey(o *unstructured.Unstructured) string {
 	case Server:
 		return "a new API key"
 	case Source:
-		return "a new webhook key; the old one works for " + cmp.Or(Text(o, "spec", "rotationGrace"), "1h")
+		return "a new webhook key; the old one works for " + cmp.Or(Text(o, "spec", "rotationGrace"), duration.ShortHumanDuration(v1alpha1.DefaultRotationGrace))
 	}
 	return ""
 }

@@ -41,13 +41,17 @@ func (r *Report) facts() []labeledFact {
 	}
 }
 
-// advisory are the conditions, and the reasons of others, that do not count for Ready.
-var advisory = []string{
-	steward.ConditionBackupReady, steward.ConditionVolumeBackupReady, steward.ConditionRestoreVerified,
-	steward.ConditionMonitoringReady,
-	tend.ConditionBuild, tend.ConditionPromotion, tend.ConditionCostKnown,
-	steward.ReasonJobFailed, steward.ReasonJobNotStarted, v1alpha1.ReasonServerDown, v1alpha1.ReasonNobodyToPage,
-	v1alpha1.ReasonOperatorKeyRejected,
+// isAdvisory reports whether a condition never counts for Ready.
+func isAdvisory(c metav1.Condition) bool {
+	return steward.IsAdvisory(c.Type) || tend.IsAdvisory(c.Type)
+}
+
+// countsForReady reports whether a condition that is not True keeps its resource from being Ready.
+func countsForReady(r *resource.Resource, c metav1.Condition) bool {
+	if r.Is(resource.Application) {
+		return steward.CountsForReady(c.Type, c.Reason)
+	}
+	return !isAdvisory(c)
 }
 
 // summaries are the conditions that are about the whole resource. For most of them, True is bad news.
@@ -95,7 +99,7 @@ func parts(r *resource.Resource) []metav1.Condition {
 	for _, c := range r.Conditions {
 		switch {
 		case slices.Contains(summaries, c.Type):
-		case slices.Contains(advisory, c.Type):
+		case isAdvisory(c):
 			others = append(others, c)
 		default:
 			counting = append(counting, c)
@@ -124,7 +128,7 @@ func partRows(r *resource.Resource) [][]string {
 	var rows [][]string
 	for _, c := range parts(r) {
 		text := cmp.Or(oneLine(c.Message), c.Reason)
-		if c.Status != metav1.ConditionTrue && (slices.Contains(advisory, c.Type) || slices.Contains(advisory, c.Reason)) {
+		if c.Status != metav1.ConditionTrue && !countsForReady(r, c) {
 			text += " (does not affect Ready)"
 		}
 		rows = append(rows, []string{strings.TrimSuffix(c.Type, "Ready"), string(c.Status), text})

@@ -25,8 +25,8 @@ func Status(
 	if err != nil {
 		return "", err
 	}
-	for _, claim := range spec.Persistent(app) {
-		if claim.Managed && claim.Condition == v1alpha1.ConditionCacheReady {
+	for _, claim := range spec.CacheVolumes(app) {
+		if claim.Managed {
 			err = cmp.Or(err, rep.ClaimGrowth(app, snap, claim, app.Spec.Cache.Storage))
 		}
 	}

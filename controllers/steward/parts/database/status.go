@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -111,7 +112,7 @@ func instancesStatus(
 		problem.Message += "; " + kill
 		return "", problem
 	}
-	return message + status.WarningSeparator + kill, err
+	return message + conditiontext.WarningSeparator + kill, err
 }
 
 // shortageStatus reports a Cluster that is not complete as degraded, down or new.
@@ -146,7 +147,7 @@ func shortageStatus(
 	}
 	message += "; " + rebuildAdvice(missing)
 	if cluster.Spec.KeepsAllWAL() {
-		message += status.WarningSeparator + unlimitedWALWarning(cluster, missing)
+		message += conditiontext.WarningSeparator + unlimitedWALWarning(cluster, missing)
 	}
 	return message, nil
 }

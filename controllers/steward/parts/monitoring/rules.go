@@ -61,7 +61,8 @@ func watchedParts(
 	if parts.Cache && cache.EvictionPolicy(app.Spec.Cache) == cache.NoEviction {
 		parts.CacheCapacity = cache.Capacity(app.Spec.Cache)
 	}
-	for _, s := range append(spec.CacheVolumes(app), spec.Volume(app)) {
+	cacheVolumes := spec.CacheVolumes(app)
+	for _, s := range append(cacheVolumes[:], spec.Volume(app)) {
 		if snap.Manages(s) {
 			parts.Claims = append(parts.Claims, s.Name)
 		}

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -59,14 +60,7 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
 		app.Spec.OnCall.TeamRef.Name, app.Name)
 	if cannotPage != nil { // the team's rule names an unknown user, and the previous policy still pages
-		message += status.WarningSeparator + cannotPage.Message
+		message += conditiontext.WarningSeparator + cannotPage.Message
 	}
 	return message, nil
-}
-
-// CannotPage reports whether a problem lies with the team's pager. The Application serves all the same, and an outage
-// of a shared server must not fail everybody's deployments.
-func CannotPage(problem *status.Error) bool {
-	return problem.Reason == v1alpha1.ReasonServerDown || problem.Reason == v1alpha1.ReasonNobodyToPage ||
-		problem.Reason == v1alpha1.ReasonOperatorKeyRejected
 }

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
@@ -45,7 +46,7 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		if reported == nil || !strings.Contains(reported.Message, warning) {
 			rep.NewWarnings = append(rep.NewWarnings, warning)
 		}
-		message += status.WarningSeparator + warning
+		message += conditiontext.WarningSeparator + warning
 	}
 	return message, nil
 }

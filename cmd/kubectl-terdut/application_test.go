@@ -8,6 +8,7 @@ import (
 func TestApplicationName(t *testing.T) {
 	for args, want := range map[string]string{
 		"shop":             "shop",
+		"Shop":             "shop",
 		"sapp/shop":        "shop",
 		"application shop": "shop",
 		"":                 "name an Application, such as shop: see --help",

@@ -1,0 +1,78 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/signal"
+	"strings"
+	"syscall"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+)
+
+// liveApplication is an Application, and the connections to its cluster.
+type liveApplication struct {
+	app     *steward.Application
+	client  client.Client
+	streams podstream.Streams
+}
+
+var errExtraArguments = errors.New("more than the name of one Application")
+
+// applicationName returns the name in the arguments shop, sapp/shop or sapp shop.
+func applicationName(args []string) (string, error) {
+	switch {
+	case len(args) == 0:
+		return "", errors.New("name an Application, such as shop: see --help")
+	case len(args) > 2, len(args) == 2 && resource.KindCalled(args[0]) != resource.Application:
+		return "", fmt.Errorf("%q is %w", strings.Join(args, " "), errExtraArguments)
+	}
+	k, name, err := resource.FindOrApplication(args)
+	if err == nil && k != resource.Application {
+		return "", fmt.Errorf("this command is not for %s: name an Application", k.WithArticle())
+	}
+	return name, err
+}
+
+// splitAtDash returns the arguments before and after --.
+func splitAtDash(cmd *cobra.Command, args []string) (before, after []string) {
+	if i := cmd.ArgsLenAtDash(); i >= 0 {
+		return args[:i], args[i:]
+	}
+	return args, nil
+}
+
+// readApplication reads the Application that the arguments name.
+func (p *plugin) readApplication(ctx context.Context, args []string) (*liveApplication, error) {
+	name, err := applicationName(args)
+	if err != nil {
+		return nil, err
+	}
+	p.ignoresServerWarnings = true // they would be about objects that the user has not written, such as a dot in a Job's name
+	c, namespace, err := p.connect()
+	if err != nil {
+		return nil, err
+	}
+	defer p.stopWaiting()
+	live := &liveApplication{app: &steward.Application{}, client: c}
+	if err = c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: name}, live.app); err != nil {
+		return nil, err
+	}
+	live.streams, err = podstream.New(p.access)
+	return live, errors.Join(err, decode.Check(live.app))
+}
+
+// untilSignal returns a context that ends with Ctrl-C or with the terminal. A second Ctrl-C ends the program.
+func untilSignal(parent context.Context) (context.Context, context.CancelFunc) {
+	ctx, stop := signal.NotifyContext(parent, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	context.AfterFunc(ctx, stop)
+	return ctx, stop
+}
