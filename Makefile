@@ -20,7 +20,7 @@ LONG := guides|transitions
 # The slowest packages of `make test-all` start first, so that none is left to run alone at the end.
 # Suites with a busy API server alternate with suites that wait: three busy ones at a time overload two cores.
 FIRST := ./test/integration/terdut ./test/integration/chart/install ./test/sim/histories ./test/integration/steward \
-	./test/integration/upgrade ./test/sim/faults ./test/integration/recovery ./test/integration/tend ./controllers/tend/... \
+	./test/integration/releases ./test/sim/faults ./test/integration/damage ./test/integration/tend ./controllers/tend/... \
 	./test/integration/plugin ./test/integration/...
 # Trades memory for time in the linker, the tests and the API servers.
 LESS_GC := GOGC=400 GOMEMLIMIT=1500MiB
@@ -163,14 +163,14 @@ transitions: ## Change each field in turn, and compare the result with a new obj
 
 .PHONY: seeds
 seeds: ## Plant a few bugs that the fault scenarios must find.
-	$(LESS_GC) go run ./test/sim/seeds -quick
+	$(LESS_GC) go run ./test/sim/planted -quick
 
 .PHONY: campaign
 campaign: ## Play every fault in every scenario and 4,000 histories, and plant all bugs that the tests must find. Takes hours.
 	@rm -f .figures/faults* .figures/seeds*
 	$(PROGRAMS) gitea
 	FULL=1 $(GO_TEST) -count=1 -p=1 -timeout=6h ./controllers/tend/review ./test/sim/faults ./test/sim/histories ./test/sim/oncall
-	go run ./test/sim/seeds
+	go run ./test/sim/planted
 
 .PHONY: fuzz
 fuzz: ## Fuzz each fuzz test for FUZZTIME (10s), one after the other.

@@ -9,12 +9,12 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestReadyServiceWakesItsUsers(t *testing.T) {
 	provider := func(condition, status string, observed int) *v1alpha1.Application {
-		return stewardtest.Parse[v1alpha1.Application](t, fmt.Sprintf("{metadata: {generation: 2}, spec: {queue: {}}, "+
+		return objects.Parse[v1alpha1.Application](t, fmt.Sprintf("{metadata: {generation: 2}, spec: {queue: {}}, "+
 			"status: {conditions: [{type: %s, status: %q, observedGeneration: %d}]}}", condition, status, observed))
 	}
 	wakes := func(before, after *v1alpha1.Application) bool {

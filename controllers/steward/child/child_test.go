@@ -14,19 +14,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
-
-func parse[T any](t *testing.T, text string) *T {
-	t.Helper()
-	out := new(T)
-	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), out)).To(Succeed())
-	return out
-}
 
 // shop returns the Application prod/shop with a spec.
 func shop(t *testing.T, manifest string) *v1alpha1.Application {
 	t.Helper()
-	return parse[v1alpha1.Application](t, "{metadata: {namespace: prod, name: shop}, spec: {"+manifest+"}}")
+	return objects.Parse[v1alpha1.Application](t, "{metadata: {namespace: prod, name: shop}, spec: {"+manifest+"}}")
 }
 
 func toYAML(t *testing.T, value any) string {

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestClientResources(t *testing.T) {
@@ -24,7 +24,7 @@ func TestClientResources(t *testing.T) {
 		{"{type: Pod, min: {memory: 201Mi}, max: {cpu: 151m}}", 1, "{cpu: 100m, memory: 201Mi}"},
 		{"{type: Pod, min: {memory: 201Mi}, max: {cpu: 151m}}", 2, "{cpu: 75m, memory: 101Mi}"},
 	} {
-		rules := *stewardtest.Parse[[]corev1.LimitRangeItem](t, "["+c.rules+"]")
+		rules := *objects.Parse[[]corev1.LimitRangeItem](t, "["+c.rules+"]")
 		want := "{requests: " + c.want + ", limits: " + c.want + "}"
 		NewWithT(t).Expect(json.Marshal(child.ClientResources(rules, c.containers))).To(MatchYAML(want), "%+v", c)
 	}

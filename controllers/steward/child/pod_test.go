@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func emptyPod(app *v1alpha1.Application, d defaults.Set) *child.PodTemplate {
@@ -45,7 +46,7 @@ func TestRequirements(t *testing.T) {
 		"limits: {memory: 1Gi}": "{requests: {cpu: 100m, memory: 1Gi}, limits: {memory: 1Gi}}",
 		"limits: {cpu: 50m}":    "{requests: {cpu: 50m, memory: 128Mi}, limits: {cpu: 50m}}",
 	} {
-		got := child.Requirements(*parse[corev1.ResourceRequirements](t, given), defaults.Latest)
+		got := child.Requirements(*objects.Parse[corev1.ResourceRequirements](t, given), defaults.Latest)
 		g.Expect(toYAML(t, got)).To(MatchYAML(want), given)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // instance returns the pod of an instance of version 1.31, with the state of its init container and the restarts of PostgreSQL.
@@ -48,8 +48,8 @@ func TestHasGivenUp(t *testing.T) {
 		"an invalid definition":          {"phase: Invalid cluster definition", instance(secondRun, 0), 1, true},
 	} {
 		g := NewWithT(t)
-		cluster := stewardtest.Parse[cnpg.Cluster](t, "status: {"+c.status+"}")
-		members := *stewardtest.Parse[[]corev1.Pod](t, "["+c.pods+"]")
+		cluster := objects.Parse[cnpg.Cluster](t, "status: {"+c.status+"}")
+		members := *objects.Parse[[]corev1.Pod](t, "["+c.pods+"]")
 		g.Expect(cnpg.FailedAttempts(members)).To(Equal(c.attempts), name)
 		g.Expect(cnpg.HasGivenUp(cluster, members)).To(Equal(c.givenUp), name)
 	}

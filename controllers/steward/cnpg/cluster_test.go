@@ -9,14 +9,8 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
-
-func parse[T any](t *testing.T, text string) *T {
-	t.Helper()
-	out := new(T)
-	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), out)).To(Succeed())
-	return out
-}
 
 func TestHealth(t *testing.T) {
 	g := NewWithT(t)
@@ -43,7 +37,7 @@ status:
 		"readyInstances: 1, instancesStatus: {healthy: [b]}":    "no-quorum",
 		"phase: Primary instance is being restarted in-place":   "complete changing",
 	} {
-		cluster := parse[cnpg.Cluster](t, healthy)
+		cluster := objects.Parse[cnpg.Cluster](t, healthy)
 		g.Expect(yaml.UnmarshalStrict([]byte("{"+change+"}"), &cluster.Status)).To(Succeed())
 		var got []string
 		for name, holds := range properties {
@@ -63,7 +57,7 @@ func TestMajor(t *testing.T) {
 		"imageName: 'pg:latest'":       0,
 		"imageCatalogRef: {major: 16}": 16,
 	} {
-		g.Expect(parse[cnpg.ClusterSpec](t, text).Major()).To(Equal(want), text)
+		g.Expect(objects.Parse[cnpg.ClusterSpec](t, text).Major()).To(Equal(want), text)
 	}
 }
 
@@ -74,7 +68,7 @@ func TestArchive(t *testing.T) {
 		cnpg.BackupPlugin + ", parameters: {barmanObjectName: store}":                    {"store", "shop-db"},
 		cnpg.BackupPlugin + ", parameters: {barmanObjectName: store, serverName: first}": {"store", "first"},
 	} {
-		cluster := parse[cnpg.Cluster](t, "{metadata: {name: shop-db}, spec: {plugins: [{name: "+plugin+"}]}}")
+		cluster := objects.Parse[cnpg.Cluster](t, "{metadata: {name: shop-db}, spec: {plugins: [{name: "+plugin+"}]}}")
 		store, folder := cnpg.Archive(cluster)
 		g.Expect([2]string{store, folder}).To(Equal(want), plugin)
 	}

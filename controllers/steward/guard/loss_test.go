@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // expectProblem checks why the data keeps pods from starting.
@@ -32,7 +33,7 @@ func TestLostDataNamesTheWayBack(t *testing.T) {
 		{"volume", "repository: a" + backedUp, "of 2026-01-01T00:00:00Z, set spec.volume.restore: {repository: a}"},
 	} {
 		f := stewardtest.New(t, c.block+": {}")
-		f.App.Status = *stewardtest.Parse[v1alpha1.ApplicationStatus](t, c.block+": {"+c.status+"}")
+		f.App.Status = *objects.Parse[v1alpha1.ApplicationStatus](t, c.block+": {"+c.status+"}")
 		f.App.Status.Protected = []v1alpha1.ProtectedData{{Kind: "Cluster", UID: "a"}, {Kind: "PersistentVolumeClaim", UID: "b"}}
 		expectProblem(f, v1alpha1.ReasonDataLost, c.want)
 		f.App.Annotations = map[string]string{v1alpha1.AnnotationStartEmpty: "a, b"}

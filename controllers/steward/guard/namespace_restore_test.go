@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestReaddressed(t *testing.T) {
@@ -39,7 +40,7 @@ func TestCameWithFinalizer(t *testing.T) {
 		"{manager: velero, time: '2026-01-02T00:00:00Z'}":                               true,
 		"": false,
 	} {
-		app := stewardtest.Parse[v1alpha1.Application](t,
+		app := objects.Parse[v1alpha1.Application](t,
 			"metadata: {creationTimestamp: '2026-01-02T00:00:00Z', managedFields: ["+entry+"]}")
 		NewWithT(t).Expect(guard.CameWithFinalizer(app)).To(Equal(want), entry)
 	}

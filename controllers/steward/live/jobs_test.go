@@ -14,6 +14,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 const failedJob = "{status: {conditions: [{type: Failed, status: 'True'}]}}"
@@ -31,7 +32,7 @@ func TestStateOfAMigration(t *testing.T) {
 		"job: " + failedJob:                     {failed: true},
 		"neverStarted: true, job: " + failedJob: {},
 	} {
-		snap := parse[live.Snapshot](t, "migration: {"+text+"}")
+		snap := objects.Parse[live.Snapshot](t, "migration: {"+text+"}")
 		m := snap.Migration
 		g.Expect(state{m.Running(), m.Succeeded(), m.Failed()}).To(Equal(want), text)
 		g.Expect(snap.StopsData(shop(t, "suspended: true"))).To(Equal(!want.running), text)
@@ -41,7 +42,7 @@ func TestStateOfAMigration(t *testing.T) {
 func TestEachRequestGivesOneAttempt(t *testing.T) {
 	g := NewWithT(t)
 	app := shop(t, "")
-	job := parse[batchv1.Job](t, failedJob)
+	job := objects.Parse[batchv1.Job](t, failedJob)
 	snap := &live.Snapshot{}
 	g.Expect(snap.RetriesJob(app, job)).To(BeFalse())
 	snap.Retry = true
@@ -55,7 +56,7 @@ func TestEachRequestGivesOneAttempt(t *testing.T) {
 
 func TestRunIsOverdueAfterTwoMinutes(t *testing.T) {
 	g := NewWithT(t)
-	cronJob := parse[batchv1.CronJob](t,
+	cronJob := objects.Parse[batchv1.CronJob](t,
 		"{metadata: {name: tidy}, spec: {schedule: 0 3 * * *}, status: {lastScheduleTime: '2026-01-01T03:00:00Z'}}")
 	due := time.Date(2026, 1, 2, 3, 0, 0, 0, time.UTC)
 	late := due.Add(2 * time.Minute)
@@ -84,7 +85,7 @@ func TestContainerBesideAnInjectedSidecar(t *testing.T) {
 		{"terminated: {exitCode: 3}", "terminated", "Ready", state{true, true, nil}},
 		{"terminated: {exitCode: 3}", "running", "DisruptionTarget", state{true, true, nil}},
 	} {
-		pod := parse[corev1.Pod](t, fmt.Sprintf(`
+		pod := objects.Parse[corev1.Pod](t, fmt.Sprintf(`
 metadata: {labels: {batch.kubernetes.io/job-name: shop-tidy-2900}}
 status:
   containerStatuses: [{name: proxy, state: {%s: {}}}, {name: shop-tidy, state: {%s}}]
@@ -96,7 +97,7 @@ status:
 
 func TestUnreadySidecarIsReportedAfterAMinute(t *testing.T) {
 	g := NewWithT(t)
-	attempts := []corev1.Pod{*parse[corev1.Pod](t, `
+	attempts := []corev1.Pod{*objects.Parse[corev1.Pod](t, `
 metadata: {namespace: prod, labels: {batch.kubernetes.io/job-name: tidy}}
 spec: {initContainers: [{name: proxy, restartPolicy: Always}]}
 status: {initContainerStatuses: [{name: proxy, state: {running: {startedAt: "2026-01-01T00:00:00Z"}}}]}`)}

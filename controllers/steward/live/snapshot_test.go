@@ -8,26 +8,19 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
-
-func parse[T any](t *testing.T, text string) *T {
-	t.Helper()
-	out := new(T)
-	NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), out)).To(Succeed())
-	return out
-}
 
 // shop returns the Application prod/shop with a spec.
 func shop(t *testing.T, manifest string) *v1alpha1.Application {
 	t.Helper()
-	return parse[v1alpha1.Application](t, "{metadata: {namespace: prod, name: shop}, spec: {"+manifest+"}}")
+	return objects.Parse[v1alpha1.Application](t, "{metadata: {namespace: prod, name: shop}, spec: {"+manifest+"}}")
 }
 
 func TestObjectsOfOthersAreHidden(t *testing.T) {
@@ -53,7 +46,7 @@ func TestExistingProcessesBeginWithTheWorkload(t *testing.T) {
 		kinds.Deployment.Named("shop-deleted"): "deployment: {metadata: {deletionTimestamp: '2026-01-01T00:00:00Z'}}",
 		kinds.CronJob.Named("shop-tidy"):       "cronJob: {}",
 	} {
-		snap.SetPods(app, ref, *parse[live.Pods](t, text))
+		snap.SetPods(app, ref, *objects.Parse[live.Pods](t, text))
 	}
 	g.Expect(fmt.Sprint(snap.ExistingProcesses(app))).To(Equal("[Deployment shop CronJob shop-tidy Deployment shop-mail]"))
 }
@@ -77,7 +70,7 @@ func TestHasStoppedOnlyWithoutPods(t *testing.T) {
 		"cronJob: {spec: {suspend: true}}":                                true,
 		"cronJob: {spec: {suspend: true}, status: {active: [{name: a}]}}": false,
 	} {
-		g.Expect(parse[live.Pods](t, text).HasStopped()).To(Equal(want), text)
+		g.Expect(objects.Parse[live.Pods](t, text).HasStopped()).To(Equal(want), text)
 	}
 }
 
@@ -86,7 +79,7 @@ func TestClusterServesWithoutAStandby(t *testing.T) {
 	for change, want := range map[string]bool{
 		"": true, "phase: Upgrading cluster": false, "targetPrimary: b": false, "pgDataImageInfo: {majorVersion: 16}": false,
 	} {
-		snap := parse[live.Snapshot](t, "database: {spec: {instances: 3, imageName: 'pg:17'}, status: {instances: 3, "+
+		snap := objects.Parse[live.Snapshot](t, "database: {spec: {instances: 3, imageName: 'pg:17'}, status: {instances: 3, "+
 			"readyInstances: 2, currentPrimary: a, instancesStatus: {healthy: [a, b]}, "+change+"}}")
 		g.Expect(snap.ClusterServes()).To(Equal(want), change)
 	}
@@ -101,7 +94,7 @@ func TestIsPinnedNow(t *testing.T) {
 		mounts + "spec: {affinity: {podAntiAffinity: {}}}": false,
 		"spec: {affinity: {podAffinity: {}}}":              false,
 	} {
-		snap := parse[live.Snapshot](t, "workload: {deployment: {spec: {template: {"+template+"}}}}")
+		snap := objects.Parse[live.Snapshot](t, "workload: {deployment: {spec: {template: {"+template+"}}}}")
 		g.Expect(snap.IsPinnedNow(shop(t, ""), kinds.Deployment.Named("shop"))).To(Equal(want), template)
 	}
 }
@@ -117,7 +110,7 @@ func TestListsHaveTheFormOfTheirObjects(t *testing.T) {
 func TestDecode(t *testing.T) {
 	g := NewWithT(t)
 	object := func(replicas string) *unstructured.Unstructured {
-		return parse[unstructured.Unstructured](t, "{kind: RabbitmqCluster, metadata: {name: a}, spec: {replicas: "+replicas+"}}")
+		return objects.Parse[unstructured.Unstructured](t, "{kind: RabbitmqCluster, metadata: {name: a}, spec: {replicas: "+replicas+"}}")
 	}
 	var queue *live.Queue
 	g.Expect(live.Decode(nil, &queue)).To(Succeed())

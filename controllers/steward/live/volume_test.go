@@ -6,11 +6,12 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestPodsWithLabelComeOldestFirst(t *testing.T) {
 	g := NewWithT(t)
-	volume := parse[live.Volume](t, `
+	volume := objects.Parse[live.Volume](t, `
 pods:
   - metadata: {name: second, labels: {job: a}, creationTimestamp: "2026-01-02T00:00:00Z"}
   - metadata: {name: other, labels: {job: b}}
@@ -22,7 +23,7 @@ pods:
 func TestAssumeStoreKeepsAKnownStore(t *testing.T) {
 	g := NewWithT(t)
 	for text, want := range map[string]string{"{}": "s3://unknown", "store: {destinationPath: 's3://a'}": "s3://a"} {
-		volume := parse[live.Volume](t, text)
+		volume := objects.Parse[live.Volume](t, text)
 		volume.AssumeStore()
 		g.Expect(volume.Store.DestinationPath).To(Equal(want))
 		g.Expect(volume.HasPassword).To(BeTrue())

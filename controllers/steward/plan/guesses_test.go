@@ -13,6 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestGuesses previews for a user who may read only the Application. All rows with a guess must be among the wanted ones.
@@ -104,7 +105,7 @@ func TestGuesses(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, c.stored)
-			f.App.Status = *stewardtest.Parse[v1alpha1.ApplicationStatus](t, c.status)
+			f.App.Status = *objects.Parse[v1alpha1.ApplicationStatus](t, c.status)
 			f.App.Status.Effective = spec.Effective(f.App)
 			stored := f.App.DeepCopy()
 			if c.stored == "" {

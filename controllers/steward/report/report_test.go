@@ -14,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // outcome returns the message of a part, or its problem.
@@ -39,8 +40,8 @@ func TestNewDegradedOrDown(t *testing.T) {
 		"still down": {"conditions: [{type: QueueReady, reason: NotReady}]", "", "NotReady: 1 of 3", false, true},
 	} {
 		f := stewardtest.New(t, "queue: {}")
-		f.App.Status = *stewardtest.Parse[v1alpha1.ApplicationStatus](t, c.status)
-		shortage := stewardtest.Parse[report.Shortage](t, "{condition: QueueReady, state: 1 of 3, "+c.shortage+"}")
+		f.App.Status = *objects.Parse[v1alpha1.ApplicationStatus](t, c.status)
+		shortage := objects.Parse[report.Shortage](t, "{condition: QueueReady, state: 1 of 3, "+c.shortage+"}")
 		rep := &report.Report{}
 		f.Expect(outcome(rep.ClassifyShortage(f.App, *shortage))).To(Equal(c.want), name)
 		f.Expect(rep.Degraded != nil).To(Equal(c.degraded), name)

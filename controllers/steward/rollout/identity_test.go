@@ -12,7 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -38,7 +38,7 @@ spec:
 func TestDefaultsKeepTheIdentityOfStoredApplications(t *testing.T) {
 	const advice = "remove the new +kubebuilder:default, and apply that default where the field is read"
 	g := NewWithT(t)
-	stored := stewardtest.Parse[unstructured.Unstructured](t, storedApplication)
+	stored := objects.Parse[unstructured.Unstructured](t, storedApplication)
 	world.New().Default(stored)
 	app := world.Decode[v1alpha1.Application](stored)
 	g.Expect(revision.ID(&app.Spec, nil)).To(Equal("0776477e8725b3c6"), "an upgrade would end each rollback: "+advice)

@@ -8,6 +8,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // shop returns the Application prod/shop with a spec.
@@ -25,7 +26,7 @@ func TestWorkerInheritsFromTheWorkload(t *testing.T) {
 		"env: [{name: C}, {name: A, value: a}]": "{image: shop, command: [run], env: [{name: A, value: a}, {name: B}, {name: C}]}",
 	} {
 		app := shop(t, workload+", workers: [{name: mail, "+own+"}]")
-		g.Expect(spec.Processes(app)[1].Workload).To(Equal(stewardtest.Parse[v1alpha1.Workload](t, want)), own)
+		g.Expect(spec.Processes(app)[1].Workload).To(Equal(objects.Parse[v1alpha1.Workload](t, want)), own)
 		g.Expect(app.Spec.Workload).To(Equal(shop(t, workload).Spec.Workload), "the spec is unchanged")
 	}
 }
@@ -41,7 +42,7 @@ func TestEarlierRevisionDecidesPortsAndSidecars(t *testing.T) {
 	g := NewWithT(t)
 	p := spec.WorkloadOf(shop(t, "workload: {ports: [{name: new, containerPort: 81}], sidecars: [{name: new}]}"))
 	g.Expect(p.SidecarNames()).To(Equal([]string{"new"}))
-	p.Earlier = stewardtest.Parse[spec.EarlierProcess](t, `
+	p.Earlier = objects.Parse[spec.EarlierProcess](t, `
 deployment:
   template:
     metadata: {annotations: {platform.steward.sh/app-protocol.old: h2c}}

@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestValuesThatRestartTheWorkload(t *testing.T) {
@@ -59,7 +59,7 @@ func TestRelease02HashedWholeSecrets(t *testing.T) {
 
 func TestSourcesOfPod(t *testing.T) {
 	g := NewWithT(t)
-	pod := stewardtest.Parse[corev1.PodSpec](t, `
+	pod := objects.Parse[corev1.PodSpec](t, `
 containers: [{envFrom: [{configMapRef: {name: a}}]}]
 volumes: [{secret: {secretName: b}}]
 initContainers: [{restartPolicy: Always, envFrom: [{secretRef: {name: c}}]}]`)

@@ -1,14 +1,12 @@
 package stewardtest
 
 import (
-	"strings"
 	"testing"
 	"time"
 
 	"github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/client-go/util/jsonpath"
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -22,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // Pieces of specs.
@@ -118,11 +117,9 @@ func (f *Fixture) Child(name string) child.Child {
 
 // Field returns what a JSONPath finds in a child, or "" if it is not rendered.
 func (f *Fixture) Field(name, path string) string {
-	template := jsonpath.New(name).AllowMissingKeys(true)
-	out := &strings.Builder{}
-	f.Expect(template.Parse(path)).To(gomega.Succeed())
-	f.Expect(template.Execute(out, *apply.As[map[string]any](f.Child(name).Object))).To(gomega.Succeed())
-	return out.String()
+	value, err := objects.JSONPath(*apply.As[map[string]any](f.Child(name).Object), path)
+	f.Expect(err).NotTo(gomega.HaveOccurred())
+	return value
 }
 
 // SkipReason returns the reason for which a rendered child is not applied, or "".
@@ -140,12 +137,4 @@ func (f *Fixture) YAML(value any) string {
 	text, err := yaml.Marshal(value)
 	f.Expect(err).NotTo(gomega.HaveOccurred())
 	return string(text)
-}
-
-// Parse decodes YAML, and fails the test on an unknown field.
-func Parse[T any](t *testing.T, text string) *T {
-	t.Helper()
-	out := new(T)
-	gomega.NewWithT(t).Expect(yaml.UnmarshalStrict([]byte(text), out)).To(gomega.Succeed())
-	return out
 }

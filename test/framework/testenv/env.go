@@ -187,6 +187,24 @@ func (e *Env) StartOperator(options controllers.Options, wrap ...func(http.Round
 	})
 }
 
+// StartModules runs an operator for each of the options' modules until Stop, each with the role of its module. terdut must
+// come first, because its role is the one that [Start] has granted.
+func (e *Env) StartModules(options controllers.Options, wrap ...func(http.RoundTripper) http.RoundTripper) error {
+	for _, module := range options.Modules {
+		if module != "terdut" {
+			if err := e.Grant(context.Background(), "config", "rbac", module, "role.yaml"); err != nil {
+				return err
+			}
+		}
+		single := options
+		single.Modules = []string{module}
+		if _, err := e.StartOperator(single, wrap...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // StartNeighbours runs the stand-ins that add registers, as an administrator and until Stop.
 func (e *Env) StartNeighbours(add func(ctrl.Manager) error) error {
 	options := ctrl.Options{Scheme: controllers.Scheme()}

@@ -13,6 +13,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -20,6 +21,7 @@ import (
 	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // Install is a TerdutServer in the namespace of a platform team, and the namespace of a
@@ -135,6 +137,18 @@ func (x *Install) Create(objects ...client.Object) {
 // Read reads an object live, in place.
 func (x *Install) Read(o client.Object) error {
 	return x.env.Admin.Get(x.t.Context(), client.ObjectKeyFromObject(o), o)
+}
+
+// Field reads an object, and returns what a JSONPath finds in it, or "" if there is no such object.
+func (x *Install) Field(o *unstructured.Unstructured, path string) string {
+	x.t.Helper()
+	if err := x.Read(o); err != nil {
+		x.Expect(client.IgnoreNotFound(err)).To(gomega.Succeed())
+		return ""
+	}
+	value, err := objects.JSONPath(o.Object, path)
+	x.Expect(err).NotTo(gomega.HaveOccurred())
+	return value
 }
 
 // Change updates an object after f has changed it in place. On a conflict, it begins again.

@@ -9,11 +9,18 @@ import (
 	"sync"
 )
 
-// Requests records what the operator writes to the API server. It is safe for concurrent use.
+// Requests records what the operator asks of the API server. It is safe for concurrent use.
 type Requests struct {
-	mu                sync.Mutex
-	writes, forbidden []string
-	bodies            bytes.Buffer
+	mu                     sync.Mutex
+	all, writes, forbidden []string
+	bodies                 bytes.Buffer
+}
+
+// About returns the requests whose path contains a text, as "METHOD path".
+func (r *Requests) About(text string) []string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(r.all), func(request string) bool { return !strings.Contains(request, text) })
 }
 
 // Writes returns the requests that can change something in these namespaces, as "METHOD
@@ -44,6 +51,9 @@ func (r *Requests) Forbidden() []string {
 
 func (r *Requests) wrap(next http.RoundTripper) http.RoundTripper {
 	return RoundTripper(func(req *http.Request) (*http.Response, error) {
+		r.mu.Lock()
+		r.all = append(r.all, req.Method+" "+req.URL.Path)
+		r.mu.Unlock()
 		if req.Method != http.MethodGet && !strings.Contains(req.URL.Path, "/leases") {
 			if err := r.record(req); err != nil {
 				return nil, err

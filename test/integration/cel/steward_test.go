@@ -3,12 +3,10 @@
 package cel_test
 
 import (
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/util/jsonpath"
 	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
@@ -16,6 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // These tests are about manifests for abd-ulbasit/steward, which has the same kind. docs/start/differences.md lists the differences.
@@ -52,10 +51,7 @@ func TestStewardFormsThatWork(t *testing.T) {
 			app, empty := convert[steward.Application](t, u), &live.Snapshot{}
 			children := application.Render(app, empty, rollout.Choose(app, empty), &application.Facts{})
 			g.Expect(children).To(ContainElement(HaveField("String()", c.child), &child))
-			path, got := jsonpath.New(c.child), &strings.Builder{}
-			g.Expect(path.Parse(c.path)).To(Succeed())
-			g.Expect(path.Execute(got, *convert[object](t, child.Object))).To(Succeed())
-			g.Expect(got.String()).To(Equal(c.want))
+			g.Expect(objects.JSONPath(*convert[object](t, child.Object), c.path)).To(Equal(c.want))
 		})
 	}
 }

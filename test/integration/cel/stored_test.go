@@ -15,6 +15,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestStoredObjects checks that what earlier releases stored, and today's rules would refuse, is
@@ -74,7 +76,7 @@ func storeUnchecked(t *testing.T, kind, group string, u *unstructured.Unstructur
 	define := func(spec object) {
 		definition := &unstructured.Unstructured{}
 		g.Expect(yaml.Unmarshal(content, definition)).To(Succeed())
-		merge(definition.Object, object{"spec": spec})
+		objects.Merge(definition.Object, object{"spec": spec})
 		plural, _, _ := unstructured.NestedString(definition.Object, "spec", "names", "plural")
 		definition.SetName(plural + "." + group)
 		g.Expect(cluster.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(definition), client.FieldOwner("test"))).To(Succeed())

@@ -5,7 +5,6 @@ package cel_test
 import (
 	"context"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 const (
@@ -76,30 +76,10 @@ func read(t *testing.T, name string, patches ...object) *unstructured.Unstructur
 	u := &unstructured.Unstructured{}
 	NewWithT(t).Expect(yaml.UnmarshalStrict(content, &u.Object)).To(Succeed(), name)
 	for _, patch := range patches {
-		merge(u.Object, patch)
+		objects.Merge(u.Object, patch)
 	}
 	u.SetNamespace(namespace)
 	return u
-}
-
-// merge applies a JSON merge patch.
-func merge(into, patch object) {
-	for key, value := range patch {
-		switch value := value.(type) {
-		case nil:
-			delete(into, key)
-		case object:
-			child, _ := into[key].(object)
-			child = maps.Clone(child)
-			if child == nil {
-				child = object{}
-			}
-			merge(child, value)
-			into[key] = child
-		default:
-			into[key] = value
-		}
-	}
 }
 
 // dryRun lets the API server validate and default an object without storing it.

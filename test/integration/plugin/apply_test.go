@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func kubectl(t *testing.T, line string, args ...any) {
@@ -39,19 +40,19 @@ func TestFailedMigration(t *testing.T) {
 	version := func(image string) string {
 		return application(x.Tenant, "shop", "tier: development, migration: {args: [migrate]}, workload: {ports: [{name: http, containerPort: 80}], image: "+image+"}")
 	}
-	app, job := parse(x, version("'example.com/shop:1'")), object("batch/v1", "Job", x.Tenant, "shop-migration")
+	app, job := parse(x, version("'example.com/shop:1'")), objects.New("batch/v1", "Job", x.Tenant, "shop-migration")
 	x.Create(app)
 	x.Expect(terdut(t, nil, 0, "status shop --wait --timeout 2m -n %s", x.Tenant)).To(MatchRegexp(`(?m)^workload +1 +Ready +0 +example.com/shop:1$`))
-	plant(t, x, version("'example.com/fails:1'"))
+	plant(t, x, version("'example.com/shop:fails'"))
 	failure := terdut(t, nil, 1, "status shop --wait --timeout 2m -n %s", x.Tenant)
 	t.Log("\n" + failure)
 	x.Expect(failure).To(And(ContainSubstring("needs your help: MigrationFailed"), MatchRegexp(`Revision: +1, example.com/shop:1; 2 is wanted`)))
 	settle(x, app, "MigrationFailed")
 	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t, version("'example.com/shop:1'")))).NotTo(MatchRegexp(`(?m)^  (restart|run|stall) `))
 
-	failed := get(x, job, "{.metadata.uid}")
+	failed := x.Field(job, "{.metadata.uid}")
 	command := "terdut reconcile -n " + x.Tenant + " application/shop"
-	x.Expect(get(x, app, "{.status.conditions[*].message}")).To(ContainSubstring("kubectl " + command))
+	x.Expect(x.Field(app, "{.status.conditions[*].message}")).To(ContainSubstring("kubectl " + command))
 	kubectl(t, "%s", command)
-	x.Eventually(func() string { return get(x, job, "{.metadata.uid}") }).ShouldNot(BeElementOf("", failed))
+	x.Eventually(func() string { return x.Field(job, "{.metadata.uid}") }).ShouldNot(BeElementOf("", failed))
 }

@@ -50,7 +50,7 @@ var changes = []struct{ kind, name, before, after, want string }{
 	{"Application", "migrate", "{migration: {args: [migrate]}, database: {}, cache: {storage: 1Gi}, workers: [{name: mail}], jobs: [{name: tidy, schedule: '0 3 1 1 *'}]}", "{workload: {image: 'example.com/shop:2'}, cache: null}", "NAME-mail is restarted after the migration"},
 	{"Application", "migration", "{}", "{migration: {args: [migrate]}}", "Job NAME-migration runs the migration"},
 	{"Application", "migrated", "{migration: {args: [migrate]}, database: {}}", "{workload: {args: [serve]}}", "Deployment NAME is restarted\n"},
-	{"Application", "failed", "{migration: {args: [a], image: 'example.com/fails:1'}}", "{workload: {command: [serve]}}", "Deployment NAME is stalled: MigrationFailed"},
+	{"Application", "failed", "{migration: {args: [a], image: 'example.com/shop:fails'}}", "{workload: {command: [serve]}}", "Deployment NAME is stalled: MigrationFailed"},
 	{"Application", "workers", "{workers: [{name: a}, {name: b}]}", "{workers: [{name: b, args: [b]}, {name: c}]}", "Deployment NAME-a is deleted"},
 	{"Application", "jobs", "{jobs: [{name: a, schedule: '0 3 1 1 *'}]}", "{jobs: [{name: a, schedule: '0 4 1 1 *'}]}", "CronJob NAME-a is changed: spec.schedule"},
 	{"Application", "claim", "{}", "{volume: {storage: 1Gi, paths: {a: /a}}}", "is created"},

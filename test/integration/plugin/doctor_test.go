@@ -66,9 +66,9 @@ var mistakes = map[string]struct{ manifest, resource, problem string }{
 	"wrong key": {`{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutServer, metadata: {namespace: PLATFORM, name: other}, spec: {
 		external: {url: "http://terdut.PLATFORM.svc:8080", adminKeySecretRef: {name: db, key: password}}}}`, "TerdutServer PLATFORM/other", "KeyRejected"},
 
-	"wrong image":             {application("TENANT", "image", "workload: {image: 'example.com/nowhere:1'}"), "Application TENANT/image", "ImagePullFailed"},
-	"crash":                   {application("TENANT", "crash", "workload: {image: 'example.com/crashes:1'}"), "Application TENANT/crash", "CrashLooping"},
-	"too large for the nodes": {application("TENANT", "huge", "workload: {image: 'example.com/huge:1'}"), "Application TENANT/huge", "Unschedulable"},
+	"wrong image":             {application("TENANT", "image", "workload: {image: 'example.com/shop:unpullable'}"), "Application TENANT/image", "ImagePullFailed"},
+	"crash":                   {application("TENANT", "crash", "workload: {image: 'example.com/shop:crashes'}"), "Application TENANT/crash", "CrashLooping"},
+	"too large for the nodes": {application("TENANT", "huge", "workload: {image: 'example.com/shop:huge'}"), "Application TENANT/huge", "Unschedulable"},
 	"quota":                   {application("OUTSIDE", "quota", "workload: {image: 'example.com/shop:1'}"), "Application OUTSIDE/quota", "QuotaExceeded"},
 	"no credentials":          {application("TENANT", "own", "workload: {image: a}, database: {secretRef: {name: nosuch}}"), "Application TENANT/own", "SecretNotFound"},
 	"no Gateway": {application("TENANT", "route", "workload: {image: a, ports: [{name: http, containerPort: 80}]}, route: {hostnames: [a.example.com]}"),
@@ -134,10 +134,10 @@ func TestDoctor(t *testing.T) {
 		x.Create(parse(x, written(manifest)))
 	}
 	kubectl(t, `patch -n %s prometheus/all alertmanager/all --subresource=status --type=merge -p '{"status":{"availableReplicas":1}}'`, x.Platform)
-	x.Eventually(func() string { return get(x, parse(x, healthy[4]), "{.status.availableReplicas}") }).Should(Equal("1"))
+	x.Eventually(func() string { return x.Field(parse(x, healthy[4]), "{.status.availableReplicas}") }).Should(Equal("1"))
 	for _, namespace := range []string{x.Platform, x.Tenant} {
 		x.Eventually(func() int { _, _, code := shell(t, "kubectl terdut status -n "+namespace); return code }).WithPolling(2 * time.Second).Should(BeZero())
-		x.Eventually(func() string { return get(x, parse(x, healthy[3]), "{.status.availableReplicas}") }).Should(Equal("1"))
+		x.Eventually(func() string { return x.Field(parse(x, healthy[3]), "{.status.availableReplicas}") }).Should(Equal("1"))
 		x.Expect(terdut(t, nil, 0, "doctor -n %s", namespace)).To(HavePrefix("0 findings"))
 	}
 	x.Eventually(func() int { _, _, code := shell(t, "kubectl terdut status app/fine"); return code }).WithPolling(2 * time.Second).Should(BeZero())

@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -127,7 +128,7 @@ func TestImportValues(t *testing.T) {
 		file, chart := filepath.Join(t.TempDir(), "values.yaml"), filepath.Join(t.TempDir(), "chart.yaml")
 		x.Expect(os.WriteFile(file, raw, 0o600)).To(Succeed())
 		own := map[string]any{"enabled": true, "namespace": x.Platform, "name": "imported"}
-		merge(own, values)
+		objects.Merge(own, values)
 		raw, err = yaml.Marshal(map[string]any{"server": own})
 		x.Expect(err).NotTo(HaveOccurred())
 		x.Expect(os.WriteFile(chart, raw, 0o600)).To(Succeed())

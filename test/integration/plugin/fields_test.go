@@ -23,6 +23,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -43,7 +44,7 @@ func TestPlanOfEachField(t *testing.T) {
 			o := parse(x, "{apiVersion: platform.steward.sh/v1alpha1, kind: Application, metadata: {namespace: TENANT, name: shop}, spec: {team: a, owner: b, "+sequence.Spec[1:]+"}")
 			x.Create(secretWith(x.Tenant, "restic"), o)
 			settle(x, o, "Ready|RouteNotAccepted")
-			x.Eventually(func() string { return get(x, o, `{.status.conditions[?(@.type=="VolumeBackupReady")].status}`) }).
+			x.Eventually(func() string { return x.Field(o, `{.status.conditions[?(@.type=="VolumeBackupReady")].status}`) }).
 				Should(BeElementOf("", "True"))
 			for _, c := range sequence.Changes {
 				patch, err := c.Patch()
@@ -60,7 +61,7 @@ func TestPlanOfEachField(t *testing.T) {
 		specs, err := os.ReadFile(testenv.Path("test", "integration", "transitions", "testdata", "terdutserver.yaml"))
 		x.Expect(err).NotTo(HaveOccurred())
 		first, second, _ := strings.Cut(strings.ReplaceAll(string(specs), "$(name)-", ""), "\n---\n")
-		o := object("terdut.ryuvia.com/v1alpha1", "TerdutServer", x.Platform, x.Server.Name)
+		o := objects.New("terdut.ryuvia.com/v1alpha1", "TerdutServer", x.Platform, x.Server.Name)
 		o.Object["spec"] = parse(x, first).Object
 		x.Create(secretWith(x.Platform, "one", "first", "second"), secretWith(x.Platform, "two", "first", "second"), o)
 		settle(x, o, "Ready|RouteNotAccepted")
@@ -77,7 +78,7 @@ func installPrerequisites(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
 	for _, name := range []string{"high", "oncall", "other"} {
-		g.Expect(env.Admin.Create(t.Context(), object("scheduling.k8s.io/v1", "PriorityClass", "", name))).To(Succeed())
+		g.Expect(env.Admin.Create(t.Context(), objects.New("scheduling.k8s.io/v1", "PriorityClass", "", name))).To(Succeed())
 	}
 	g.Expect(env.Admin.Create(t.Context(), &storagev1.StorageClass{
 		ObjectMeta:  metav1.ObjectMeta{Name: "growing", Annotations: map[string]string{"storageclass.kubernetes.io/is-default-class": "true"}},
@@ -123,7 +124,7 @@ func planAndApply(t *testing.T, x *testenv.Install, o *unstructured.Unstructured
 	before := snapshot(t, x)
 	x.Expect(env.Admin.Patch(t.Context(), o, client.RawPatch(types.MergePatchType, patch))).To(Succeed())
 	settle(x, o, ".+")
-	x.Eventually(func() string { return get(x, o, `{.status.conditions[?(@.type=="MigrationReady")].status}`) }).Should(BeElementOf("", "True"), "%s", patch)
+	x.Eventually(func() string { return x.Field(o, `{.status.conditions[?(@.type=="MigrationReady")].status}`) }).Should(BeElementOf("", "True"), "%s", patch)
 	x.Eventually(func() []string { return happened(before, snapshot(t, x)) }).WithPolling(time.Second).Should(ConsistOf(predicted), "%s: %v", patch, plans)
 	return predicted
 }

@@ -64,16 +64,8 @@ func setUp(e *testenv.Env) error {
 	if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
 		return err
 	}
-	for _, module := range []string{"steward", "tend"} {
-		if err := e.Grant(ctx, "config", "rbac", module, "role.yaml"); err != nil {
-			return err
-		}
-		options.Modules = []string{module}
-		if _, err := e.StartOperator(options); err != nil {
-			return err
-		}
-	}
-	return nil
+	options.Modules = []string{"steward", "tend"}
+	return e.StartModules(options)
 }
 
 // shell runs a command line as a user types it, and returns both outputs and the exit code.

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"strings"
 	"sync"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -19,13 +18,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 )
 
-// broken are the states of containers by the image that causes them.
-var broken = map[string]corev1.ContainerStatus{
-	"example.com/nowhere:1": workload.Waiting("ErrImagePull", ""),
-	"example.com/crashes:1": workload.CrashLooping(1, 3),
-	"example.com/fails:1":   workload.Exited(1),
-}
-
 // withLogs are the namespaces whose pods get no node. The API server then serves empty logs instead of asking a kubelet.
 var withLogs sync.Map
 
@@ -36,14 +28,7 @@ func addNeighbours(mgr ctrl.Manager) error {
 }
 
 func startPod(pod *corev1.Pod) bool {
-	image := pod.Spec.Containers[0].Image
-	if container, found := broken[image]; found {
-		pod.Status = workload.PodStatus(&pod.Spec, time.Now(), *container.DeepCopy())
-	}
-	if image == "example.com/huge:1" {
-		pod.Status = workload.Unschedulable("Insufficient memory")
-		pod.Spec.NodeName = ""
-	}
+	workload.PlayFlaw(pod)
 	if _, found := withLogs.Load(pod.Namespace); found {
 		pod.Spec.NodeName = ""
 	}

@@ -9,6 +9,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestAlmostAnInteger runs commands on an Application with a number that only the API server takes for an integer.
@@ -25,7 +26,7 @@ spec:
 	x := env.Alone(t, refserver.Options{})
 	app := parse(x, fmt.Sprintf(manifest, x.Tenant, 1))
 	x.Create(app)
-	x.Eventually(x.Read).WithArguments(object("apps/v1", "Deployment", x.Tenant, "generated")).Should(Succeed())
+	x.Eventually(x.Read).WithArguments(objects.New("apps/v1", "Deployment", x.Tenant, "generated")).Should(Succeed())
 	next := write(t, fmt.Sprintf(manifest, x.Tenant, 2))
 	for command, want := range map[string]string{
 		"status -A": "generated",

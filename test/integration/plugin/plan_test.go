@@ -21,6 +21,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -73,7 +74,7 @@ func TestPlan(t *testing.T) {
 		x.Eventually(func() bool { return traceAll(x, resources)[i] != was }).Should(Equal(changes[i].want != ""), changes[i].name)
 	}
 
-	x.Delete(object("v1", "Secret", x.Tenant, steward.KeySecretName("generate", "KEY")))
+	x.Delete(objects.New("v1", "Secret", x.Tenant, steward.KeySecretName("generate", "KEY")))
 	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t,
 		application(x.Tenant, "kept", "database: {}"), application(x.Tenant, "generate", "database: {}, workload: {image: b, generate: [{name: KEY}]}"),
 	))).To(And(MatchRegexp("take back +Cluster +kept-db +with its data"), MatchRegexp(`delete +\w+ +kept-db.retained`), MatchRegexp(`stall +\w+ +generate +KeyLost`)))
@@ -93,7 +94,7 @@ func createResources(x *testenv.Install) (resources []*unstructured.Unstructured
 		o := parse(x, bases[c.kind])
 		o.SetKind(c.kind)
 		o.SetName(c.name)
-		merge(o.Object["spec"].(map[string]any), parse(x, c.before).Object)
+		objects.Merge(o.Object["spec"].(map[string]any), parse(x, c.before).Object)
 		if c.kind == "TerdutServer" {
 			_, err := env.Network.Serve(x.Platform, c.name, refserver.Options{})
 			x.Expect(err).NotTo(HaveOccurred())
@@ -115,7 +116,7 @@ const settledReasons = "Ready|Suspended|Requested|ScaledToZero|MigrationFailed"
 func settle(x *testenv.Install, o *unstructured.Unstructured, reasons string) {
 	x.Expect(x.Read(o)).To(Succeed())
 	x.Eventually(func() string {
-		return get(x, o, `{range .status.conditions[?(@.type=="Ready")]}{.observedGeneration} {.reason}: {.message}{end}`)
+		return x.Field(o, `{range .status.conditions[?(@.type=="Ready")]}{.observedGeneration} {.reason}: {.message}{end}`)
 	}).Should(MatchRegexp(fmt.Sprintf("^%d (%s):", o.GetGeneration(), reasons)), o.GetName())
 }
 
@@ -125,7 +126,7 @@ func writeChanged(t *testing.T, x *testenv.Install, resources []*unstructured.Un
 	var documents []string
 	for i, o := range resources {
 		o = o.DeepCopy()
-		merge(o.Object["spec"].(map[string]any), parse(x, changes[i].after).Object)
+		objects.Merge(o.Object["spec"].(map[string]any), parse(x, changes[i].after).Object)
 		document, err := o.MarshalJSON()
 		x.Expect(err).NotTo(HaveOccurred())
 		documents = append(documents, string(document))
@@ -170,7 +171,7 @@ func snapshot(t *testing.T, x *testenv.Install) map[string]*unstructured.Unstruc
 	t.Helper()
 	out := map[string]*unstructured.Unstructured{}
 	add := func(kind *kinds.Kind, options ...client.ListOption) {
-		list := &unstructured.UnstructuredList{Object: object(kind.GroupVersion().String(), kind.Kind+"List", "", "").Object}
+		list := &unstructured.UnstructuredList{Object: objects.New(kind.GroupVersion().String(), kind.Kind+"List", "", "").Object}
 		if err := env.Admin.List(t.Context(), list, options...); !meta.IsNoMatchError(err) {
 			x.Expect(err).NotTo(HaveOccurred())
 		}
@@ -235,9 +236,9 @@ func traceAll(x *testenv.Install, resources []*unstructured.Unstructured) map[in
 	for i, o := range resources {
 		switch o.GetKind() {
 		case "TerdutDeadmanSwitch", "TerdutAlertSource":
-			out[i] = get(x, o, "{.status.switchID}{.status.webhookURLSecretRef.name}")
+			out[i] = x.Field(o, "{.status.switchID}{.status.webhookURLSecretRef.name}")
 		case "App":
-			out[i] = get(x, object("apps/v1", "Deployment", "tend-app-idea", "idea"), "{.spec.replicas}")
+			out[i] = x.Field(objects.New("apps/v1", "Deployment", "tend-app-idea", "idea"), "{.spec.replicas}")
 		}
 	}
 	return out

@@ -16,6 +16,7 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -80,14 +81,14 @@ func TestRollbackAfterAFailedRollout(t *testing.T) {
 	serving := r.pods()
 	r.Expect(r.run(1, "rollback")).To(ContainSubstring("no earlier revision"))
 
-	r.change(`{workload: {image: "example.com/crashes:1"}}`, "CrashLooping")
+	r.change(`{workload: {image: "example.com/shop:crashes"}}`, "CrashLooping")
 	r.change(`{rollout: {timeout: 1s}}`, "RolloutFailed")
 	columns, _, _ := shell(t, "kubectl get sapp -n "+r.Tenant)
 	r.Expect(columns).To(MatchRegexp(`WANTED-REVISION +RUNNING-REVISION +RUNNING-IMAGE +NEW-PODS +OLD-PODS`))
-	r.Expect(columns).To(MatchRegexp(`shop +False +RolloutFailed +standard +example.com/crashes:1 +\S+ +2 +1 +example.com/shop:1 +1 +2`))
+	r.Expect(columns).To(MatchRegexp(`shop +False +RolloutFailed +standard +example.com/shop:crashes +\S+ +2 +1 +example.com/shop:1 +1 +2`))
 	r.Eventually(r.history).Should(Equal([]historyRow{
 		{Revision: 1, Image: "example.com/shop:1", Migration: "Succeeded", Running: true},
-		{Revision: 2, Image: "example.com/crashes:1", Migration: "Succeeded", Failed: true, Wanted: true},
+		{Revision: 2, Image: "example.com/shop:crashes", Migration: "Succeeded", Failed: true, Wanted: true},
 	}))
 	r.Expect(r.run(1, "rollback --to 7")).To(ContainSubstring("has no revision 7"))
 
@@ -95,7 +96,7 @@ func TestRollbackAfterAFailedRollout(t *testing.T) {
 	answer := r.run(0, "rollback --wait")
 	r.Expect(answer).To(ContainSubstring("Revision 1 serves"))
 	r.Expect(answer).To(ContainSubstring("returns to revision 1, example.com/shop:1"))
-	r.Expect(answer).To(ContainSubstring("the migration of revision 2, example.com/crashes:1, has succeeded"))
+	r.Expect(answer).To(ContainSubstring("the migration of revision 2, example.com/shop:crashes, has succeeded"))
 	settle(r.Install, r.app, "RolledBack")
 	r.Eventually(r.pods).Should(ConsistOf(serving), "the old pods were never replaced")
 	t.Log("\n" + columns + r.run(0, "history") + answer)
@@ -120,7 +121,7 @@ func TestRefusedRollbackIsTakenBack(t *testing.T) {
 	r.change(`{workload: {envFrom: null}}`, "Ready")
 	r.Delete(secret)
 	r.Annotate(r.app, steward.Domain+"/reconcile", "without the Secret")
-	r.Eventually(func() string { return get(r.Install, r.app, "{.status.reconciled}") }).Should(Equal("without the Secret"))
+	r.Eventually(func() string { return r.Field(r.app, "{.status.reconciled}") }).Should(Equal("without the Secret"))
 
 	r.Expect(r.run(1, "rollback")).To(ContainSubstring(`revision 2 cannot run, and nothing was changed: spec.workload.envFrom: Secret "old"`))
 	settle(r.Install, r.app, "Ready")
@@ -129,14 +130,14 @@ func TestRefusedRollbackIsTakenBack(t *testing.T) {
 
 func TestOnlyAChosenRollbackCrossesASwitch(t *testing.T) {
 	r := newReleases(t, `tier: development, workload: {image: "example.com/shop:1"}, database: {}`)
-	workload := object("apps/v1", "Deployment", r.Tenant, "shop")
+	workload := objects.New("apps/v1", "Deployment", r.Tenant, "shop")
 	database := func() string {
-		return get(r.Install, workload, `{..env[?(@.name=="DATABASE_URL")].valueFrom.secretKeyRef.name}`)
+		return r.Field(workload, `{..env[?(@.name=="DATABASE_URL")].valueFrom.secretKeyRef.name}`)
 	}
 	r.Create(testenv.NewSecret(r.Tenant, "own", "uri", "postgres://elsewhere"))
-	r.change(`{workload: {image: "example.com/crashes:1"}, database: {secretRef: {name: own}}}`, "CrashLooping")
+	r.change(`{workload: {image: "example.com/shop:crashes"}, database: {secretRef: {name: own}}}`, "CrashLooping")
 	r.change(`{rollout: {timeout: 1s, onFailure: Rollback}}`, "RolloutFailed")
-	r.Eventually(func() string { return get(r.Install, r.app, "{.status.revision.rollback.refusal}") }).Should(HaveSuffix("--to 1"))
+	r.Eventually(func() string { return r.Field(r.app, "{.status.revision.rollback.refusal}") }).Should(HaveSuffix("--to 1"))
 
 	r.Expect(r.run(1, "rollback")).To(ContainSubstring("nothing was changed: it has the database of Secret shop-db-app"))
 	r.Expect(database()).To(Equal("own"))

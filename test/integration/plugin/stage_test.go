@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -56,7 +57,7 @@ func newStage(t *testing.T) *stage {
 	s.addUsers()
 	for _, kind := range s.read("advice-kinds.yaml") {
 		s.Create(kind)
-		s.Eventually(func() string { return get(s.Install, kind, "{.status}") }).Should(ContainSubstring("InitialNamesAccepted")) // established
+		s.Eventually(func() string { return s.Field(kind, "{.status}") }).Should(ContainSubstring("InitialNamesAccepted")) // established
 	}
 	server := httptest.NewTLSServer(s.Peer)
 	t.Cleanup(server.Close)
@@ -148,9 +149,9 @@ func (s *stage) reset() {
 			s.Create(o.DeepCopy())
 		}
 	}
-	job := object("batch/v1", "Job", s.Tenant, "shop")
-	s.Eventually(func() string { return get(s.Install, job, "{.status.succeeded}") }).Should(Equal("1"))
-	created := object("v1", "Secret", s.Tenant, "shop")
+	job := objects.New("batch/v1", "Job", s.Tenant, "shop")
+	s.Eventually(func() string { return s.Field(job, "{.status.succeeded}") }).Should(Equal("1"))
+	created := objects.New("v1", "Secret", s.Tenant, "shop")
 	s.Expect(client.IgnoreNotFound(env.Admin.Delete(s.t.Context(), created))).To(Succeed())
 	for _, o := range s.inGit {
 		if slices.ContainsFunc(o.GetManagedFields(), isOfKubectl) {

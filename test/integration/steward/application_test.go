@@ -3,7 +3,6 @@
 package steward_test
 
 import (
-	"bytes"
 	"os"
 	"testing"
 
@@ -13,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/client-go/util/jsonpath"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -21,6 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -53,19 +52,7 @@ func (w *world) start() *world {
 // get returns what a JSONPath finds in an object of the namespace, or "" if there is no such object.
 func (w *world) get(apiVersion, kind, name, path string) string {
 	w.t.Helper()
-	o := &unstructured.Unstructured{}
-	o.SetAPIVersion(apiVersion)
-	o.SetKind(kind)
-	o.SetNamespace(w.Tenant)
-	o.SetName(name)
-	if err := w.Read(o); err != nil {
-		w.Expect(client.IgnoreNotFound(err)).To(Succeed())
-		return ""
-	}
-	template, out := jsonpath.New(name).AllowMissingKeys(true), &bytes.Buffer{}
-	w.Expect(template.Parse(path)).To(Succeed())
-	w.Expect(template.Execute(out, o.Object)).To(Succeed())
-	return out.String()
+	return w.Field(w.object(apiVersion, kind, name), path)
 }
 
 // deployment returns the Deployment of the Application.
@@ -244,10 +231,5 @@ func TestRemovedBlocksArePruned(t *testing.T) {
 
 // object returns an object of the namespace to read, change or delete.
 func (w *world) object(apiVersion, kind, name string) *unstructured.Unstructured {
-	o := &unstructured.Unstructured{}
-	o.SetAPIVersion(apiVersion)
-	o.SetKind(kind)
-	o.SetNamespace(w.Tenant)
-	o.SetName(name)
-	return o
+	return objects.New(apiVersion, kind, w.Tenant, name)
 }

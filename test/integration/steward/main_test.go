@@ -57,16 +57,12 @@ func TestMain(m *testing.M) {
 		if _, err := e.StartOperator(controllers.Options{Resync: time.Second}); err != nil { // for the alert sources of Applications
 			return err
 		}
-		if err := e.Grant(ctx, "config", "rbac", "steward", "role.yaml"); err != nil {
-			return err
-		}
 		options := controllers.Options{Modules: []string{"steward"}, Resync: time.Second}
 		options.Site.BackupStore, options.Site.StorageClass = "backups", "fast"
 		options.Site.Peers = site.AssumedPeers()
 		options.Site.RouteAnnotationKeys = site.AnnotationKeys{fields.RouteAnnotation}
 		options.Site.Prober = site.Prober{Address: "blackbox.monitoring.svc:9115", Module: "steward", Domains: site.Domains{"example.com"}}
 		options.Site.VolumeBackupSecret = "restic"
-		_, err := e.StartOperator(options, traffic.wrap)
-		return err
+		return e.StartModules(options, traffic.wrap)
 	}, append(controlplane.WorkloadControllers(), "job-controller")...)
 }

@@ -19,13 +19,13 @@ import (
 
 const (
 	// unknownImage is an image that no registry has.
-	unknownImage = "registry.example.com/nowhere:1"
+	unknownImage = "example.com/shop:" + workload.Unpullable
 	// unknownVersion is a version of PostgreSQL whose image no registry has.
 	unknownVersion = "81"
 	// A Job with slowImage runs until the test ends its pod. Others succeed at once.
-	slowImage = "example.com/shop:slow"
+	slowImage = "example.com/shop:" + workload.Hangs
 	// A pod with hugeImage fits on no node.
-	hugeImage = "example.com/shop:huge"
+	hugeImage = "example.com/shop:" + workload.Huge
 	// playedByTest is the annotation of pods whose status a test writes.
 	playedByTest = "test/played"
 )
@@ -39,14 +39,9 @@ func addNeighbours(mgr ctrl.Manager) error {
 }
 
 func startPod(pod *corev1.Pod) bool {
-	switch image := pod.Spec.Containers[0].Image; {
-	case image == unknownImage, strings.Contains(image, ":"+unknownVersion):
+	workload.PlayFlaw(pod)
+	if strings.Contains(pod.Spec.Containers[0].Image, ":"+unknownVersion) {
 		pod.Status = workload.PodStatus(&pod.Spec, time.Now(), workload.Waiting("ErrImagePull", ""))
-	case image == hugeImage:
-		pod.Status = workload.Unschedulable("Insufficient memory")
-		pod.Spec.NodeName = ""
-	case image == slowImage:
-		pod.Status = workload.PodStatus(&pod.Spec, time.Now(), workload.Running(true))
 	}
 	return pod.Annotations[playedByTest] == ""
 }

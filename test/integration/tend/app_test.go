@@ -3,7 +3,6 @@
 package tend_test
 
 import (
-	"bytes"
 	"context"
 	"slices"
 	"strings"
@@ -14,13 +13,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/util/jsonpath"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -77,29 +76,6 @@ func (w *world) start() *world {
 	return w
 }
 
-// object returns an object to read, change or delete.
-func object(apiVersion, kind, namespace, name string) *unstructured.Unstructured {
-	o := &unstructured.Unstructured{}
-	o.SetAPIVersion(apiVersion)
-	o.SetKind(kind)
-	o.SetNamespace(namespace)
-	o.SetName(name)
-	return o
-}
-
-// get returns what a JSONPath finds in an object, or "" if there is no such object.
-func (w *world) get(o *unstructured.Unstructured, path string) string {
-	w.t.Helper()
-	if err := w.Read(o); err != nil {
-		w.Expect(client.IgnoreNotFound(err)).To(Succeed())
-		return ""
-	}
-	template, out := jsonpath.New(o.GetName()).AllowMissingKeys(true), &bytes.Buffer{}
-	w.Expect(template.Parse(path)).To(Succeed())
-	w.Expect(template.Execute(out, o.Object)).To(Succeed())
-	return out.String()
-}
-
 const alice = "owner: {user: alice@example.com, group: finance}\ndataScopes: [{name: invoices}, {name: customers, access: ReadWrite}]"
 
 // TestSandbox creates an App, and checks its namespace and the objects in it.
@@ -110,22 +86,22 @@ func TestSandbox(t *testing.T) {
 		object     *unstructured.Unstructured
 		path, want string
 	}{
-		{object("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/app} {.metadata.labels.tendtech\.io/env}`, w.app.Name + " sandbox"},
-		{object("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/owner}`, "alice_example.com"},
-		{object("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/app-ref}`, w.app.Name + "/" + string(w.app.UID)},
-		{object("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/owner}`, "alice@example.com"},
-		{object(cilium, "CiliumNetworkPolicy", w.box, "default-deny"), "{.spec}", `{"egress":[{}],"endpointSelector":{},"ingress":[{}]}`},
-		{object(cilium, "CiliumNetworkPolicy", w.box, "platform-gateways-allow"), `{.metadata.labels.tendtech\.io/generated-by}`, "tend-operator"},
-		{object(cilium, "CiliumNetworkPolicy", w.box, "edge-ingress-allow"), "{.kind}", "CiliumNetworkPolicy"},
-		{object(network, "NetworkPolicy", w.box, "within"), "{.spec.ingress[0].from[0].namespaceSelector.matchLabels.*}", w.box},
-		{object("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.cpu} {.status.hard.pods} {.status.hard.services\.nodeports}`, "4 20 0"},
-		{object("v1", "LimitRange", w.box, "tend-caps"), "{.spec.limits[0].default.cpu}", "500m"},
-		{object("v1", "ConfigMap", w.box, "tend-sandbox-data"), "{.data.DATA_URL} {.data.DATA_SCOPE}", "https://data.example.com invoices:ReadOnly,customers:ReadWrite"},
-		{object("v1", "ServiceAccount", w.box, "default"), "{.imagePullSecrets[*].name}", "registry"},
-		{object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box), "{.spec.destinations[*].namespace}", w.box},
-		{object(rbac, "RoleBinding", w.box, "tend-owner"), "{.roleRef.name} {.subjects[*].name}", "tend-sandbox-owner alice@example.com finance"},
+		{objects.New("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/app} {.metadata.labels.tendtech\.io/env}`, w.app.Name + " sandbox"},
+		{objects.New("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/owner}`, "alice_example.com"},
+		{objects.New("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/app-ref}`, w.app.Name + "/" + string(w.app.UID)},
+		{objects.New("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/owner}`, "alice@example.com"},
+		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "default-deny"), "{.spec}", `{"egress":[{}],"endpointSelector":{},"ingress":[{}]}`},
+		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "platform-gateways-allow"), `{.metadata.labels.tendtech\.io/generated-by}`, "tend-operator"},
+		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "edge-ingress-allow"), "{.kind}", "CiliumNetworkPolicy"},
+		{objects.New(network, "NetworkPolicy", w.box, "within"), "{.spec.ingress[0].from[0].namespaceSelector.matchLabels.*}", w.box},
+		{objects.New("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.cpu} {.status.hard.pods} {.status.hard.services\.nodeports}`, "4 20 0"},
+		{objects.New("v1", "LimitRange", w.box, "tend-caps"), "{.spec.limits[0].default.cpu}", "500m"},
+		{objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data"), "{.data.DATA_URL} {.data.DATA_SCOPE}", "https://data.example.com invoices:ReadOnly,customers:ReadWrite"},
+		{objects.New("v1", "ServiceAccount", w.box, "default"), "{.imagePullSecrets[*].name}", "registry"},
+		{objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box), "{.spec.destinations[*].namespace}", w.box},
+		{objects.New(rbac, "RoleBinding", w.box, "tend-owner"), "{.roleRef.name} {.subjects[*].name}", "tend-sandbox-owner alice@example.com finance"},
 	} {
-		w.Expect(w.get(c.object, c.path)).To(Equal(c.want), "%s %s: %s", c.object.GetKind(), c.object.GetName(), c.path)
+		w.Expect(w.Field(c.object, c.path)).To(Equal(c.want), "%s %s: %s", c.object.GetKind(), c.object.GetName(), c.path)
 	}
 	w.Expect(w.Secret(w.box, "registry")).To(Equal(w.Secret(w.Platform, "registry")))
 	w.Expect(w.app.Status.State).To(Equal(v1alpha1.StateSandbox))
@@ -150,7 +126,7 @@ func TestSandbox(t *testing.T) {
 func (w *world) looks(n int) {
 	w.t.Helper()
 	reads := func() (count int) {
-		for _, request := range api.about(w.box) {
+		for _, request := range env.Requests.About(w.box) {
 			if request == "GET /api/v1/namespaces/"+w.box {
 				count++
 			}
@@ -166,8 +142,8 @@ func (w *world) writes() []string {
 	w.t.Helper()
 	w.Reconcile(w.app)
 	w.looks(1) // the cache gets the confirmation
-	requests, events := len(api.about(w.app.Name)), len(w.Events(w.app))
+	requests, events := len(env.Requests.About(w.app.Name)), len(w.Events(w.app))
 	w.looks(3)
-	writes := slices.DeleteFunc(api.about(w.app.Name)[requests:], func(request string) bool { return strings.HasPrefix(request, "GET ") })
+	writes := slices.DeleteFunc(env.Requests.About(w.app.Name)[requests:], func(request string) bool { return strings.HasPrefix(request, "GET ") })
 	return append(writes, w.Events(w.app)[events:]...)
 }

@@ -10,6 +10,8 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 const digest = "@sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"
@@ -17,7 +19,7 @@ const digest = "@sha256:0123456789abcdef0123456789abcdef0123456789abcdef01234567
 // build creates a PipelineRun that ended at some hour, with a result for each name.
 func (w *world) build(namespace, name string, hour int, spec map[string]any, succeeded string, results ...string) *unstructured.Unstructured {
 	w.t.Helper()
-	o := object("tekton.dev/v1", "PipelineRun", namespace, name)
+	o := objects.New("tekton.dev/v1", "PipelineRun", namespace, name)
 	o.SetLabels(map[string]string{"tendtech.io/app": w.app.Name})
 	o.Object["spec"] = spec
 	w.Create(o)
@@ -81,7 +83,7 @@ func TestBuildReports(t *testing.T) {
 // Without a watch, each build would wait for the next resync. Only the watch reads the runs of all namespaces.
 func TestTektonInstalledLater(t *testing.T) {
 	w := newWorld(t, alice).start()
-	w.Eventually(api.about).WithArguments("/apis/tekton.dev/v1/pipelineruns").ShouldNot(BeEmpty())
+	w.Eventually(env.Requests.About).WithArguments("/apis/tekton.dev/v1/pipelineruns").ShouldNot(BeEmpty())
 }
 
 // An owner who leaves no room for the annotations of a build does not keep the sandbox from being suspended.

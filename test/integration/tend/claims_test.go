@@ -16,6 +16,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestSuspensionKeepsClaims suspends a StatefulSet with whenScaled: Delete, which its owner deploys again at each stage.
@@ -67,7 +68,7 @@ func TestClaimsOfAStoppedStatefulSet(t *testing.T) {
 			before := w.claims()
 			w.Expect(before).To(HaveLen(2))
 			stop := `{"metadata":{"annotations":{"` + v1alpha1.AnnotationStopped + `":"2"}},"spec":{"replicas":0}}`
-			set := object("apps/v1", "StatefulSet", w.box, "logs")
+			set := objects.New("apps/v1", "StatefulSet", w.box, "logs")
 			w.Expect(env.Admin.Patch(t.Context(), set, client.RawPatch(types.MergePatchType, []byte(stop)),
 				client.FieldOwner("terdut-operator"))).To(Succeed())
 			w.Eventually(w.claims).Should(BeEmpty(), "Kubernetes marks them for deletion")

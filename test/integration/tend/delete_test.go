@@ -15,6 +15,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -25,8 +26,8 @@ func TestRetain(t *testing.T) {
 	w.Gone(w.app)
 	w.Event(w.app, "Normal Retained", "kept Namespace "+w.box+" with its policies and quota")
 	for _, o := range []client.Object{
-		object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), object("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"),
-		object("v1", "ResourceQuota", w.box, "tend-caps"), object("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
+		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"),
+		objects.New("v1", "ResourceQuota", w.box, "tend-caps"), objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
 	} {
 		w.Expect(w.Read(o)).To(Succeed())
 		w.Expect(o.GetDeletionTimestamp()).To(BeNil())
@@ -42,7 +43,7 @@ func TestDelete(t *testing.T) {
 	w.Delete(w.app)
 	w.Eventually(func() string { return w.Condition(w.app, "NamespaceReady") }).Should(And(
 		HavePrefix("False Progressing: Namespace "+w.box+" is being deleted."), ContainSubstring("example.com/backup in 1 resource instances")))
-	w.Gone(object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box))
+	w.Gone(objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box))
 	w.Change(stuck, func() { stuck.Finalizers = nil })
 	w.Gone(w.app, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}})
 	// Other tests put the operator's clock days ahead of the API server's, so that any deletion looks stuck.
@@ -61,7 +62,7 @@ func TestDeleteAfterHandover(t *testing.T) {
 	w.Gone(w.app)
 	w.Expect(w.Read(namespace)).To(Succeed())
 	w.Expect(namespace.DeletionTimestamp).To(BeNil())
-	w.Expect(w.Read(object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box))).To(Succeed(), "what deploys there goes on")
+	w.Expect(w.Read(objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box))).To(Succeed(), "what deploys there goes on")
 }
 
 // The definition of Apps is deleted with all of them, which must not delete their namespaces. This test is not parallel, so
@@ -81,7 +82,7 @@ func TestDefinitionDeleted(t *testing.T) {
 			return app.Status.ObservedGeneration
 		}).Should(Equal(app.Generation))
 	}
-	definition := object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io")
+	definition := objects.New("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io")
 	g.Expect(env.Admin.Delete(ctx, definition)).To(Succeed())
 	g.Eventually(func() bool {
 		return apierrors.IsNotFound(env.Admin.Get(ctx, client.ObjectKeyFromObject(definition), definition))

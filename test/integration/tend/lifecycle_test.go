@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -24,9 +25,9 @@ import (
 func TestNoFinalizersInTheSandbox(t *testing.T) {
 	w := newWorld(t, alice).start()
 	for _, o := range []*unstructured.Unstructured{
-		object("v1", "Namespace", "", w.box), object("v1", "ResourceQuota", w.box, "tend-caps"), object("v1", "ConfigMap", w.box, "tend-sandbox-data"),
-		object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box),
-		object("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
+		objects.New("v1", "Namespace", "", w.box), objects.New("v1", "ResourceQuota", w.box, "tend-caps"), objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data"),
+		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box),
+		objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
 	} {
 		w.Expect(w.Read(o)).To(Succeed())
 		w.Expect(o.GetFinalizers()).To(BeEmpty(), o.GetKind())
@@ -66,8 +67,8 @@ func TestResumeAfterScalingDown(t *testing.T) {
 // changes the definition, so it is not parallel.
 func TestScopesAsNames(t *testing.T) {
 	g, ctx := NewWithT(t), t.Context()
-	definition := object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io")
-	app := object("tendtech.io/v1alpha1", "App", "", "invoice-bot")
+	definition := objects.New("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "apps.tendtech.io")
+	app := objects.New("tendtech.io/v1alpha1", "App", "", "invoice-bot")
 	g.Expect(env.Admin.Get(ctx, client.ObjectKeyFromObject(definition), definition)).To(Succeed())
 	current := definition.DeepCopy()
 	g.Expect(env.Admin.Patch(ctx, definition, client.RawPatch(types.JSONPatchType, []byte(`[
@@ -110,7 +111,7 @@ func TestScopesAsNames(t *testing.T) {
 // If the operator rewrote the spec, Argo CD and Flux would see drift.
 func TestSpellingsStayAsTyped(t *testing.T) {
 	w := newWorld(t, alice).start()
-	app := object("tendtech.io/v1alpha1", "App", "", w.app.Name)
+	app := objects.New("tendtech.io/v1alpha1", "App", "", w.app.Name)
 	patch := `{"spec": {"expiry": "2020-03-31", "resourceCaps": {"cpu": 2, "storage": "10"}}}`
 	w.Expect(env.Admin.Patch(t.Context(), app, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
 	typed := app.DeepCopy()

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // pod returns a restricted pod in the sandbox, with further fields of its spec and of its container.
@@ -91,7 +92,7 @@ const onNode = "nodeName: silent, terminationGracePeriodSeconds: "
 // hasGrace waits until a pod is being deleted with a grace period. For "", it is not being deleted.
 func (w *world) hasGrace(pod, seconds string) {
 	w.t.Helper()
-	w.shows(object("v1", "Pod", w.box, pod), "{.metadata.name} {.metadata.deletionGracePeriodSeconds}", pod+" "+seconds)
+	w.shows(objects.New("v1", "Pod", w.box, pod), "{.metadata.name} {.metadata.deletionGracePeriodSeconds}", pod+" "+seconds)
 }
 
 // TestSuspensionBoundsGrace: the owner does not choose how long a suspension takes.
@@ -102,7 +103,7 @@ func TestSuspensionBoundsGrace(t *testing.T) {
 
 func suspensionBoundsGrace(t *testing.T) {
 	w := newWorld(t, alice).start()
-	data := object("v1", "ConfigMap", w.box, "tend-sandbox-data")
+	data := objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data")
 	w.Expect(w.Read(data)).To(Succeed())
 	database, leaving := w.pod("database", onNode+"1800", ""), w.pod("leaving", onNode+"30", "")
 	database.SetOwnerReferences([]metav1.OwnerReference{
@@ -129,7 +130,7 @@ func suspensionBoundsGrace(t *testing.T) {
 		w.hasGrace(pod.Name, "300")
 	}
 	order := `(?s)DELETE \S+/pods/` + pods.Items[0].Name + `.*PATCH \S+/deployments/web`
-	w.Expect(strings.Join(api.about(w.box), "\n")).To(MatchRegexp(order), "a kubelet keeps to the first grace period")
+	w.Expect(strings.Join(env.Requests.About(w.box), "\n")).To(MatchRegexp(order), "a kubelet keeps to the first grace period")
 
 	now.advance(time.Minute)
 	w.hasGrace("quick", "30")
@@ -139,7 +140,7 @@ func suspensionBoundsGrace(t *testing.T) {
 		"these pods are deleted, but their nodes have not stopped them: database, leaving, quick, slow, web-")
 	w.Expect(env.Admin.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(w.box), client.GracePeriodSeconds(0))).To(Succeed())
 	w.Eventually(func() string {
-		return w.get(object("tendtech.io/v1alpha1", "App", "", w.app.Name), `{.status.conditions[?(@.type=="Running")].message}`)
+		return w.Field(objects.New("tendtech.io/v1alpha1", "App", "", w.app.Name), `{.status.conditions[?(@.type=="Running")].message}`)
 	}).Should(HaveSuffix("spec.suspended is true"))
 }
 

@@ -8,9 +8,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"slices"
-	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -25,7 +22,6 @@ const suite = "tend"
 var (
 	env *testenv.Env
 	now clock
-	api traffic
 )
 
 func TestMain(m *testing.M) {
@@ -35,10 +31,10 @@ func TestMain(m *testing.M) {
 		if err := e.InstallCRDs("argoproj.io_*", "cilium.io_*", "gateway.networking.k8s.io_*"); err != nil {
 			return err
 		}
-		if err := errors.Join(e.Admin.Create(ctx, testenv.NewOwnerRole()), e.Grant(ctx, "config", "rbac", "tend", "role.yaml")); err != nil {
+		if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
 			return err
 		}
-		_, err := e.StartOperator(controllers.Options{Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport}, api.wrap)
+		err := e.StartModules(controllers.Options{Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport})
 		return errors.Join(err, e.InstallCRDs("tekton.dev_*")) // see TestTektonInstalledLater
 	}, append(controlplane.WorkloadControllers(), "resourcequota-controller", "statefulset-controller")...)
 }
@@ -53,25 +49,3 @@ func (c *clock) read() time.Time {
 }
 
 func (c *clock) advance(d time.Duration) { c.ahead.Add(int64(d)) }
-
-// traffic are the requests of the operator to the API server.
-type traffic struct {
-	mu       sync.Mutex
-	requests []string
-}
-
-func (t *traffic) wrap(next http.RoundTripper) http.RoundTripper {
-	return testenv.RoundTripper(func(req *http.Request) (*http.Response, error) {
-		t.mu.Lock()
-		t.requests = append(t.requests, req.Method+" "+req.URL.Path)
-		t.mu.Unlock()
-		return next.RoundTrip(req)
-	})
-}
-
-// about returns the requests whose path contains a name.
-func (t *traffic) about(name string) []string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return slices.DeleteFunc(slices.Clone(t.requests), func(r string) bool { return !strings.Contains(r, name) })
-}

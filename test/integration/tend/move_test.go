@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestMoveToAnotherClass moves an App to a class that does not exist yet. It gets the rules of that class, and keeps its data.
@@ -22,15 +23,15 @@ func TestMoveToAnotherClass(t *testing.T) {
 	identities := func() []string {
 		const path = "{.metadata.uid} {.metadata.deletionTimestamp}"
 		return []string{
-			w.get(object("v1", "Namespace", "", w.box), path),
-			w.get(object("v1", "PersistentVolumeClaim", w.box, "data"), path),
-			w.get(object("v1", "ConfigMap", w.box, "settings"), path),
+			w.Field(objects.New("v1", "Namespace", "", w.box), path),
+			w.Field(objects.New("v1", "PersistentVolumeClaim", w.box, "data"), path),
+			w.Field(objects.New("v1", "ConfigMap", w.box, "settings"), path),
 		}
 	}
 	before := identities()
 	w.Expect(before).NotTo(ContainElement(""))
 	retiredPolicy := func() string {
-		return w.get(object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), "{.metadata.name}")
+		return w.Field(objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), "{.metadata.name}")
 	}
 
 	large := &v1alpha1.AppClass{ObjectMeta: metav1.ObjectMeta{Name: w.class.Name + "-large"}, Spec: *w.class.Spec.DeepCopy()}

@@ -8,16 +8,18 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func (w *world) project() *unstructured.Unstructured {
-	return object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box)
+	return objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box)
 }
 
 // shows waits until a JSONPath finds a text in an object.
 func (w *world) shows(o *unstructured.Unstructured, path, want string) {
 	w.t.Helper()
-	w.Eventually(func() string { return w.get(o, path) }).Should(Equal(want), "%s: %s", o.GetKind(), path)
+	w.Eventually(func() string { return w.Field(o, path) }).Should(Equal(want), "%s: %s", o.GetKind(), path)
 }
 
 // synced creates an Argo CD Application that deploys into the sandbox by itself.
@@ -31,15 +33,15 @@ func (w *world) synced(project string) *unstructured.Unstructured {
 func TestRevokingWaitsForNothing(t *testing.T) {
 	for reason, lost := range map[string]func(*world) client.Object{
 		"ClassNotFound":  func(w *world) client.Object { return w.class },
-		"SecretNotFound": func(w *world) client.Object { return object("v1", "Secret", w.Platform, "registry") },
+		"SecretNotFound": func(w *world) client.Object { return objects.New("v1", "Secret", w.Platform, "registry") },
 	} {
 		t.Run(reason, func(t *testing.T) {
 			w := newWorld(t, alice+"\ndeletionPolicy: Delete").start()
 			w.Delete(lost(w))
 			w.Is(w.app, "Ready", "False "+reason)
 			w.Change(w.app, func() { w.app.Spec.Owner.User, w.app.Spec.Suspended = "bob", true })
-			w.shows(object("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"), "{.subjects[*].name}", "finance")
-			w.shows(object("v1", "ResourceQuota", w.box, "tend-caps"), `{.spec.hard.pods} {.spec.hard.limits\.cpu}`, "0 4")
+			w.shows(objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"), "{.subjects[*].name}", "finance")
+			w.shows(objects.New("v1", "ResourceQuota", w.box, "tend-caps"), `{.spec.hard.pods} {.spec.hard.limits\.cpu}`, "0 4")
 			w.shows(w.project(), "{.spec.syncWindows[*].kind}", "deny")
 			w.Delete(w.app)
 			w.Gone(w.project())
@@ -50,8 +52,8 @@ func TestRevokingWaitsForNothing(t *testing.T) {
 func TestRemovedFromTheClass(t *testing.T) {
 	w := newWorld(t, alice).start()
 	w.Change(w.class, func() { w.class.Spec.Data, w.class.Spec.PullSecretRef, w.class.Spec.ArgoCD = nil, nil, nil })
-	w.Gone(w.project(), object("v1", "Secret", w.box, "registry"), object("v1", "ConfigMap", w.box, "tend-sandbox-data"))
-	w.shows(object("v1", "ServiceAccount", w.box, "default"), "{.imagePullSecrets}", "")
+	w.Gone(w.project(), objects.New("v1", "Secret", w.box, "registry"), objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data"))
+	w.shows(objects.New("v1", "ServiceAccount", w.box, "default"), "{.imagePullSecrets}", "")
 }
 
 func TestPauseNotHeld(t *testing.T) {
@@ -71,7 +73,7 @@ func TestProjectOutlivesItsApplications(t *testing.T) {
 	w.Delete(w.app)
 	w.Event(w.app, "Normal NamespaceDeleted")
 	project := w.project()
-	w.Expect(w.get(project, "{.spec.syncWindows[*].kind} {.metadata.finalizers[*]}")).To(Equal("deny resources-finalizer.argocd.argoproj.io"))
+	w.Expect(w.Field(project, "{.spec.syncWindows[*].kind} {.metadata.finalizers[*]}")).To(Equal("deny resources-finalizer.argocd.argoproj.io"))
 	w.Expect(project.GetDeletionTimestamp()).NotTo(BeNil())
 }
 
@@ -83,6 +85,6 @@ func TestBrokenPolicyHoldsBackNoOther(t *testing.T) {
 		policies[3].Spec.Raw = []byte(`{"podSelector": {}}`)
 	})
 	w.Is(w.app, "PerimeterReady", "False")
-	w.shows(object("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"), "{.kind}{.spec.ingress}", "NetworkPolicy")
-	w.Expect(w.Read(object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"))).To(Succeed(), "its replacement is not in force")
+	w.shows(objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"), "{.kind}{.spec.ingress}", "NetworkPolicy")
+	w.Expect(w.Read(objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"))).To(Succeed(), "its replacement is not in force")
 }

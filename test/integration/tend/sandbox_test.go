@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -128,7 +129,7 @@ func TestPerimeter(t *testing.T) {
 	w := newWorld(t, alice).start()
 	const kind = "CiliumNetworkPolicy"
 	open := map[string]any{"endpointSelector": map[string]any{}, "egress": []any{map[string]any{}}}
-	retired, byHand := object("cilium.io/v2", kind, w.box, "tend-allow-synthetic-data"), object("cilium.io/v2", kind, w.box, "by-hand")
+	retired, byHand := objects.New("cilium.io/v2", kind, w.box, "tend-allow-synthetic-data"), objects.New("cilium.io/v2", kind, w.box, "by-hand")
 	retired.Object["spec"], byHand.Object["spec"] = open, open
 	retired.SetLabels(map[string]string{"tendtech.io/generated-by": "tend-operator"})
 	w.Create(retired, byHand)
@@ -138,7 +139,7 @@ func TestPerimeter(t *testing.T) {
 	w.Ready(w.app)
 
 	w.Change(w.class, func() { w.class.Spec.Policies = w.class.Spec.Policies[:3] })
-	w.Gone(object("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"))
+	w.Gone(objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"))
 	w.Ready(w.app)
 }
 
@@ -150,7 +151,7 @@ func TestDrift(t *testing.T) {
 	w.Expect(w.Read(quota)).To(Succeed())
 	w.Expect(quota.Spec.Hard.Pods().Value()).To(BeEquivalentTo(20))
 
-	policy := object("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny")
+	policy := objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny")
 	w.Delete(policy)
 	w.Eventually(func() error { return w.Read(policy) }).Should(Succeed())
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
@@ -189,7 +190,7 @@ func TestCapsOfTheClassAreTheHighest(t *testing.T) {
 	w.Is(w.app, "Ready", "False CapsTooHigh: spec.resourceCaps.memory is 9Gi, and AppClass "+w.class.Name+" allows 8Gi")
 	w.Change(w.app, func() { w.app.Spec.ResourceCaps.Memory = "1Gi" })
 	w.Ready(w.app)
-	w.Expect(w.get(object("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.memory}`)).To(Equal("1Gi"))
+	w.Expect(w.Field(objects.New("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.memory}`)).To(Equal("1Gi"))
 }
 
 // A database of size medium requests one CPU, and has no limit for it.

@@ -19,6 +19,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 const pods = "selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {securityContext: {runAsNonRoot: true, " +
@@ -67,9 +68,9 @@ func (w *world) run(want bool) {
 		if want {
 			value = x.runs
 		}
-		w.Eventually(func() string { return w.get(o, x.path) }).Should(Equal(value), o.GetKind())
+		w.Eventually(func() string { return w.Field(o, x.path) }).Should(Equal(value), o.GetKind())
 	}
-	w.Expect(w.get(object("apps/v1", "Deployment", w.box, "shop"), "{.spec.replicas}")).To(Equal("3"), "its Application decides")
+	w.Expect(w.Field(objects.New("apps/v1", "Deployment", w.box, "shop"), "{.spec.replicas}")).To(Equal("3"), "its Application decides")
 }
 
 func TestSuspendedByHand(t *testing.T) {
@@ -79,15 +80,15 @@ func TestSuspendedByHand(t *testing.T) {
 
 func suspendedByHand(t *testing.T) {
 	w := newWorld(t, alice).start().busy()
-	project := object("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box)
+	project := objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box)
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.Is(w.app, "Ready", "True Suspended: the sandbox is suspended, because spec.suspended is true")
 	w.run(false)
-	w.Expect(w.get(project, "{.spec.syncWindows[*].kind}")).To(Equal("deny"))
+	w.Expect(w.Field(project, "{.spec.syncWindows[*].kind}")).To(Equal("deny"))
 	w.Event(w.app, "Warning Suspended", "everything in the sandbox is stopped: Requested")
 	late := manifest(w, w.box, strings.Replace(workloads[0].manifest, "name: web", "name: late", 1))
 	w.Create(late)
-	w.Eventually(func() string { return w.get(late, "{.spec.replicas}") }).Should(Equal("0"), "what begins later is stopped, too")
+	w.Eventually(func() string { return w.Field(late, "{.spec.replicas}") }).Should(Equal("0"), "what begins later is stopped, too")
 	now.advance(time.Minute)
 	w.Eventually(w.pods).Should(BeEmpty(), "the remaining pods are deleted after the grace period")
 	w.Expect(w.writes()).To(BeEmpty())
@@ -95,8 +96,8 @@ func suspendedByHand(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
 	w.Ready(w.app)
 	w.run(true)
-	w.Expect(w.get(late, "{.spec.replicas}")).To(Equal("3"))
-	w.Eventually(func() string { return w.get(project, "{.spec.syncWindows[*].kind}") }).Should(BeEmpty())
+	w.Expect(w.Field(late, "{.spec.replicas}")).To(Equal("3"))
+	w.Eventually(func() string { return w.Field(project, "{.spec.syncWindows[*].kind}") }).Should(BeEmpty())
 	w.Expect(w.app.Status.Suspension).To(BeNil())
 }
 
@@ -123,7 +124,7 @@ func TestNoWayAroundASuspension(t *testing.T) {
 	for name, try := range map[string]func(w *world){
 		"a single pod": func(w *world) { w.Create(manifest(w, w.box, alone)) },
 		"a Deployment that seems to belong to something": func(w *world) {
-			data := object("v1", "ConfigMap", w.box, "tend-sandbox-data")
+			data := objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data")
 			w.Expect(w.Read(data)).To(Succeed())
 			web := manifest(w, w.box, workloads[0].manifest)
 			web.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(data, data.GroupVersionKind())})

@@ -18,7 +18,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
@@ -27,6 +26,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
@@ -45,15 +45,8 @@ func TestMain(m *testing.M) {
 		options.Site.BackupStore = "backups"
 		options.Site.VolumeBackupSecret = "restic"
 		err := errors.Join(e.InstallCRDs("*.cnpg.io_*"), e.Admin.Create(ctx, testenv.NewOwnerRole()), e.StartNeighbours(addNeighbours))
-		for _, module := range []string{"terdut", "steward", "tend"} {
-			if module != "terdut" {
-				err = errors.Join(err, e.Grant(ctx, "config", "rbac", module, "role.yaml"))
-			}
-			options.Modules = []string{module}
-			_, startErr := e.StartOperator(options)
-			err = errors.Join(err, startErr)
-		}
-		return err
+		options.Modules = []string{"terdut", "steward", "tend"}
+		return errors.Join(err, e.StartModules(options))
 	}, kube...)
 }
 
@@ -64,25 +57,19 @@ func addNeighbours(mgr ctrl.Manager) error {
 // breakWebhook adds a webhook without a Service for some resources, and waits until the API server calls it.
 func breakWebhook(t *testing.T, x *testenv.Install, resources ...string) client.Object {
 	t.Helper()
-	config := parse[admissionv1.ValidatingWebhookConfiguration](x, `{metadata: {generateName: down-}, webhooks: [{
+	config := objects.Parse[admissionv1.ValidatingWebhookConfiguration](t, `{metadata: {generateName: down-}, webhooks: [{
 		name: policy.example.com, admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {namespace: default, name: gone}},
 		rules: [{apiGroups: ["*"], apiVersions: ["*"], operations: [CREATE, UPDATE]}]}]}`)
 	config.Webhooks[0].Rules[0].Resources = append(resources, "podtemplates")
 	x.Create(config)
 	t.Cleanup(func() { x.Expect(client.IgnoreNotFound(env.Admin.Delete(context.Background(), config))).To(Succeed()) })
-	probe := parse[corev1.PodTemplate](x, "{metadata: {namespace: default, name: probe}, template: {spec: {containers: [{name: a, image: a}]}}}")
+	probe := objects.Parse[corev1.PodTemplate](t, "{metadata: {namespace: default, name: probe}, template: {spec: {containers: [{name: a, image: a}]}}}")
 	x.Eventually(func() error { return env.Admin.Create(t.Context(), probe.DeepCopy(), client.DryRunAll) }).Should(HaveOccurred())
 	return config
 }
 
-func parse[T any](x *testenv.Install, text string) *T {
-	out := new(T)
-	x.Expect(yaml.UnmarshalStrict([]byte(text), out)).To(Succeed())
-	return out
-}
-
-func application(x *testenv.Install, name, spec string) *steward.Application {
-	return parse[steward.Application](x, "{metadata: {namespace: "+x.Tenant+", name: "+name+"}, spec: {team: a, owner: a, "+spec+"}}")
+func application(t *testing.T, x *testenv.Install, name, spec string) *steward.Application {
+	return objects.Parse[steward.Application](t, "{metadata: {namespace: "+x.Tenant+", name: "+name+"}, spec: {team: a, owner: a, "+spec+"}}")
 }
 
 // whileTimePasses returns a function that moves the clock, and then returns a condition.
@@ -95,10 +82,10 @@ func whileTimePasses(x *testenv.Install, o client.Object, condition string) func
 
 func TestEachModuleNamesTheWebhook(t *testing.T) {
 	x := env.Alone(t, refserver.Options{})
-	running := application(x, "running", "workload: {image: example.com/shop:1}")
-	class := parse[tend.AppClass](x, `{metadata: {name: sandbox}, spec: {
+	running := application(t, x, "running", "workload: {image: example.com/shop:1}")
+	class := objects.Parse[tend.AppClass](t, `{metadata: {name: sandbox}, spec: {
 		policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`)
-	sandbox := parse[tend.App](x, "{metadata: {name: idea}, spec: {classRef: {name: sandbox}, owner: {user: alice}}}")
+	sandbox := objects.Parse[tend.App](t, "{metadata: {name: idea}, spec: {classRef: {name: sandbox}, owner: {user: alice}}}")
 	x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"), x.Server, running, class, sandbox)
 	x.Ready(x.Server, running, sandbox)
 	source := x.Full().Source
@@ -109,8 +96,8 @@ func TestEachModuleNamesTheWebhook(t *testing.T) {
 	x.Change(x.Server, func() { x.Server.Spec.PodLabels = map[string]v1alpha1.LabelValue{"edited": "true"} })
 	x.Change(sandbox, func() { sandbox.Spec.Owner.User = "bob" })
 	x.Delete(webhookSecret)
-	onlyDatabase := application(x, "only-database", "database: {}")
-	both := application(x, "both", "workload: {image: example.com/shop:1}, database: {}")
+	onlyDatabase := application(t, x, "only-database", "database: {}")
+	both := application(t, x, "both", "workload: {image: example.com/shop:1}, database: {}")
 	x.Create(onlyDatabase, both)
 
 	for _, o := range []client.Object{running, onlyDatabase, both, x.Server, sandbox, source} {
@@ -127,7 +114,7 @@ func TestScheduledBackupWithoutAPod(t *testing.T) {
 	const condition = steward.ConditionVolumeBackupReady
 	ahead.Store(0)
 	x := env.Alone(t, refserver.Options{})
-	app := application(x, "shop", "workload: {image: example.com/shop:1}, volume: {storage: 1Gi, paths: {media: /media}}")
+	app := application(t, x, "shop", "workload: {image: example.com/shop:1}, volume: {storage: 1Gi, paths: {media: /media}}")
 	x.Create(testenv.NewBackupStore(x.Tenant), testenv.NewSecret(x.Tenant, "restic", "password", "opens nothing"), app)
 	x.Is(app, condition, "True")
 	x.Gone(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: "shop.backup-now"}})

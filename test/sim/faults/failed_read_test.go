@@ -19,7 +19,7 @@ func TestOneFailedReadOfCredentialsWritesNothing(t *testing.T) {
 	restart := does(func(r *run) error {
 		revision = r.world.Revision
 		r.start()
-		r.operator.live.Send = func(ctx context.Context, request string, do func() error) error {
+		r.operator.Live.Send = func(ctx context.Context, request string, do func() error) error {
 			if !hasFailed && strings.HasSuffix(request, "get Secret platform/data-db-app") {
 				hasFailed = true
 				return apierrors.NewInternalError(errors.New("etcd has no leader"))

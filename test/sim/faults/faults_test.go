@@ -11,11 +11,12 @@
 //	go test ./test/sim/faults -short                              a few of those, and the faults that have once found a bug
 //	go test ./test/sim/faults -run Scenarios/rename$ -v           one scenario without faults
 //	FULL=1 go test ./test/sim/faults -run Faults -timeout=1h      each mode at each request of each scenario
-//	go run ./test/sim/seeds                                       are bugs found that somebody could make?
+//	go run ./test/sim/planted                                     are bugs found that somebody could make?
 //
-// To add a scenario, add a few lines to a function in one of the files scenarios_*_test.go. Its steps read like kubectl: see
-// steps_test.go. After each step, everybody works until nothing changes any more, and after the last one the checks are made:
-// a scenario needs no checks of its own, but [says] and [ready] show that it does what it is called.
+// To add a scenario, add a few lines to a function in the file of its module and part, such as steward_route_test.go.
+// Its steps read like kubectl: see steps_test.go. After each step, everybody works until nothing changes any more, and
+// after the last one the checks are made: a scenario needs no checks of its own, but [says] and [ready] show that it does what
+// it is called.
 package faults
 
 import (

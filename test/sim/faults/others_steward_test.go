@@ -19,7 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
-// runJob plays a Job by the tag of its image: "fails", "hangs" until a step ends it, "unknown" cannot be pulled, and any other succeeds.
+// runJob plays a Job by the tag of its image, which may be a flaw of package workload.
 func (r *run) runJob(o *unstructured.Unstructured) {
 	if o.GetLabels()[steward.LabelDrillOf] != "" && !hasEnded(o) {
 		r.runDrillJob(o)
@@ -33,11 +33,11 @@ func (r *run) runJob(o *unstructured.Unstructured) {
 	labelled := map[string]string{batchv1.ControllerUidLabel: string(o.GetUID()), batchv1.JobNameLabel: o.GetName()}
 	maps.Copy(labelled, o.GetLabels())
 	switch _, tag, _ := strings.Cut(imageOf(o), ":"); tag {
-	case "hangs":
+	case workload.Hangs:
 		r.addPod(o, "0", labelled, "{containerStatuses: [{name: shop-migration, state: {running: {}}}, {name: sidecar, state: {waiting: {reason: ErrImagePull}}}]}")
-	case "unknown":
+	case workload.Unpullable:
 		r.addPod(o, "0", labelled, "{containerStatuses: [{name: shop-migration, state: {waiting: {reason: ErrImagePull}}}]}")
-	case "fails":
+	case workload.Fails:
 		r.addPod(o, "0", labelled, "{phase: Failed, containerStatuses: [{state: {terminated: {exitCode: 3, reason: Error}}}]}")
 		must(migrationEnds("Failed", "BackoffLimitExceeded").do(r))
 	default:
@@ -162,4 +162,25 @@ func (r *run) addPod(owner *unstructured.Unstructured, suffix string, podLabels 
 		must(r.user.Create(ctx, pod))
 		must(patch(name, "status: "+podStatus).do(r))
 	}
+}
+
+// runDeployment plays a Deployment by the tag of its image. The pods of "starting" and "broken" do not get ready, and the rollout of
+// "broken" has passed its deadline. The old pods stay meanwhile, except with Recreate. Any other image rolls out at once.
+func (r *run) runDeployment(o *unstructured.Unstructured) {
+	d := world.View[appsv1.Deployment](r.world, world.IDOf(o))
+	r.holdClaims(o, d)
+	result := workload.RolledOut(d)
+	if _, tag, _ := strings.Cut(imageOf(o), ":"); result.Replicas > 0 && (tag == "starting" || tag == "broken") {
+		if d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType {
+			result.AvailableReplicas = 0
+		} else {
+			result.UpdatedReplicas = 1
+			result.Replicas++
+		}
+		if tag == "broken" {
+			result.Conditions = []appsv1.DeploymentCondition{{Type: "Progressing", Status: "False", Reason: "ProgressDeadlineExceeded"}}
+		}
+	}
+	result.ReadyReplicas = result.AvailableReplicas
+	r.world.Report(world.IDOf(o), &result)
 }

@@ -120,7 +120,7 @@ func TestKeyInUseOutlastsFailedRotation(t *testing.T) {
 	const secret = "Secret payments/alerts-terdut-webhook"
 	refuseSecret := refuseRequests("the webhook does not answer", func(request string) bool { return strings.HasSuffix(request, "apply "+secret) })
 	for name, end := range map[string]func(*run) error{
-		"the refusal ends":      func(r *run) error { r.operator.cached.Send = r.operator.kubernetes; return nil },
+		"the refusal ends":      func(r *run) error { r.operator.Cached.Send = r.operator.kubernetes; return nil },
 		"the operator restarts": func(r *run) error { r.start(); return nil }, // and loses the new key
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -216,7 +216,7 @@ func passes(d time.Duration) step {
 // refuseRequests makes the API server answer matching requests of the running operator with an internal error.
 func refuseRequests(message string, matches func(request string) bool) step {
 	return does(func(r *run) error {
-		r.operator.cached.Send = func(ctx context.Context, request string, do func() error) error {
+		r.operator.Cached.Send = func(ctx context.Context, request string, do func() error) error {
 			if matches(request) {
 				return apierrors.NewInternalError(errors.New(message))
 			}

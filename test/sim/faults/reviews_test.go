@@ -16,7 +16,7 @@ func TestEnforcementAsksNoGitServer(t *testing.T) {
 		clear(r.requests)
 		request := reconcile.Request{NamespacedName: types.NamespacedName{Name: "box"}}
 		for range 5 {
-			if _, err := r.operator.controllers["app"].Reconcile(ctx, request); err != nil {
+			if _, err := r.operator.Controllers["app"].Reconcile(ctx, request); err != nil {
 				return err
 			}
 			r.others()

@@ -9,13 +9,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/gitfake"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
@@ -105,9 +102,6 @@ type turn struct {
 	failures int
 }
 
-// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
-var cacheOptions = controllers.ManagerOptions().Cache
-
 func newRun() *run {
 	w := world.New()
 	r := &run{
@@ -118,12 +112,6 @@ func newRun() *run {
 	}
 	r.site = site.Settings{BackupStore: "backups", Peers: sitePeers, RouteAnnotationKeys: site.AnnotationKeys{"login", "limit"}}
 	r.mapper = r.user.RESTMapper()
-	r.cache.Labels = map[string]labels.Selector{}
-	for object, selected := range cacheOptions.ByObject {
-		gvk, err := r.user.GroupVersionKindFor(object)
-		must(err)
-		r.cache.Labels[gvk.Kind] = selected.Label
-	}
 	w.Watch = r.changed
 	r.start()
 	return r
@@ -281,14 +269,4 @@ func (r *run) changed(before, after *unstructured.Unstructured) {
 			}
 		}
 	}
-}
-
-// Eventf implements events.EventRecorder.
-func (r *run) Eventf(about, _ runtime.Object, kind, reason, _, note string, args ...any) {
-	r.events = append(r.events, fmt.Sprintf("%T: %s %s: %s", about, kind, reason, fmt.Sprintf(note, args...)))
-}
-
-// AnnotatedEventf implements events.AnnotatedEventRecorder.
-func (r *run) AnnotatedEventf(about, related runtime.Object, _ map[string]string, kind, reason, action, note string, args ...any) {
-	r.Eventf(about, related, kind, reason, action, note, args...)
 }

@@ -15,6 +15,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -220,4 +221,25 @@ func must(err error) {
 	if err != nil {
 		panic(err)
 	}
+}
+
+// shows checks what a JSONPath finds in an object.
+func shows(object, path, want string) step {
+	return checks(on(object, func(_ *run, o *unstructured.Unstructured) error {
+		got, err := objects.JSONPath(o.Object, path)
+		if err == nil && got != want {
+			return fmt.Errorf("%s: %s is %q, not %q", object, path, got, want)
+		}
+		return err
+	}).do)
+}
+
+// noEvent checks that no Event has contained a text.
+func noEvent(text string) step {
+	return checks(func(r *run) error {
+		if i := slices.IndexFunc(r.events, func(e string) bool { return strings.Contains(e, text) }); i >= 0 {
+			return errors.New(r.events[i])
+		}
+		return nil
+	})
 }

@@ -26,14 +26,14 @@ const (
 	repository = "example.com/shop:"
 
 	neverReady      = "-unready"
-	unpullable      = "-unpullable"
-	migrationFails  = "-fails"
-	migrationHangs  = "-hangs"
+	unpullable      = "-" + workload.Unpullable
+	migrationFails  = "-" + workload.Fails
+	migrationHangs  = "-" + workload.Hangs
 	migrationIsSlow = "-slow"
 	// workerDies crashes the pods without a probe, seconds after each start.
 	workerDies = "-dies"
 	// everyPodDies also crashes the pods with a probe.
-	everyPodDies = "-crashes"
+	everyPodDies = "-" + workload.Crashes
 	// drainsSlowly keeps a deleted pod running for drainTime, whatever its grace period.
 	drainsSlowly = "-drains"
 )

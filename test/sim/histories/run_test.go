@@ -20,6 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/fields"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/sim/world"
 )
 
@@ -176,12 +177,7 @@ func (r *run) app() *steward.Application {
 func (r *run) create(o *unstructured.Unstructured) { must(r.user.Create(ctx, o)) }
 
 func object(apiVersion, kind string, id world.ID) *unstructured.Unstructured {
-	o := &unstructured.Unstructured{}
-	o.SetAPIVersion(apiVersion)
-	o.SetKind(kind)
-	o.SetNamespace(id.Namespace)
-	o.SetName(id.Name)
-	return o
+	return objects.New(apiVersion, kind, id.Namespace, id.Name)
 }
 
 // field returns a field of an object, or the zero value. The object may be nil.

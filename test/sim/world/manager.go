@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"reflect"
+	"time"
 
 	"github.com/go-logr/logr"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -26,31 +27,49 @@ type Manager struct {
 	manager.Manager // what is not implemented here is not called before the start
 	// Controllers has the controllers by their names, such as terdutteam.
 	Controllers map[string]reconcile.Reconciler
+	// Cached and Live are the clients of the controllers.
+	Cached, Live *Client
 
-	cached, live *Client
-	event        func(text string)
+	// A test may change the following before Register.
+	Mapper           meta.RESTMapper
+	Log              logr.Logger
+	ReconcileTimeout time.Duration
+	Event            func(about runtime.Object, text string)
 }
 
 // cacheOptions are those of the operator. They are made once, because they come with a new scheme.
 var cacheOptions = controllers.ManagerOptions().Cache
 
-// Start returns a process of the operator with a cache that is never stale. Its requests go through send, as in [Client], and its
-// Events to event.
+// NewManager returns a process without controllers, whose requests go through send, as in [Client]. It sets the operator's
+// label selectors in view.
+func (w *World) NewManager(view *Cache, send func(context.Context, string, func() error) error) *Manager {
+	view.Labels = map[string]labels.Selector{}
+	for object, selected := range cacheOptions.ByObject {
+		view.Labels[known().types[reflect.TypeOf(object)].Kind] = selected.Label
+	}
+	live := &Client{World: w, Send: send}
+	return &Manager{
+		Controllers: map[string]reconcile.Reconciler{},
+		Cached:      &Client{World: w, Cache: view, Send: send, Manager: "terdut-operator"},
+		Live:        live,
+		Mapper:      live.RESTMapper(),
+		Log:         logr.Discard(),
+	}
+}
+
+// Register adds the operator's controllers.
+func (m *Manager) Register(ctx context.Context, options controllers.Options) {
+	options.Unlabeled = &Client{World: m.Cached.World, Cache: m.Cached.Cache, Unlabeled: true}
+	must(controllers.Register(ctx, m, options))
+}
+
+// Start returns a process of the operator with a cache that is never stale. Its Events go to event.
 func (w *World) Start(
 	ctx context.Context, options controllers.Options, send func(context.Context, string, func() error) error, event func(text string),
 ) *Manager {
-	labeled := &Cache{Labels: map[string]labels.Selector{}}
-	for object, selected := range cacheOptions.ByObject {
-		labeled.Labels[known().types[reflect.TypeOf(object)].Kind] = selected.Label
-	}
-	m := &Manager{
-		Controllers: map[string]reconcile.Reconciler{},
-		cached:      &Client{World: w, Cache: labeled, Send: send, Manager: "terdut-operator"},
-		live:        &Client{World: w, Send: send},
-		event:       event,
-	}
-	options.Unlabeled = &Client{World: w, Cache: labeled, Unlabeled: true}
-	must(controllers.Register(ctx, m, options))
+	m := w.NewManager(&Cache{}, send)
+	m.Event = func(_ runtime.Object, text string) { event(text) }
+	m.Register(ctx, options)
 	return m
 }
 
@@ -63,19 +82,19 @@ func (m *Manager) Add(r manager.Runnable) error {
 }
 
 // GetClient implements manager.Manager.
-func (m *Manager) GetClient() client.Client { return m.cached }
+func (m *Manager) GetClient() client.Client { return m.Cached }
 
 // GetAPIReader implements manager.Manager.
-func (m *Manager) GetAPIReader() client.Reader { return m.live }
+func (m *Manager) GetAPIReader() client.Reader { return m.Live }
 
 // GetFieldIndexer implements manager.Manager.
-func (m *Manager) GetFieldIndexer() client.FieldIndexer { return m.live }
+func (m *Manager) GetFieldIndexer() client.FieldIndexer { return m.Live }
 
 // GetScheme implements manager.Manager.
-func (m *Manager) GetScheme() *runtime.Scheme { return m.live.Scheme() }
+func (m *Manager) GetScheme() *runtime.Scheme { return m.Live.Scheme() }
 
 // GetRESTMapper implements manager.Manager.
-func (m *Manager) GetRESTMapper() meta.RESTMapper { return m.live.RESTMapper() }
+func (m *Manager) GetRESTMapper() meta.RESTMapper { return m.Mapper }
 
 // GetCache implements manager.Manager.
 func (*Manager) GetCache() cache.Cache { return nil }
@@ -87,19 +106,19 @@ func (*Manager) GetConfig() *rest.Config { return &rest.Config{Host: "http://kub
 func (*Manager) GetHTTPClient() *http.Client { return &http.Client{} }
 
 // GetLogger implements manager.Manager.
-func (*Manager) GetLogger() logr.Logger { return logr.Discard() }
+func (m *Manager) GetLogger() logr.Logger { return m.Log }
 
 // GetControllerOptions implements manager.Manager.
-func (*Manager) GetControllerOptions() config.Controller {
-	return config.Controller{SkipNameValidation: new(true), RecoverPanic: new(false)}
+func (m *Manager) GetControllerOptions() config.Controller {
+	return config.Controller{SkipNameValidation: new(true), RecoverPanic: new(false), ReconciliationTimeout: m.ReconcileTimeout}
 }
 
 // GetEventRecorder implements manager.Manager.
 func (m *Manager) GetEventRecorder(string) recorder.EventRecorder { return m }
 
 // Eventf implements events.EventRecorder.
-func (m *Manager) Eventf(_, _ runtime.Object, kind, reason, _, note string, args ...any) {
-	m.event(fmt.Sprintf("%s %s: %s", kind, reason, fmt.Sprintf(note, args...)))
+func (m *Manager) Eventf(about, _ runtime.Object, kind, reason, _, note string, args ...any) {
+	m.Event(about, fmt.Sprintf("%s %s: %s", kind, reason, fmt.Sprintf(note, args...)))
 }
 
 // AnnotatedEventf implements events.AnnotatedEventRecorder.

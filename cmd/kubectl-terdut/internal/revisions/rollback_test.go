@@ -11,6 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestRollbackAndHistoryExplainTheRevisions(t *testing.T) {
@@ -22,7 +23,7 @@ workers: [{name: mail, replicas: 5}, {name: clock}]`)
 		{Key: revision.Key{Number: 1}, Facts: revision.Facts{Turn: 1, Alone: []string{"shop-mail", "shop-clock"}}},
 		{Key: revision.Key{Number: 2}, Facts: revision.Facts{Image: "shop:\x1b[2J", RolledOut: true}},
 	}
-	deployment := stewardtest.Parse[appsv1ac.DeploymentSpecApplyConfiguration](t, deploymentSpec("own"))
+	deployment := objects.Parse[appsv1ac.DeploymentSpecApplyConfiguration](t, deploymentSpec("own"))
 	read := []revision.Value{{Kind: "Secret", Name: "shop"}, {Kind: "ConfigMap", Name: "earlier-settings"}}
 	target := []revision.Process{
 		{Name: "shop", Deployment: deployment, Hashed: read},

@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // deploymentSpec returns the spec of a Deployment whose pods read their database from a Secret.
@@ -20,7 +21,7 @@ func deploymentSpec(secret string) string {
 
 // firstRevisionOn returns the processes of a revision 1 whose workload reads its database from a Secret.
 func firstRevisionOn(t *testing.T, secret string) map[int64][]revision.Process {
-	workload := stewardtest.Parse[revision.Process](t, "{name: shop, deployment: "+deploymentSpec(secret)+"}")
+	workload := objects.Parse[revision.Process](t, "{name: shop, deployment: "+deploymentSpec(secret)+"}")
 	return map[int64][]revision.Process{1: {*workload}}
 }
 

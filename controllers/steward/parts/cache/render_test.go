@@ -11,6 +11,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 const (
@@ -24,7 +25,7 @@ func createdBy03(f *stewardtest.Fixture, file string) {
 	text, err := os.ReadFile(filepath.Join("..", "..", "application", "testdata", "0.3", file))
 	f.Expect(err).NotTo(HaveOccurred())
 	for _, document := range strings.Split(string(text), "---\n")[1:] {
-		f.Exists(stewardtest.Parse[unstructured.Unstructured](f.T, document))
+		f.Exists(objects.Parse[unstructured.Unstructured](f.T, document))
 	}
 }
 

@@ -14,11 +14,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestArchiveFollowsTheData plays a database from its creation on the 1st, through backups and upgrades.
 func TestArchiveFollowsTheData(t *testing.T) {
-	app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop}, spec: {database: {}}}")
+	app := objects.Parse[v1alpha1.Application](t, "{metadata: {name: shop}, spec: {database: {}}}")
 	for _, step := range []struct {
 		what            string
 		created, backup int // days; 0 is no backup
@@ -36,12 +37,12 @@ func TestArchiveFollowsTheData(t *testing.T) {
 		{"replaced without a backup", 5, 0, 18, 18, "f", "f, previous d, data 18 in pg:18, archive 0"},
 	} {
 		snap := &live.Snapshot{}
-		snap.Database = stewardtest.Parse[cnpg.Cluster](t, fmt.Sprintf(`
+		snap.Database = objects.Parse[cnpg.Cluster](t, fmt.Sprintf(`
 metadata: {creationTimestamp: '2026-01-0%dT00:00:00Z'}
 spec: {imageName: 'pg:%d', plugins: [{name: barman-cloud.cloudnative-pg.io, parameters: {serverName: %s}}]}
 status: {currentPrimary: a, pgDataImageInfo: {majorVersion: %d}}`, step.created, step.image, step.archive, step.data))
 		if step.backup != 0 {
-			snap.Window = *stewardtest.Parse[cnpg.RecoveryWindow](t,
+			snap.Window = *objects.Parse[cnpg.RecoveryWindow](t,
 				fmt.Sprintf("lastSuccessfulBackupTime: '2026-01-0%dT00:00:00Z'", step.backup))
 		}
 		s := database.Summary(app, snap)

@@ -17,7 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestDatabaseBehindItsSpec has a Cluster whose condition Ready is still True.
@@ -26,14 +26,14 @@ func TestDatabaseBehindItsSpec(t *testing.T) {
 		"{instances: 3, imageName: 'pg:17'}": "serves with 1 of 3 instances",
 		"{instances: 1, imageName: 'pg:18'}": "upgraded from PostgreSQL 17",
 	} {
-		app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}, "+
+		app := objects.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}, "+
 			"status: {observedGeneration: 1, conditions: [{type: DatabaseReady, status: 'True'}]}}")
 		ref := spec.Database(app).Ref
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
 		snap, rep := live.NewSnapshot(site.Settings{}, time.Time{}), &report.Report{}
 		rep.Results = child.Results{{Child: child.Child{Ref: ref}}}
 		snap.Objects[ref] = &unstructured.Unstructured{}
-		snap.Database = stewardtest.Parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
+		snap.Database = objects.Parse[cnpg.Cluster](t, "{spec: "+manifest+", status: {instances: 1, readyInstances: 1, "+
 			"currentPrimary: a, instancesStatus: {healthy: [a]}, pgDataImageInfo: {majorVersion: 17}, "+
 			"conditions: [{type: Ready, status: 'True'}]}}")
 		_, err := database.Status(t.Context(), reader, app, snap, &database.Facts{}, rep)

@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestRestoreOfOneBackup(t *testing.T) {
@@ -116,9 +117,9 @@ func TestFailsToStart(t *testing.T) {
 		"a pod of an earlier Cluster": {"", earlier, false},
 		"CloudNativePG has given up":  {"Invalid cluster definition", "", true},
 	} {
-		cluster := stewardtest.Parse[cnpg.Cluster](t, "metadata: {creationTimestamp: '2026-01-02T00:00:00Z'}")
+		cluster := objects.Parse[cnpg.Cluster](t, "metadata: {creationTimestamp: '2026-01-02T00:00:00Z'}")
 		cluster.Status.Phase = c.phase
-		attempts := *stewardtest.Parse[[]corev1.Pod](t, "["+c.pods+"]")
+		attempts := *objects.Parse[[]corev1.Pod](t, "["+c.pods+"]")
 		NewWithT(t).Expect(database.FailsToStart(cluster, attempts)).To(Equal(c.want), name)
 	}
 }

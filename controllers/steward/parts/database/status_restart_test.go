@@ -22,6 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // States of a Cluster with the instances a, b and c.
@@ -54,10 +55,10 @@ type instances struct {
 
 func newInstances(t *testing.T, status, pod string) *instances {
 	return &instances{
-		cluster: stewardtest.Parse[cnpg.Cluster](t, "{metadata: {generation: 2}, "+
+		cluster: objects.Parse[cnpg.Cluster](t, "{metadata: {generation: 2}, "+
 			"spec: {instances: 3, resources: {limits: {memory: 2Gi}}}, "+
 			"status: {instances: 3, currentPrimary: a, instanceNames: [a, b, c], "+status+"}}"),
-		pod: stewardtest.Parse[corev1.Pod](t, "{"+pod+"}"),
+		pod: objects.Parse[corev1.Pod](t, "{"+pod+"}"),
 	}
 }
 

@@ -23,6 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // TestInstances has a Cluster of three instances whose condition Ready is False.
@@ -61,7 +62,7 @@ func TestInstances(t *testing.T) {
 		"a switchover": {"Ready", true, "required", two + ", targetPrimary: b, phase: Switchover",
 			"down: NotReady: Cluster shop-db is not ready: Switchover (a change of primary waits for the bucket of ObjectStore backups"},
 	} {
-		app := stewardtest.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
+		app := objects.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: c.before}}
 		if c.before == "Ready" {
 			app.Status.Conditions[0].Status = metav1.ConditionTrue
@@ -69,7 +70,7 @@ func TestInstances(t *testing.T) {
 		if c.applied {
 			app.Status.ObservedGeneration = 2
 		}
-		cluster := stewardtest.Parse[cnpg.Cluster](t, fmt.Sprintf(
+		cluster := objects.Parse[cnpg.Cluster](t, fmt.Sprintf(
 			"{spec: {instances: 3, postgresql: {synchronous: {dataDurability: %s}}}, status: {conditions: [{type: Ready, "+
 				"status: 'False'}], %s}}", c.durability, c.status))
 		cluster.Spec.Plugins = []cnpg.Plugin{{Name: cnpg.BackupPlugin}}
@@ -103,7 +104,7 @@ func TestMissingStandbyIsNamed(t *testing.T) {
 	} {
 		f := stewardtest.New(t, "database: {}")
 		f.App.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionTrue}}
-		cluster := stewardtest.Parse[cnpg.Cluster](t, "{spec: {instances: 3, "+settings+"}, status: {conditions: [{type: Ready}], "+
+		cluster := objects.Parse[cnpg.Cluster](t, "{spec: {instances: 3, "+settings+"}, status: {conditions: [{type: Ready}], "+
 			"instances: 3, readyInstances: 2, currentPrimary: a, instanceNames: [a, b, c], instancesStatus: {healthy: [a, b]}}}")
 		reader := &live.Reader{API: preview.NewCluster(nil, clientgoscheme.Scheme, nil)}
 		rep := &report.Report{}
@@ -126,7 +127,7 @@ func TestPreferredIsAdvisedOnlyWhereItHelps(t *testing.T) {
 		"3 Insufficient cpu": false,
 	} {
 		f := stewardtest.New(t, "database: {}")
-		cluster := stewardtest.Parse[cnpg.Cluster](t, "{spec: {instances: 3}, status: {conditions: [{type: Ready}]}}")
+		cluster := objects.Parse[cnpg.Cluster](t, "{spec: {instances: 3}, status: {conditions: [{type: Ready}]}}")
 		cluster.Spec.Affinity.Type = cnpg.Required
 		standby := &corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Namespace: f.App.Namespace, Name: "shop-db-3", Labels: spec.DatabasePods(f.App)},

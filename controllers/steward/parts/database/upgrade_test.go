@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 const imageCheck = "Job shop-db-image"
@@ -30,7 +31,7 @@ func TestImageCheckFitsTheLimitRanges(t *testing.T) {
 	f.ClusterReports("{currentPrimary: a, pgDataImageInfo: {majorVersion: 17}}")
 	f.Edit("database: {version: '18'}")
 	f.Expect(f.Field(imageCheck, resources)).To(Equal("64Mi 64Mi"))
-	f.Facts.Database.Upgrade.LimitRanges = *stewardtest.Parse[[]corev1.LimitRangeItem](t, "[{type: Container, min: {memory: 100Mi}}]")
+	f.Facts.Database.Upgrade.LimitRanges = *objects.Parse[[]corev1.LimitRangeItem](t, "[{type: Container, min: {memory: 100Mi}}]")
 	f.Expect(f.Field(imageCheck, resources)).To(Equal("100Mi 100Mi"))
 }
 

@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 const isolatedShop = `
@@ -295,6 +296,6 @@ func givenRelease03(f *stewardtest.Fixture, file string) {
 	text, err := os.ReadFile(filepath.Join("../../application/testdata/0.3", file))
 	f.Expect(err).NotTo(HaveOccurred())
 	for _, document := range strings.Split(string(text), "---\n")[1:] {
-		f.Exists(stewardtest.Parse[unstructured.Unstructured](f.T, document))
+		f.Exists(objects.Parse[unstructured.Unstructured](f.T, document))
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestSuspendedJobThatHasFailed(t *testing.T) {
@@ -22,7 +23,7 @@ func TestSuspendedJobThatHasFailed(t *testing.T) {
 	}
 	hasFailed := func(name, cronSpec string) {
 		manifest := "{metadata: {name: " + name + "}, spec: {" + cronSpec + "}, status: {lastScheduleTime: '2026-12-03T01:00:00Z'}}"
-		f.Snap.Processes[kinds.CronJob.Named(name)] = live.Pods{CronJob: stewardtest.Parse[batchv1.CronJob](t, manifest)}
+		f.Snap.Processes[kinds.CronJob.Named(name)] = live.Pods{CronJob: objects.Parse[batchv1.CronJob](t, manifest)}
 	}
 
 	hasFailed("shop-a", "suspend: true")

@@ -17,6 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 // waitsFor returns the arguments of the init container of a Job or CronJob, or "".
@@ -137,6 +138,6 @@ func givenRelease03(f *stewardtest.Fixture, file string) {
 	text, err := os.ReadFile(filepath.Join("../../application/testdata/0.3", file))
 	f.Expect(err).NotTo(HaveOccurred())
 	for _, document := range strings.Split(string(text), "---\n")[1:] {
-		f.Exists(stewardtest.Parse[unstructured.Unstructured](f.T, document))
+		f.Exists(objects.Parse[unstructured.Unstructured](f.T, document))
 	}
 }

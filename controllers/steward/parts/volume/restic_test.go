@@ -10,6 +10,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/restic"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/stewardtest"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
 func TestResticRunsAsTheNamespaceAdmits(t *testing.T) {
@@ -37,7 +38,7 @@ func TestResticLimits(t *testing.T) {
 
 func TestResticUsesTheStore(t *testing.T) {
 	f := stewardtest.WithVolume(t, "restore: {repository: prod-old, time: '2026-12-01T12:00:00+01:00'}")
-	f.Snap.Volume.Store = stewardtest.Parse[restic.Store](t, `
+	f.Snap.Volume.Store = objects.Parse[restic.Store](t, `
 destinationPath: s3://bucket/team/
 endpointURL: https://s3.example.com
 endpointCA: {name: authority, key: root.pem}

@@ -1,0 +1,192 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+func (u upgrade) pullRequestsAreFollowed() {
+	if u.stored.Git == nil {
+		u.Expect(u.stored.Cluster.ofKind("App")).To(BeEmpty())
+		return
+	}
+	u.Expect(u.forge.dump(u.t.Context())).To(Equal(u.stored.Git))
+	u.Expect(u.forge.Merge(u.t.Context(), "alice", repositoryName, 1)).To(Succeed())
+	u.eventually(func(now *fixture, problem report) {
+		for key, app := range now.Cluster.ofKind("App") {
+			if state := field(app, "status", "state"); state != "Promoted" {
+				problem("%s is %s", key, state)
+			}
+		}
+	})
+}
+
+// passGracePeriods moves the operator's clock past the longest grace period of the fixtures.
+func (u upgrade) passGracePeriods() { u.clockOffset.Add(int64(4 * time.Hour)) }
+
+// retiring returns the rows that the stored statuses want removed at the end of a grace period, as server/table/ID.
+func (u upgrade) retiring() (rows []string) {
+	for _, server := range u.stored.Cluster.ofKind("TerdutServer") {
+		if id := field(server, "status", "credentials", "retiring", "keyID"); id != nil {
+			rows = append(rows, fmt.Sprintf("%s/Keys/%d", server.GetName(), id))
+		}
+	}
+	for _, source := range u.stored.Cluster.ofKind("TerdutAlertSource") {
+		retiring := field(source, "status", "retiring")
+		if list, ok := retiring.([]any); ok { // as 0.1 wrote it
+			retiring = list[0]
+		}
+		if integration, ok := retiring.(map[string]any); ok {
+			team := fmt.Sprintf("/registry/%s/terdutteams/%s/%s", v1alpha1.Domain, source.GetNamespace(), field(source, "spec", "teamRef", "name"))
+			rows = append(rows, fmt.Sprintf("%s/Integrations/%d", field(u.stored.Cluster[team], "spec", "serverRef", "name"), integration["id"]))
+		}
+	}
+	return rows
+}
+
+func (u upgrade) gracePeriodsEnd() {
+	retiring := u.retiring()
+	u.Expect(retiring).To(HaveEach(BeKeyOf(u.stored.rows())))
+	u.passGracePeriods()
+	u.eventually(func(now *fixture, problem report) {
+		for key := range now.rows() {
+			if slices.Contains(retiring, key) {
+				problem("%s exists", key)
+			}
+		}
+	})
+}
+
+func (u upgrade) databaseCanBeRestored() {
+	now := u.current().Cluster
+	for _, server := range now.ofKind("TerdutServer") {
+		u.Expect(lostDatabase(server)).To(Equal(u.name == "0.1-0.2" && server.GetName() == "database"))
+		if lostDatabase(server) {
+			deployment := "/registry/deployments/" + serverNamespace + "/" + server.GetName()
+			u.Expect(now[deployment].GetGeneration()).To(Equal(u.stored.Cluster[deployment].GetGeneration()), "it was left alone so far")
+			u.patch(server, `{"spec": {"database": {"cnpgClusterRef": {"name": "postgres"}}}}`)
+			u.reconcileAll()
+			u.Expect(fmt.Sprint(field(u.current().Cluster[deployment], "spec"))).To(ContainSubstring("postgres-rw"))
+			u.obsoleteSecretsAreRemoved()
+		}
+	}
+}
+
+// accepted reports whether a server accepts an API key or a webhook key.
+func (u upgrade) accepted(key string) bool {
+	for _, server := range u.servers {
+		if server.KeyID(key) != 0 || server.IntegrationID(key) != 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// keysCanBeRotated rotates the keys of all servers and alert sources. Mirrors follow.
+func (u upgrade) keysCanBeRotated() {
+	before := u.current()
+	secrets := before.keySecrets()
+	maps.DeleteFunc(secrets, func(_ string, o *unstructured.Unstructured) bool {
+		return o.GetLabels()[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam
+	})
+	u.Expect(secrets).NotTo(BeEmpty())
+	for _, o := range before.Cluster.ofKind("TerdutServer", "TerdutAlertSource") {
+		u.annotate(o, "rotate", "after-the-upgrade")
+	}
+	u.eventually(func(now *fixture, problem report) {
+		for name, secret := range secrets {
+			if key := u.key(now.Cluster[name]); key == u.key(secret) || !u.accepted(key) {
+				problem("%s has no new key that works", name)
+			}
+		}
+	})
+	u.reconcileAll()
+	for key, source := range before.Cluster.ofKind("TerdutAlertSource") {
+		u.Expect(u.accepted(u.key(secrets[secretOf(source)]))).To(BeTrue(), "the old key of %s has its grace period", key)
+	}
+	u.passGracePeriods()
+	u.eventually(func(_ *fixture, problem report) {
+		for name, secret := range secrets {
+			if u.accepted(u.key(secret)) {
+				problem("the old key of %s still works", name)
+			}
+		}
+	})
+}
+
+// everythingCanBeDeleted deletes teams after what is on them, because the server would remove that with the team.
+func (u upgrade) everythingCanBeDeleted() {
+	outlivesApplication := u.applicationSecrets()
+	data := u.current().Cluster.retainedData()
+	u.deleteAll("App", "Application")
+	u.deleteAll("TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource")
+	var forgotten []string
+	if u.name == "0.1-0.2" {
+		// No stored status has these: one record was removed by hand so that 0.2 would start, and 0.2 has lost the other.
+		forgotten = []string{"scoped/Integrations/1", "external/Integrations/1"}
+	}
+	u.Expect(u.remaining("Policies", "Switches", "Integrations")).To(ConsistOf(forgotten))
+	u.deleteAll("TerdutTeam")
+	u.Expect(u.remaining("Teams", "Integrations")).To(BeEmpty())
+	u.deleteAll("TerdutServer")
+	u.Expect(u.servers["external"].LiveKeys()).To(ConsistOf(HaveField("Name", "bootstrap")), "only its administrator has a key")
+
+	u.eventually(func(now *fixture, problem report) {
+		for key, o := range now.Cluster.ofKind("Deployment", "Service", "Secret", "Job", "CronJob", "RedisFailover") {
+			retained := outlivesServer(o.GetName()) || outlivesApplication[key] != nil
+			if o.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy && !retained {
+				problem("%s exists", key)
+			}
+		}
+		for key, o := range u.stored.Cluster.ofKind("Secret") {
+			kept := now.Cluster[key]
+			if outlivesServer(o.GetName()) && (kept == nil || len(kept.GetFinalizers())+len(kept.GetOwnerReferences()) > 0) {
+				problem("%s is not kept, free of finalizers and owners", key)
+			}
+		}
+	})
+	u.areKept(outlivesApplication)
+	u.areKept(data)
+}
+
+// outlivesServer reports whether a Secret opens the database of a deleted server, and is therefore kept.
+func outlivesServer(name string) bool {
+	if name == v1alpha1.CredentialsSecretName("external") {
+		return false
+	}
+	return strings.HasSuffix(name, v1alpha1.CredentialsSecretName("")) || strings.HasSuffix(name, v1alpha1.FirstUserSecretName(""))
+}
+
+// deleteAll deletes all objects of some kinds, and waits until they are gone.
+func (u upgrade) deleteAll(kinds ...string) {
+	u.t.Helper()
+	for _, o := range u.current().Cluster.ofKind(kinds...) {
+		u.Expect(client.IgnoreNotFound(u.Admin.Delete(u.t.Context(), o))).To(Succeed())
+	}
+	u.eventually(func(now *fixture, problem report) {
+		for key, o := range now.Cluster.ofKind(kinds...) {
+			problem("%s exists: %s", key, readyMessage(o))
+		}
+	})
+}
+
+// remaining returns the rows that the servers have in some tables, as server/table/ID.
+func (u upgrade) remaining(tables ...string) (rows []string) {
+	for key := range u.current().rows() {
+		if slices.Contains(tables, strings.Split(key, "/")[1]) {
+			rows = append(rows, key)
+		}
+	}
+	return rows
+}

@@ -1,0 +1,134 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"regexp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/kubernetes/scheme"
+)
+
+// objects are the contents of a cluster, by their keys in etcd.
+type objects map[string]*unstructured.Unstructured
+
+// ofKind returns the objects of some kinds.
+func (all objects) ofKind(kinds ...string) objects {
+	out := maps.Clone(all)
+	maps.DeleteFunc(out, func(_ string, o *unstructured.Unstructured) bool { return !slices.Contains(kinds, o.GetKind()) })
+	return out
+}
+
+// etcd is the URL of the store of an API server. Fixtures are read and written there, because the API server would assign
+// new UIDs, generations and managedFields, and hide stored fields that the definitions do not have.
+type etcd string
+
+type keyValue struct {
+	Key      []byte `json:"key"`
+	Value    []byte `json:"value,omitempty"`
+	RangeEnd []byte `json:"range_end,omitempty"`
+}
+
+// systemKeys matches Events and what every cluster has.
+var systemKeys = regexp.MustCompile(
+	`^/registry/(clusterrole|events|flowschemas|ipaddresses|\w*leases|priority|ranges|servicecidrs)|/default/|/namespaces/default$|/kube-`)
+
+// dump returns all objects but definitions and those of systemKeys.
+func (e etcd) dump(ctx context.Context) (objects, error) {
+	all := objects{}
+	// The gap between the ranges has the definitions, which are large.
+	for from, to := range map[string]string{"/registry/": "/registry/api", "/registry/apj": "/registry0"} {
+		var answer struct{ KVs []keyValue }
+		err := post(ctx, string(e)+"/v3/kv/range", keyValue{Key: []byte(from), RangeEnd: []byte(to)}, &answer)
+		if err != nil {
+			return nil, err
+		}
+		for _, kv := range answer.KVs {
+			if systemKeys.Match(kv.Key) {
+				continue
+			}
+			if all[string(kv.Key)], err = decode(kv.Value); err != nil {
+				return nil, fmt.Errorf("decode %s: %w", kv.Key, err)
+			}
+		}
+	}
+	return all, nil
+}
+
+// decode reads a stored object, which is JSON or Protobuf.
+func decode(value []byte) (*unstructured.Unstructured, error) {
+	o := &unstructured.Unstructured{}
+	if bytes.HasPrefix(value, []byte("{")) {
+		return o, o.UnmarshalJSON(value)
+	}
+	typed, kind, err := scheme.Codecs.UniversalDeserializer().Decode(value, nil, nil)
+	if err != nil {
+		return nil, err
+	}
+	o.Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(typed)
+	o.SetGroupVersionKind(*kind)
+	return o, err
+}
+
+// restore writes objects. Owners come first, or the garbage collector would delete their dependents.
+func (e etcd) restore(ctx context.Context, all objects) error {
+	ownersFirst := func(a, b string) int { return cmp.Compare(len(all.owners(all[a])), len(all.owners(all[b]))) }
+	for _, key := range slices.SortedFunc(maps.Keys(all), ownersFirst) {
+		value, err := all[key].MarshalJSON()
+		if err == nil {
+			err = post(ctx, string(e)+"/v3/kv/put", keyValue{Key: []byte(key), Value: value}, &struct{}{})
+		}
+		if err != nil {
+			return fmt.Errorf("restore %s: %w", key, err)
+		}
+	}
+	return nil
+}
+
+// owners returns the direct and indirect owners of an object.
+func (all objects) owners(o *unstructured.Unstructured) (out []*unstructured.Unstructured) {
+	for _, ref := range o.GetOwnerReferences() {
+		for _, owner := range all {
+			if owner.GetUID() == ref.UID {
+				out = append(append(out, owner), all.owners(owner)...)
+			}
+		}
+	}
+	return out
+}
+
+func post(ctx context.Context, url string, in, out any) error {
+	body, err := json.Marshal(in)
+	if err != nil {
+		return err
+	}
+	return request(ctx, http.MethodPost, url, bytes.NewReader(body), out)
+}
+
+// request sends a request, and decodes the JSON of its answer.
+func request(ctx context.Context, method, url string, body io.Reader, out any) error {
+	req, err := http.NewRequestWithContext(ctx, method, url, body)
+	if err != nil {
+		return err
+	}
+	req.Header.Set("Content-Type", "application/json")
+	resp, err := http.DefaultClient.Do(req)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = resp.Body.Close() }() // it was read
+	if resp.StatusCode >= http.StatusMultipleChoices {
+		return fmt.Errorf("%s %s: %s", method, req.URL.Path, resp.Status)
+	}
+	return json.NewDecoder(resp.Body).Decode(out)
+}

@@ -1,0 +1,47 @@
+//go:build integration
+
+// Package releases_test runs today's operator over what earlier releases have stored. README.md says how the fixtures are
+// captured.
+package releases_test
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"testing"
+	"time"
+
+	"github.com/onsi/gomega"
+	"github.com/onsi/gomega/format"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/log/zap"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+func TestMain(m *testing.M) {
+	name := flag.String("capture", "", "capture this folder of testdata, and run no tests")
+	release := flag.String("release", "", "with -capture: the source tree of the release, with its binary in bin/terdut-operator")
+	from := flag.String("from", "", "with -capture: the fixture to begin with, in place of an empty cluster")
+	showLog := flag.Bool("operator-log", false, "print the log of today's operator")
+	patience := flag.Duration("patience", time.Minute, "how long each step may take")
+	flag.Parse()
+
+	log := io.Discard
+	if *showLog {
+		log = os.Stderr
+	}
+	ctrl.SetLogger(zap.New(zap.WriteTo(testenv.Log(log))))
+	format.MaxLength = 0 // a failure lists all problems
+	gomega.SetDefaultEventuallyTimeout(*patience)
+	gomega.SetDefaultEventuallyPollingInterval(250 * time.Millisecond)
+	if *name == "" {
+		os.Exit(m.Run())
+	}
+	if err := capture(context.Background(), *name, *release, *from); err != nil {
+		fmt.Fprintf(os.Stderr, "capture %s: %v\n", *name, err)
+		os.Exit(1)
+	}
+}

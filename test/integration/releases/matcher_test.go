@@ -1,0 +1,37 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"maps"
+
+	. "github.com/onsi/gomega"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+// quotedMatcherIsReplaced checks the one change that an upgrade makes on a server: the switch whose matcher has needless
+// quotes is replaced once, through a stand-in. The later steps compare with that result.
+func (u upgrade) quotedMatcherIsReplaced() {
+	const (
+		resource = "/registry/" + v1alpha1.Domain + "/terdutdeadmanswitches/payments/quoted"
+		table    = "Switches"
+	)
+	stored := u.stored.Servers["scoped"][table]
+	oldID := field(u.stored.Cluster[resource], "status", "switchID").(int64)
+	newID := stored.Last + 2 // the stand-in had the ID between
+	u.Expect(stored.Rows[oldID]).To(HaveKeyWithValue("matcher", `alertname="Heartbeat"`))
+
+	now := u.current()
+	replaced := now.Servers["scoped"][table]
+	u.Expect(replaced.Last).To(Equal(newID))
+	u.Expect(replaced.Rows[newID]).To(And(HaveKeyWithValue("name", "quoted"), HaveKeyWithValue("matcher", "alertname=Heartbeat")))
+	u.Expect(field(now.Cluster[resource], "status", "switchID")).To(Equal(newID))
+
+	stored.Rows = maps.Clone(stored.Rows)
+	delete(stored.Rows, oldID)
+	stored.Rows[newID] = replaced.Rows[newID]
+	stored.Last = newID
+	u.stored.Servers["scoped"][table] = stored
+	u.stored.Cluster[resource].Object["status"].(map[string]any)["switchID"] = newID
+}

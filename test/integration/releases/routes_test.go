@@ -1,0 +1,50 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"fmt"
+	"time"
+
+	. "github.com/onsi/gomega"
+)
+
+// The Applications of the fixtures since 0.6 between which the protected path /admin is being handed over.
+const (
+	handingOver = applications + "search/store"
+	takingOver  = applications + "search/backoffice"
+
+	httpRoutes = "/registry/gateway.networking.k8s.io/httproutes/"
+)
+
+// handoverEnds removes the filter from the Application that gives up the path. The filter stays until the route of the
+// successor is accepted, and then goes with the path.
+func (u upgrade) handoverEnds() {
+	rules := func() string {
+		return fmt.Sprint(field(u.current().Cluster[httpRoutes+"search/store"], "spec", "rules"))
+	}
+	conditions := func() string { return fmt.Sprint(field(u.current().Cluster[handingOver], "status", "conditions")) }
+	u.patch(u.stored.Cluster[handingOver], `{"spec": {"route": {"filters": null}}}`)
+	u.Eventually(conditions).Should(ContainSubstring("the route keeps Middleware office until Application backoffice serves /admin"))
+	u.Expect(rules()).To(And(ContainSubstring("/admin"), ContainSubstring("office")))
+
+	u.acceptRoute("search/backoffice")
+	u.clockOffset.Add(int64(time.Minute))
+	u.Eventually(rules).Should(And(Not(ContainSubstring("/admin")), Not(ContainSubstring("office"))))
+	u.acceptRoute("search/store")
+	delete(u.unfinished, takingOver)
+}
+
+// acceptRoute accepts the HTTPRoute of an Application in place of its Gateway, until the Application is Ready.
+func (u upgrade) acceptRoute(name string) {
+	u.t.Helper()
+	u.Eventually(func() string {
+		now := u.current().Cluster
+		route := now[httpRoutes+name]
+		isTrue := fmt.Sprintf(`"status": "True", "reason": "Accepted", "message": "", "observedGeneration": %d, `+
+			`"lastTransitionTime": "2026-01-01T00:00:00Z"`, route.GetGeneration())
+		u.setStatus(route, `{"parents": [{"parentRef": {"name": "public", "namespace": "edge"}, "controllerName": "example.com/gateway",
+			"conditions": [{"type": "Accepted", `+isTrue+`}, {"type": "ResolvedRefs", `+isTrue+`}]}]}`)
+		return u.readiness(now[applications+name])
+	}).Should(Equal(isReady))
+}

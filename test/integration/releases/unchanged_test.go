@@ -1,0 +1,356 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/google/go-cmp/cmp"
+	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	eventsv1 "k8s.io/api/events/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+)
+
+// leaving is in the names of all objects whose deletion began before the upgrade, in the cluster and on the servers.
+const leaving = "leaving"
+
+// isLeaving reports whether a row belongs to such an object. 0.2 names the service account of a team by the team's ID.
+func (u upgrade) isLeaving(row string) bool {
+	team := u.stored.Cluster["/registry/"+v1alpha1.Domain+"/terdutteams/payments/"+leaving]
+	return strings.Contains(row, leaving) || strings.Contains(row, fmt.Sprint("terdut-team-", field(team, "status", "teamID")))
+}
+
+// lost returns the paths of the fields that have changed or are missing. New fields of maps do not count.
+func lost(path string, before, after any) (paths []string) {
+	was, isMap := before.(map[string]any)
+	is, stillMap := after.(map[string]any)
+	if !isMap || !stillMap {
+		if reflect.DeepEqual(before, after) {
+			return nil
+		}
+		return []string{path}
+	}
+	for name := range was {
+		paths = append(paths, lost(path+"."+name, was[name], is[name])...)
+	}
+	return paths
+}
+
+func (u upgrade) definitionsKeepFields() {
+	u.eventually(func(_ *fixture, problem report) { // the API server needs a moment to use new definitions
+		for key, stored := range u.stored.Cluster.ofKind(append([]string{"AppClass"}, ourKinds...)...) {
+			served := stored.DeepCopy()
+			u.Expect(u.Admin.Get(u.t.Context(), client.ObjectKeyFromObject(stored), served)).To(Succeed())
+			if paths := lost("", stored.Object, served.Object); len(paths) > 0 {
+				problem("%s loses %v", key, paths)
+			}
+		}
+	})
+}
+
+func (u upgrade) pendingDeletionsEnd() {
+	u.Expect(u.stored.Cluster).To(HaveKey(ContainSubstring(leaving)))
+	u.eventually(func(now *fixture, problem report) {
+		for key, o := range now.Cluster {
+			if strings.Contains(key, leaving) {
+				problem("%s exists: %s", key, readyMessage(o))
+			}
+		}
+		for key, row := range now.rows() {
+			if u.isLeaving(row) {
+				problem("%s exists", key)
+			}
+		}
+	})
+}
+
+// readyMessage returns the message of the condition Ready, or "".
+func readyMessage(o *unstructured.Unstructured) any {
+	conditions, _ := field(o, "status", "conditions").([]any)
+	for _, condition := range conditions {
+		if c, _ := condition.(map[string]any); c["type"] == "Ready" {
+			return c["message"]
+		}
+	}
+	return ""
+}
+
+// rows returns the rows of all servers as text, by server/table/ID.
+func (f *fixture) rows() map[string]string {
+	rows := map[string]string{}
+	for server, tables := range f.Servers {
+		for name, table := range tables {
+			for id, row := range table.Rows {
+				rows[fmt.Sprintf("%s/%s/%d", server, name, id)] = fmt.Sprint(row)
+			}
+		}
+	}
+	return rows
+}
+
+// secretsAreApplied checks that the operator owns the keys in use by server-side apply, and that no other manager does.
+func (u upgrade) secretsAreApplied() {
+	u.eventually(func(now *fixture, problem report) {
+		for key, o := range now.keySecrets() {
+			var managers []string
+			for _, m := range o.GetManagedFields() {
+				if fields := m.FieldsV1.String(); strings.Contains(fields, `"f:key"`) || strings.Contains(fields, `"f:password"`) {
+					managers = append(managers, m.Manager+" "+string(m.Operation))
+				}
+			}
+			if !slices.Equal(managers, []string{v1alpha1.ManagedBy + " " + string(metav1.ManagedFieldsOperationApply)}) {
+				problem("%s is managed by %q", key, managers)
+			}
+		}
+	})
+}
+
+// keySecrets returns the Secrets with keys that the operator keeps for the resources of module terdut.
+func (f *fixture) keySecrets() objects {
+	secrets := f.Cluster.ofKind("Secret")
+	maps.DeleteFunc(secrets, func(_ string, o *unstructured.Unstructured) bool {
+		return o.GetLabels()[v1alpha1.LabelCredentials] == ""
+	})
+	for _, o := range f.Cluster.ofKind("TerdutServer", "TerdutAlertSource") {
+		if secret := f.Cluster[secretOf(o)]; secret != nil && !lostDatabase(o) {
+			secrets[secretOf(o)] = secret
+		}
+	}
+	return secrets
+}
+
+// secretOf returns the key in etcd of the Secret that the status of a TerdutServer or TerdutAlertSource names.
+func secretOf(o *unstructured.Unstructured) string {
+	ref := "webhookURLSecretRef"
+	if o.GetKind() == "TerdutServer" {
+		ref = "operatorCredentialsSecretRef"
+	}
+	return fmt.Sprintf("/registry/secrets/%s/%s", o.GetNamespace(), field(o, "status", ref, "name"))
+}
+
+// obsolete reports whether a key is that of a Secret which only 0.1 had.
+func obsolete(key string) bool {
+	return strings.HasSuffix(key, "-database-hmac") || strings.HasSuffix(key, "-operator-credentials-next")
+}
+
+func (u upgrade) obsoleteSecretsAreRemoved() {
+	u.eventually(func(now *fixture, problem report) {
+		for key, o := range now.Cluster {
+			if obsolete(key) && !slices.ContainsFunc(now.Cluster.owners(o), lostDatabase) { // a stalled server is left alone
+				problem("%s exists", key)
+			}
+		}
+	})
+}
+
+// neverNew are the kinds of which an upgrade creates no object, because that would be a new key, new pods or empty data.
+var neverNew = []string{"Secret", "Deployment", "Job", "Cluster", "Backup", "RabbitmqCluster", "RedisFailover", "PersistentVolumeClaim"}
+
+func (u upgrade) clusterIsUnchanged() {
+	now := u.current().Cluster
+	for key, before := range u.stored.Cluster {
+		switch after := now[key]; {
+		case obsolete(key) || key == blocksDrains || strings.Contains(key, leaving):
+		case slices.Contains(before.GetFinalizers(), metav1.FinalizerDeleteDependents): // the earlier release has deleted it
+		case after == nil || after.GetUID() != before.GetUID():
+			u.t.Errorf("%s was deleted", key)
+		default:
+			if diff := u.change(before, after); diff != "" {
+				u.t.Errorf("%s has changed: %s", key, diff)
+			}
+		}
+	}
+	for key := range now.ofKind(neverNew...) {
+		if u.stored.Cluster[key] == nil {
+			u.t.Errorf("%s is new", key)
+		}
+	}
+}
+
+// change describes how an object has changed that must not, or returns "".
+func (u upgrade) change(before, after *unstructured.Unstructured) string {
+	switch before.GetKind() {
+	case "Deployment":
+		if u.name == "0.1" { // noPodRestarts compares the templates, which change once
+			return difference(before, after, "spec.replicas")
+		}
+		return difference(before, after, "spec.replicas", "spec.selector", "spec.template")
+	case "CronJob": // a new template stops no run
+		return difference(before, after, "spec.schedule", "spec.timeZone", "spec.suspend") + cmp.Diff(u.image(before), u.image(after))
+	case "PrometheusRule": // better alerts restart nothing
+		return ""
+	case "AlertmanagerConfig": // its route gains the interval and, before 0.4, the namespace, and nothing else
+		before = before.DeepCopy()
+		u.Expect(unstructured.SetNestedField(before.Object, "1h", "spec", "route", "repeatInterval")).To(Succeed())
+		if u.isAtLeast("0.4") {
+			return difference(before, after, "spec")
+		}
+		matchers, _ := field(before, "spec", "route", "matchers").([]any)
+		matchers = append(matchers, map[string]any{"name": "namespace", "matchType": "=", "value": before.GetNamespace()})
+		u.Expect(unstructured.SetNestedSlice(before.Object, matchers, "spec", "route", "matchers")).To(Succeed())
+		return difference(before, after, "spec")
+	case "ControllerRevision":
+		return difference(before, after, "data", "revision", "metadata.annotations")
+	case "Ingress":
+		return difference(before, after, "spec", "metadata.annotations")
+	case "NetworkPolicy":
+		before = u.admittingCommands(before)
+	case "AppProject":
+		if u.name == "0.2" { // it gains one kind, and nothing else
+			before = before.DeepCopy()
+			kinds, _ := field(before, "spec", "namespaceResourceWhitelist").([]any)
+			kinds = append(kinds, map[string]any{"group": "apps", "kind": "ReplicaSet"})
+			u.Expect(unstructured.SetNestedSlice(before.Object, kinds, "spec", "namespaceResourceWhitelist")).To(Succeed())
+		}
+		return difference(before, after, "spec")
+	case "Cluster", "RabbitmqCluster", "RedisFailover": // the generation shows a change that was taken back
+		return difference(before, after, "spec", "metadata.generation")
+	}
+	var paths []string
+	for _, path := range keptFields {
+		names := strings.Split(path, ".")
+		paths = append(paths, lost(path, field(before, names...), field(after, names...))...)
+	}
+	for _, name := range recordsOfData {
+		if record := field(before, "status", name); record != nil && before.GetKind() == "Application" {
+			paths = append(paths, lost("status."+name, record, field(after, "status", name))...)
+		}
+	}
+	return strings.Join(paths, ", ")
+}
+
+// admittingCommands returns a policy with the one peer that the policy of a cache gains, after that of the workload.
+func (u upgrade) admittingCommands(stored *unstructured.Unstructured) *unstructured.Unstructured {
+	app, isOfCache := strings.CutSuffix(stored.GetName(), "-cache")
+	if !isOfCache {
+		return stored
+	}
+	var policy networkingv1.NetworkPolicy
+	u.Expect(convert(stored, &policy)).To(Succeed())
+	own := metav1.LabelSelectorRequirement{Key: steward.LabelProcessOf, Operator: metav1.LabelSelectorOpIn, Values: []string{app}}
+	selector := &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{own}}
+	processes := networkingv1.NetworkPolicyPeer{PodSelector: selector}
+	from := &policy.Spec.Ingress[0].From
+	if !slices.ContainsFunc(*from, func(p networkingv1.NetworkPolicyPeer) bool { return reflect.DeepEqual(p, processes) }) {
+		*from = slices.Insert(*from, 1, processes)
+	}
+	admitting := &unstructured.Unstructured{}
+	u.Expect(convert(&policy, admitting)).To(Succeed())
+	return admitting
+}
+
+var (
+	// keptFields keep their values in objects of all other kinds.
+	keptFields = []string{"spec", "data", "status.teamID", "status.switchID", "status.integrationID", "status.webhookURLSecretRef",
+		"status.promotion"}
+	// recordsOfData are the fields of an Application's status that say what must not be lost, and what can be restored. 0.2 had none.
+	recordsOfData = []string{"database", "protected", "volume", "backup", "drill", "revision"}
+)
+
+// difference describes how some fields differ between two objects, or returns "". Added fields count.
+func difference(before, after *unstructured.Unstructured, paths ...string) string {
+	all := ""
+	for _, path := range paths {
+		names := strings.Split(path, ".")
+		if diff := cmp.Diff(field(before, names...), field(after, names...)); diff != "" {
+			all += path + " (-stored +now):\n" + diff
+		}
+	}
+	return all
+}
+
+// serversAreUnchanged also shows that keys within their grace periods still work.
+func (u upgrade) serversAreUnchanged() {
+	want := u.stored.rows()
+	maps.DeleteFunc(want, func(_, row string) bool { return u.isLeaving(row) })
+	now := u.current()
+	if diff := cmp.Diff(want, now.rows()); diff != "" {
+		u.t.Errorf("rows (-stored +now):\n%s", diff)
+	}
+	for server, tables := range u.stored.Servers {
+		for name, table := range tables {
+			if created := now.Servers[server][name].Last - table.Last; created != 0 {
+				u.t.Errorf("%d %s were created on server %s", created, name, server)
+			}
+		}
+	}
+}
+
+// rollouts has each pod template that a Deployment has had, by namespace/name.
+type rollouts struct {
+	sync.Mutex
+	templates map[string][]corev1.PodTemplateSpec
+}
+
+func (r *rollouts) add(d *appsv1.Deployment) {
+	r.Lock()
+	defer r.Unlock()
+	name := d.Namespace + "/" + d.Name
+	if seen := r.templates[name]; len(seen) == 0 || !equality.Semantic.DeepEqual(seen[len(seen)-1], d.Spec.Template) {
+		r.templates[name] = append(seen, d.Spec.Template)
+	}
+}
+
+// watchRollouts records pod templates until the test ends, so that one that changes and changes back is seen.
+func (u upgrade) watchRollouts() *rollouts {
+	c, err := client.NewWithWatch(u.Plane.Config, client.Options{})
+	u.Expect(err).NotTo(HaveOccurred())
+	watch, err := c.Watch(u.t.Context(), &appsv1.DeploymentList{}, &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}})
+	u.Expect(err).NotTo(HaveOccurred())
+	r := &rollouts{templates: map[string][]corev1.PodTemplateSpec{}}
+	go func() {
+		for event := range watch.ResultChan() {
+			if d, ok := event.Object.(*appsv1.Deployment); ok {
+				r.add(d)
+			}
+		}
+	}()
+	return r
+}
+
+// noPodRestarts permits one restart of a server of 0.1, with the settings that it had.
+func (u upgrade) noPodRestarts() {
+	u.rollouts.Lock()
+	defer u.rollouts.Unlock()
+	u.Expect(u.rollouts.templates).To(HaveLen(len(u.stored.Cluster.ofKind("Deployment"))))
+	for name, templates := range u.rollouts.templates {
+		switch restarts := len(templates) - 1; {
+		case restarts == 1 && u.name == "0.1":
+			before, after := templates[0].Spec, templates[1].Spec
+			u.Expect(after.Containers[0].Image).To(Equal(before.Containers[0].Image), name)
+			u.Expect(after.Containers[0].Env).To(ConsistOf(before.Containers[0].Env), name)
+			u.Expect(after.Containers[0].VolumeMounts).To(ConsistOf(before.Containers[0].VolumeMounts), name)
+		case restarts > 0:
+			u.t.Errorf("the pods of %s restart %d times, last for:\n%s", name, restarts, cmp.Diff(templates[restarts-1], templates[restarts]))
+		}
+	}
+}
+
+// noDriftIsReported permits the Event about the database that was repaired by hand: that drift is real.
+func (u upgrade) noDriftIsReported() {
+	events := &eventsv1.EventList{}
+	u.Expect(u.Admin.List(u.t.Context(), events)).To(Succeed())
+	aboutDeletion := func(e eventsv1.Event) bool { return e.Regarding.Name == leaving }
+	u.Expect(slices.ContainsFunc(events.Items, aboutDeletion)).To(BeTrue(), "the Events of the operator are recorded")
+	for _, e := range events.Items {
+		drift := strings.Contains(e.Reason, "Drift") || e.Reason == v1alpha1.EventFieldConflict
+		repair := e.Regarding.Name == "repaired" && e.Reason == "InfrastructureDriftDetected"
+		if drift && !repair {
+			u.t.Errorf("%s %s: %s: %s", e.Regarding.Kind, e.Regarding.Name, e.Reason, e.Note)
+		}
+	}
+}

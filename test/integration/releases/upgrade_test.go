@@ -1,0 +1,248 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/rand"
+	"k8s.io/apimachinery/pkg/util/version"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/charts"
+	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+// ourKinds are the kinds that the operator reconciles.
+var ourKinds = []string{"TerdutServer", "TerdutTeam", "TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource", "Application", "App"}
+
+// steps are played in this order on each fixture. A step that fails does not stop the others.
+var steps = []struct {
+	name string
+	// since is the first release whose fixture has what the step needs.
+	since string
+	run   func(upgrade)
+}{
+	{"definitions keep all stored fields", "0.1", upgrade.definitionsKeepFields},
+	{"the operator starts", "0.1", upgrade.startOperator},
+	{"deletions that had begun end", "0.1", upgrade.pendingDeletionsEnd},
+	{"everything is reconciled", "0.1", upgrade.reconcileAll},
+	{"Secrets are taken over", "0.1", upgrade.secretsAreApplied},
+	{"obsolete Secrets are removed", "0.1", upgrade.obsoleteSecretsAreRemoved},
+	{"everything is reconciled with what today's operator has stored", "0.1", upgrade.reconcileAll},
+	{"a switch with needless quotes is replaced once", "0.6", upgrade.quotedMatcherIsReplaced},
+	{"budgets that block drains are removed", "0.1", upgrade.blockingBudgetsAreRemoved},
+	{"nothing changes in the cluster", "0.1", upgrade.clusterIsUnchanged},
+	{"nothing changes on the servers", "0.1", upgrade.serversAreUnchanged},
+	{"no pod restarts", "0.1", upgrade.noPodRestarts},
+	{"no drift is reported", "0.1", upgrade.noDriftIsReported},
+	{"revisions are kept", "0.4", upgrade.revisionsAreKept},
+	{"a rollback stays until it is cancelled", "0.4", upgrade.rollbackStays},
+	{"a switch of databases ends", "0.5", upgrade.switchEnds},
+	{"rollbacks across a switch stay until they are ended", "0.5", upgrade.rollbacksAcrossASwitchStay},
+	{"the handover of a protected path ends", "0.6", upgrade.handoverEnds},
+	{"the restore of a volume ends", "0.4", upgrade.volumeRestoreEnds},
+	{"a running drill passes", "0.4", upgrade.drillPasses},
+	{"a requested backup ends", "0.4", upgrade.requestedBackupEnds},
+	{"the Ingress and the policies follow the spec", "0.4", upgrade.trafficFollowsSpec},
+	{"open pull requests are followed", "0.1", upgrade.pullRequestsAreFollowed},
+	{"grace periods end", "0.1", upgrade.gracePeriodsEnd},
+	{"a pruned database can be named again", "0.1", upgrade.databaseCanBeRestored},
+	{"keys can be rotated", "0.1", upgrade.keysCanBeRotated},
+	{"a failed migration can be tried again", "0.1", upgrade.failedMigrationCanBeRetried},
+	{"a used restore is not used again", "0.1", upgrade.usedRestoreIsSpent},
+	{"databases can be made safe", "0.1", upgrade.databasesCanBeMadeSafe},
+	{"everything can be deleted", "0.1", upgrade.everythingCanBeDeleted},
+}
+
+// upgrade is today's operator on a fixture. Its methods fail the step that is running.
+type upgrade struct {
+	*WithT
+	*world
+	t *testing.T
+
+	name     string
+	stored   *fixture
+	rollouts *rollouts
+	// unfinished has the Applications that must stay as unready as they were stored, until a step ends what is under way.
+	unfinished objects
+	// clockOffset is what the operator's clock is ahead. It starts at the time of the capture, within the grace periods.
+	clockOffset *atomic.Int64
+}
+
+func TestUpgrade(t *testing.T) {
+	files, err := filepath.Glob(filepath.Join("testdata", "*", storedFile))
+	NewWithT(t).Expect(files, err).NotTo(BeEmpty())
+	for _, file := range files {
+		name := filepath.Base(filepath.Dir(file))
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			u := load(t, name)
+			for _, step := range steps {
+				if !u.isAtLeast(step.since) {
+					continue
+				}
+				t.Run(step.name, func(t *testing.T) {
+					inStep := u
+					inStep.t, inStep.WithT = t, NewWithT(t)
+					step.run(inStep)
+				})
+			}
+		})
+	}
+}
+
+// load restores a fixture, and upgrades the definitions.
+func load(t *testing.T, name string) upgrade {
+	stored, err := readFixture(name)
+	u := upgrade{WithT: NewWithT(t), world: &world{}, t: t, name: name, stored: stored, clockOffset: &atomic.Int64{}}
+	u.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { u.Expect(u.stop()).To(Succeed()) })
+	u.Expect(u.start(t.Context(), stored.Git != nil)).To(Succeed())
+	u.Expect(u.restore(t.Context(), stored)).To(Succeed())
+
+	definitions, err := readDefinitions(testenv.Path())
+	u.Expect(err).NotTo(HaveOccurred())
+	u.Expect(u.applyDefinitions(t.Context(), definitions)).To(Succeed())
+	u.clockOffset.Store(int64(time.Until(stored.CapturedAt)))
+	u.unfinished = objects{}
+	for _, key := range []string{rolledBack, restoring, switching, rolledBackByPolicy, rolledBackByRequest, takingOver} {
+		u.unfinished[key] = stored.Cluster[key]
+	}
+	u.rollouts = u.watchRollouts()
+	return u
+}
+
+// startOperator starts each module with its own role.
+func (u upgrade) startOperator() {
+	options := controllers.Options{
+		Resync: 2 * time.Second, Transport: u.world,
+		Now: func() time.Time { return time.Now().Add(time.Duration(u.clockOffset.Load())) },
+	}
+	options.Site.BackupStore = "backups"
+	if u.isAtLeast("0.4") { // as in the scenario
+		options.Site.VolumeBackupSecret = "restic"
+		options.Site.RouteAnnotationKeys = []string{"login"}
+		options.Site.WaitImage = "registry.example.com/terdut-operator:" + charts.Version()
+		for _, role := range []string{"gateway", "prometheus", "databaseOperator", "cacheOperator", "queueOperator"} {
+			u.Expect(options.Site.Peers.Set(role + ":platform:app=peer")).To(Succeed())
+		}
+	}
+	u.Expect(u.StartOperator(options)).Error().NotTo(HaveOccurred())
+	u.Expect(client.IgnoreAlreadyExists(u.Admin.Create(u.t.Context(), testenv.NewOwnerRole()))).To(Succeed())
+	for module, kind := range map[string]string{"steward": "Application", "tend": "App"} {
+		if len(u.stored.Cluster.ofKind(kind)) > 0 {
+			options.Modules = []string{module}
+			u.Expect(u.Grant(u.t.Context(), "config", "rbac", module, "role.yaml")).To(Succeed())
+			u.Expect(u.StartOperator(options)).Error().NotTo(HaveOccurred())
+		}
+	}
+}
+
+// isAtLeast reports whether the fixture was stored by a release or a later one.
+func (u upgrade) isAtLeast(release string) bool {
+	return version.MustParseGeneric(lastRelease(u.name)).AtLeast(version.MustParseGeneric(release))
+}
+
+// current returns what is stored now.
+func (u upgrade) current() *fixture {
+	u.t.Helper()
+	f, err := u.dump(u.t.Context())
+	u.Expect(err).NotTo(HaveOccurred())
+	return f
+}
+
+// report takes one problem that a check has found.
+type report func(format string, args ...any)
+
+// eventually repeats a check until it reports no problem. A failure lists all that remain.
+func (u upgrade) eventually(check func(now *fixture, problem report)) {
+	u.t.Helper()
+	u.Eventually(func() (problems []string) {
+		check(u.current(), func(format string, args ...any) { problems = append(problems, fmt.Sprintf(format, args...)) })
+		slices.Sort(problems)
+		return problems
+	}).Should(BeEmpty())
+}
+
+// patch sends a merge patch.
+func (u upgrade) patch(o *unstructured.Unstructured, patch string) {
+	u.t.Helper()
+	u.Expect(client.IgnoreNotFound(u.Admin.Patch(u.t.Context(), o.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch))))).To(Succeed())
+}
+
+// annotate sets an annotation of the object's own API group.
+func (u upgrade) annotate(o *unstructured.Unstructured, name, value string) {
+	u.t.Helper()
+	u.patch(o, fmt.Sprintf(`{"metadata": {"annotations": {"%s/%s": %q}}}`, o.GroupVersionKind().Group, name, value))
+}
+
+// reconcileAll asks for a reconcile of every resource, and waits for its result: the stored status says Ready already.
+func (u upgrade) reconcileAll() {
+	token := rand.String(8)
+	held := u.heldApplications()
+	if app := u.unfinished[rolledBackByPolicy]; app != nil {
+		held[rolledBackByPolicy] = app
+	}
+	for key, o := range u.current().Cluster.ofKind(ourKinds...) {
+		if held[key] == nil {
+			u.annotate(o, "reconcile", token)
+		}
+	}
+	u.reconcileHeld(held)
+	u.eventually(func(now *fixture, problem report) {
+		for key, o := range now.Cluster.ofKind(ourKinds...) {
+			var status struct {
+				Reconciled string
+				Conditions []metav1.Condition
+			}
+			u.Expect(convert(o.Object["status"], &status)).To(Succeed())
+			ready, stalled := meta.FindStatusCondition(status.Conditions, "Ready"), meta.IsStatusConditionTrue(status.Conditions, "Stalled")
+			switch {
+			case held[key] != nil: // reconcileHeld has checked it
+			case ready == nil || ready.ObservedGeneration != o.GetGeneration() || status.Reconciled != token:
+				problem("%s is not reconciled", key)
+			case u.unfinished[key] != nil:
+				if want := u.readiness(u.unfinished[key]); u.readiness(o) != want {
+					problem("%s: Ready was %s, and is %s: %s", key, want, u.readiness(o), ready.Message)
+				}
+			case stalled != lostDatabase(o) || (ready.Status == metav1.ConditionTrue) == lostDatabase(o):
+				problem("%s: Stalled=%t Ready=%s %s: %s", key, stalled, ready.Status, ready.Reason, ready.Message)
+			}
+		}
+	})
+}
+
+// lostDatabase reports whether an object is a TerdutServer whose database the definitions of 0.2 have pruned.
+func lostDatabase(o *unstructured.Unstructured) bool {
+	database, found := field(o, "spec", "database").(map[string]any)
+	return o.GetKind() == "TerdutServer" && found && len(database) == 0
+}
+
+// field returns a field of an object, or nil.
+func field(o *unstructured.Unstructured, path ...string) any {
+	if o == nil {
+		return nil
+	}
+	value, _, _ := unstructured.NestedFieldNoCopy(o.Object, path...) // an error means that it is not there
+	return value
+}
+
+// key returns the API key or webhook key in a Secret, or "".
+func (u upgrade) key(o *unstructured.Unstructured) string {
+	secret := &corev1.Secret{}
+	u.Expect(convert(o, secret)).To(Succeed())
+	return string(secret.Data["key"])
+}

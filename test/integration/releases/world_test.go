@@ -1,0 +1,121 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
+)
+
+// serverNamespace has all TerdutServers.
+const serverNamespace = "oncall"
+
+// capabilities are those of the reference server behind each TerdutServer.
+var capabilities = map[string]refserver.Capabilities{
+	"scoped":   refserver.AllCapabilities(),
+	"mirrored": {Me: true, CreatedAt: true},
+	"external": {Me: true},
+	"database": refserver.AllCapabilities(),
+}
+
+// world is everything in which an operator stores something.
+type world struct {
+	*testenv.Env
+	etcd    etcd
+	servers map[string]*testenv.Peer
+	forge   *forge // nil without Git
+}
+
+// start starts a control plane with the definitions of the neighbours, empty servers, and Gitea if it is wanted. Call stop
+// after an error, too.
+func (w *world) start(ctx context.Context, withGit bool) (err error) {
+	if w.Env, err = testenv.Start(ctx); err != nil {
+		return err
+	}
+	w.etcd, w.servers = etcd(w.Plane.EtcdURL()), map[string]*testenv.Peer{}
+	for name, offered := range capabilities {
+		if w.servers[name], err = w.Network.Serve(serverNamespace, name, refserver.Options{Capabilities: &offered}); err != nil {
+			return err
+		}
+	}
+	if withGit {
+		if w.forge, err = startForge(ctx); err != nil {
+			return err
+		}
+	}
+	return w.kubectl(ctx, nil, "create", "-f", testenv.Path("test", "integration", "crds"))
+}
+
+func (w *world) stop() (err error) {
+	if w.Env != nil {
+		err = w.Stop()
+	}
+	if w.forge != nil {
+		err = errors.Join(err, w.forge.Stop())
+	}
+	return err
+}
+
+// RoundTrip leads the operator's requests to Gitea and the reference servers.
+func (w *world) RoundTrip(req *http.Request) (*http.Response, error) {
+	if req.URL.Host == gitHost {
+		return w.forge.RoundTrip(req)
+	}
+	return w.Network.RoundTrip(req)
+}
+
+func (w *world) kubectl(ctx context.Context, input []byte, args ...string) error {
+	cmd := w.Plane.Kubectl(ctx, args...)
+	cmd.Stdin = bytes.NewReader(input)
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("kubectl %q: %w: %s", args, err, output)
+	}
+	return nil
+}
+
+// applyDefinitions replaces the operator's definitions.
+func (w *world) applyDefinitions(ctx context.Context, definitions []byte) error {
+	return w.kubectl(ctx, definitions, "apply", "--server-side", "--force-conflicts", "-f", "-")
+}
+
+// restore loads a fixture under its own definitions.
+func (w *world) restore(ctx context.Context, f *fixture) error {
+	for name, state := range f.Servers {
+		backup, err := json.Marshal(state)
+		if err = errors.Join(err, w.servers[name].Restore(backup)); err != nil {
+			return fmt.Errorf("restore server %s: %w", name, err)
+		}
+	}
+	if f.Git != nil {
+		if err := w.forge.restore(ctx, f.Git); err != nil {
+			return err
+		}
+	}
+	if err := w.applyDefinitions(ctx, f.definitions); err != nil {
+		return err
+	}
+	return w.etcd.restore(ctx, f.Cluster)
+}
+
+// dump returns what the cluster and the servers have now.
+func (w *world) dump(ctx context.Context) (_ *fixture, err error) {
+	f := &fixture{CapturedAt: time.Now().UTC().Truncate(time.Second), Servers: map[string]serverState{}}
+	for name, server := range w.servers {
+		state := serverState{}
+		backup, backupErr := server.Backup()
+		if err = errors.Join(backupErr, json.Unmarshal(backup, &state)); err != nil {
+			return nil, fmt.Errorf("back up server %s: %w", name, err)
+		}
+		f.Servers[name] = state
+	}
+	f.Cluster, err = w.etcd.dump(ctx)
+	return f, err
+}

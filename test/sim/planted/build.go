@@ -1,0 +1,78 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+)
+
+// builder builds tests with bugs in them.
+type builder struct {
+	root, scratch string
+	// together has all bugs but those that are planted alone.
+	together overlay
+	alone    []string
+	// programs are the tests that were built with it, by their directory.
+	programs map[string]string
+}
+
+func newBuilder(root, scratch string, bugs []bug) (*builder, error) {
+	for i := range bugs {
+		if _, err := bugs[i].sow(root); err != nil {
+			return nil, err
+		}
+	}
+	together, alone, err := plantTogether(root, bugs)
+	return &builder{root: root, scratch: scratch, together: together, alone: alone, programs: map[string]string{}}, err
+}
+
+func (b *builder) directoryOf(s *bug) string {
+	return filepath.Join(b.root, "test/sim", cmp.Or(s.Package, "faults"))
+}
+
+// testsFor returns the path of a program with the tests and a bug.
+func (b *builder) testsFor(ctx context.Context, s *bug) (program string, err error) {
+	directory := b.directoryOf(s)
+	if slices.Contains(b.alone, s.Name) {
+		changed, sowErr := s.sow(b.root)
+		if sowErr != nil {
+			return "", sowErr
+		}
+		return b.build(ctx, directory, "alone", overlay{filepath.Join(b.root, s.File): changed})
+	}
+	if b.programs[directory] == "" {
+		b.programs[directory], err = b.build(ctx, directory, filepath.Base(directory), b.together)
+	}
+	return b.programs[directory], err
+}
+
+// build builds the tests of a directory with other contents of some files.
+func (b *builder) build(ctx context.Context, directory, name string, files overlay) (string, error) {
+	replace := map[string]string{}
+	for path, content := range files {
+		replace[path] = filepath.Join(b.scratch, fmt.Sprint(len(replace), ".go"))
+		if err := os.WriteFile(replace[path], content, 0o600); err != nil {
+			return "", err
+		}
+	}
+	description, err := json.Marshal(struct{ Replace map[string]string }{replace})
+	if err != nil {
+		return "", err
+	}
+	descriptionPath := filepath.Join(b.scratch, "overlay.json")
+	if err = os.WriteFile(descriptionPath, description, 0o600); err != nil {
+		return "", err
+	}
+	program := filepath.Join(b.scratch, name+".test")
+	build := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", descriptionPath, "-o", program)
+	build.Dir = directory
+	if out, buildErr := build.CombinedOutput(); buildErr != nil {
+		return "", fmt.Errorf("build the tests of %s: %w\n%s", directory, buildErr, out)
+	}
+	return program, nil
+}
