@@ -28,30 +28,35 @@ func (x *executor) patchUrgent(ctx context.Context, c child.Child, existing clie
 			live.Annotate(existing, v1alpha1.AnnotationDeletionPolicy, string(v1alpha1.RetentionRetain))
 		}
 	}
-	if equality.Semantic.DeepEqual(before, existing) {
-		return nil
-	}
 	return x.patch(ctx, c, before, existing)
 }
 
 // patchStopGate keeps KEDA from starting the pods of an applied Deployment during a suspension, and otherwise removes the gate
-// that a stop has left.
+// that a stop has left. It repeats the stop until the old pods are gone: if KEDA undoes it before Kubernetes has acted, they
+// would wait for gated pods that never start.
 func (x *executor) patchStopGate(ctx context.Context, c child.Child) error {
 	if c.Kind != kinds.Deployment {
 		return nil
 	}
 	existing := x.snap.PodsOf(x.app, c.Ref)
 	needsGate := x.app.Spec.Suspended && (existing.ScaledObject != "" || existing.IsGated())
-	if existing.Deployment == nil || needsGate == existing.IsGated() {
+	if existing.Deployment == nil || !needsGate && !existing.IsGated() {
 		return nil
 	}
 	before := existing.Deployment.DeepCopy()
-	live.SetStopGate(&existing.Deployment.Spec.Template.Spec, needsGate)
+	if needsGate {
+		x.snap.SetStopped(x.app, existing.Deployment)
+	} else {
+		live.SetStopGate(&existing.Deployment.Spec.Template.Spec, false)
+	}
 	return x.patch(ctx, c, before, existing.Deployment)
 }
 
-// patch writes the changes to a child, unless somebody else has changed it since it was read.
+// patch writes the changes to a child, if there are any, unless somebody else has changed it since it was read.
 func (x *executor) patch(ctx context.Context, c child.Child, before, changed client.Object) error {
+	if equality.Semantic.DeepEqual(before, changed) {
+		return nil
+	}
 	switch err := x.w.Client.Patch(ctx, changed, client.MergeFromWithOptions(before, client.MergeFromWithOptimisticLock{})); {
 	case apierrors.IsNotFound(err):
 		return status.ErrStale

@@ -108,12 +108,16 @@ func (p Pods) HasStopped() bool {
 
 // HasNoPods reports whether an existing Deployment neither has nor wants pods that can run. Deleted pods may still be ending.
 func (p Pods) HasNoPods() bool {
+	return p.IsScaledToZero() && p.ungatedPods() == 0 && p.Deployment.Status.ObservedGeneration >= p.Deployment.Generation
+}
+
+// ungatedPods returns how many pods of an existing Deployment can run, as its status last said.
+func (p Pods) ungatedPods() int32 {
 	status := &p.Deployment.Status
-	ungated := status.Replicas
 	if p.IsGated() {
-		ungated -= status.UpdatedReplicas
+		return status.Replicas - status.UpdatedReplicas
 	}
-	return p.IsScaledToZero() && ungated == 0 && status.ObservedGeneration >= p.Deployment.Generation
+	return status.Replicas
 }
 
 // IsGated reports whether the Deployment exists, and its template has the stop gate.
@@ -184,7 +188,7 @@ func (snap *Snapshot) SetStopped(app *v1alpha1.Application, object client.Object
 	switch o := object.(type) {
 	case *appsv1.Deployment:
 		existing := snap.PodsOf(app, kinds.Deployment.Named(o.Name))
-		if existing.IsGated() && existing.HasNoPods() { // KEDA would only set its number again
+		if existing.IsGated() && existing.ungatedPods() == 0 { // KEDA would only set its number again
 			return
 		}
 		o.Spec.Replicas = ptr.To[int32](0)

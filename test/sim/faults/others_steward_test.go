@@ -181,6 +181,9 @@ func (r *run) runDeployment(o *unstructured.Unstructured) {
 			result.Conditions = []appsv1.DeploymentCondition{{Type: "Progressing", Status: "False", Reason: "ProgressDeadlineExceeded"}}
 		}
 	}
+	if result.Replicas > 0 && len(d.Spec.Template.Spec.SchedulingGates) > 0 { // old pods wait for new ones that never start
+		result.Replicas += d.Status.Replicas - d.Status.UpdatedReplicas
+	}
 	result.ReadyReplicas = result.AvailableReplicas
 	r.world.Report(world.IDOf(o), &result)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
@@ -103,6 +104,14 @@ func otherOperators() []scenario {
 	routed := application("shop", web+", route: {hostnames: [a.example.com, b.example.com], gateway: {name: public}, listener: https}")
 	pause := together(remove("HorizontalPodAutoscaler platform/keda-hpa-shop"), patch(thePods, "spec: {replicas: 0}"))
 	scaled := start.and(application("shop", web), apply(keda))
+	ownedByKEDA := on("HorizontalPodAutoscaler platform/keda-hpa-shop", func(r *run, hpa *unstructured.Unstructured) error {
+		owner := r.find("ScaledObject platform/consumer")
+		hpa.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(owner, owner.GroupVersionKind())})
+		return r.user.Update(ctx, hpa)
+	})
+	round := does(func(r *run) error { r.round(); return nil })
+	// KEDA sets its number again before the controller of Deployments has seen the 0.
+	kedaIsFaster := steps{patch(thePods, "spec: {replicas: 1}"), patch(thePods, "status: {replicas: 2, updatedReplicas: 1}"), round, round}
 	cachePods := []string{"0", "1", "2", "3", "4", "5"}
 	return []scenario{
 		{name: "hostname-of-two-namespaces", before: start.and(routed), steps: steps{
@@ -114,6 +123,10 @@ func otherOperators() []scenario {
 			pause, shows(thePods, "{.spec.replicas}", "0"), says(theShop, "Ready", "True Idle"), mentions("Ready", "ScaledObject consumer"),
 			remove("ScaledObject platform/consumer"), later(2 * resync), shows(thePods, "{.spec.replicas}", "2"),
 		}},
+		{name: "keda-overtakes-a-suspension", before: scaled.and(
+			apply(scaledObject, "shop"), ownedByKEDA, patch(theShop, "spec: {suspended: true}"),
+			together(slices.Repeat(kedaIsFaster, 7).and(shows(thePods, "{.spec.replicas}", "0"))...),
+		), steps: steps{isSuspended(theShop)}},
 		{name: "keda-scales-another", before: scaled.and(apply(scaledObject, "other")), steps: steps{
 			pause, shows(thePods, "{.spec.replicas}", "2"),
 		}},
