@@ -284,6 +284,7 @@ func TestExamples(t *testing.T) {
 		"NetworkPolicy":        func() any { return &networkingv1.NetworkPolicy{} },
 		"Middleware":           func() any { return &map[string]any{} }, // make interop gives the same fields to Traefik
 		"AlertmanagerConfig":   func() any { return &map[string]any{} }, // make interop applies it to the real definition
+		"ScaledObject":         func() any { return &map[string]any{} }, // make interop gives it to the real KEDA
 	}
 	for name, text := range pages(t) {
 		for _, m := range block.FindAllStringSubmatch(text, -1) {
