@@ -258,7 +258,7 @@
 - name: stop-waits
   what: A suspension waits for a missing Secret.
   file: controllers/steward/application/write.go
-  old: 'cmp.Or(patchUrgent(ctx, x.w, x.app, res.Child, existing), res.Err)'
+  old: 'cmp.Or(x.patchUrgent(ctx, res.Child, existing), res.Err)'
   new: 'res.Err'
   foundBy: Scenarios/shop-stopped
 - name: namespace-deleted-by-name
