@@ -92,4 +92,5 @@ func (f *Fixture) AskToRetry() {
 func (f *Fixture) ClusterReports(status string) {
 	f.Snap.Database.Status = cnpg.ClusterStatus{}
 	f.Expect(yaml.UnmarshalStrict([]byte(status), &f.Snap.Database.Status)).To(gomega.Succeed())
+	f.Facts.Database.GivenUp = cnpg.HasGivenUp(f.Snap.Database, nil)
 }
