@@ -115,7 +115,8 @@ func ListPods(
 
 // LimitRanges returns the rules of all LimitRanges in the namespace. Without the right to read them, it returns none.
 func (reader *Reader) LimitRanges(ctx context.Context, app *v1alpha1.Application) (rules []corev1.LimitRangeItem, err error) {
-	if watched, err := reader.Watches.Ensure(ctx, kinds.LimitRange); !watched {
+	watched, err := reader.Watches.Ensure(ctx, kinds.LimitRange)
+	if !watched {
 		return nil, err
 	}
 	list := &corev1.LimitRangeList{}

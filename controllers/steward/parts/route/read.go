@@ -35,8 +35,8 @@ type Facts struct {
 	CertificateNames string
 	// CertificateIssuer is the issuer that cert-manager has noted there, or "".
 	CertificateIssuer string
-	Neighbours       []Neighbour
-	Siblings         []Sibling
+	Neighbours        []Neighbour
+	Siblings          []Sibling
 }
 
 // Read reads the routes of both kinds from the cache. They decide which kind is wanted, and only that one is read live
