@@ -32,6 +32,8 @@ func describeNewDefaults(logs *writerLogs) {
 			Eventually(ctx, upgraded.database).Should(And(HaveField("ReadyInstances", 3), HaveField("Phase", "Cluster in healthy state")))
 			Expect(upgraded.sql(ctx, "SET ROLE app; CREATE TABLE writes (id text PRIMARY KEY)")).To(BeEmpty())
 			before := upgraded.instanceUIDs(ctx)
+			stored := settings(ctx)
+			Expect(stored).To(MatchRegexp(`^preferred,false,preferred,(180|0),C$`), "CloudNativePG 1.30 defaults to 180, and 1.31 to 0")
 
 			cluster.Apply(ctx, namespace, upgraded.manifest()+cluster.Read(testdata+"workload.yaml"))
 			Eventually(ctx, func(g Gomega) {
@@ -40,7 +42,7 @@ func describeNewDefaults(logs *writerLogs) {
 			}).Should(Succeed())
 			Expect(upgraded.conditions(ctx)).To(haveCondition(steward.ConditionDatabaseReady, metav1.ConditionTrue,
 				"can lose acknowledged commits"))
-			Expect(settings(ctx)).To(Equal("preferred,false,preferred,180,C"))
+			Expect(settings(ctx)).To(Equal(stored))
 			Expect(upgraded.instanceUIDs(ctx)).To(Equal(before))
 		})
 
