@@ -127,7 +127,8 @@ func (o *inProcess) createUntilReady(b *testing.B) {
 	if _, err := o.api.CoreV1().Secrets(namespace).Create(ctx, secret, metav1.CreateOptions{}); err != nil {
 		b.Fatal(err)
 	}
-	created := o.api.Discovery().RESTClient().Post().AbsPath("/apis", steward.SchemeGroupVersion.String(), "namespaces", namespace, "applications").
+	created := o.api.Discovery().RESTClient().Post().
+		AbsPath("/apis", steward.SchemeGroupVersion.String(), "namespaces", namespace, "applications").
 		SetHeader("Content-Type", "application/yaml").Body(fmt.Appendf(nil, application, o.created)).Do(ctx)
 	if err := created.Error(); err != nil {
 		b.Fatal(err)

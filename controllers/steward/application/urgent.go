@@ -52,7 +52,7 @@ func (x *executor) patchStopGate(ctx context.Context, c child.Child) error {
 	return x.patch(ctx, c, before, existing.Deployment)
 }
 
-// patch writes the changes to a child, if there are any, unless somebody else has changed it since it was read.
+// patch writes the difference between two versions of a child. It returns a conflict if the child has changed since it was read.
 func (x *executor) patch(ctx context.Context, c child.Child, before, changed client.Object) error {
 	if equality.Semantic.DeepEqual(before, changed) {
 		return nil

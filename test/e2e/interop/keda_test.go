@@ -82,7 +82,8 @@ var _ = Describe("KEDA", Label("keda"), Ordered, ContinueOnFailure, func() {
 	})
 
 	It("scales a worker from zero by a list in the cache, with the objects of the manual", func(ctx SpecContext) {
-		page := cluster.Read("docs/services/scaling.md", "  maxReplicaCount: 10\n", "  maxReplicaCount: 2\n  pollingInterval: 1\n  cooldownPeriod: 5\n")
+		page := cluster.Read("docs/services/scaling.md",
+			"  maxReplicaCount: 10\n", "  maxReplicaCount: 2\n  pollingInterval: 1\n  cooldownPeriod: 5\n")
 		blocks := regexp.MustCompile("(?s)```yaml\n(apiVersion: .*?)```").FindAllStringSubmatch(page, -1)
 		Expect(blocks).To(HaveLen(2))
 		scaledObject, policy := blocks[0][1], blocks[1][1]

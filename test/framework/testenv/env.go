@@ -188,7 +188,7 @@ func (e *Env) StartOperator(options controllers.Options, wrap ...func(http.Round
 }
 
 // StartModules runs an operator for each of the options' modules until Stop, each with the role of its module. terdut must
-// come first, because its role is the one that [Start] has granted.
+// come first: it runs with the role from [Start], which each later module replaces.
 func (e *Env) StartModules(options controllers.Options, wrap ...func(http.RoundTripper) http.RoundTripper) error {
 	for _, module := range options.Modules {
 		if module != "terdut" {

@@ -77,7 +77,8 @@ func NewKey(o *unstructured.Unstructured) string {
 	case Server:
 		return "a new API key"
 	case Source:
-		return "a new webhook key; the old one works for " + cmp.Or(Text(o, "spec", "rotationGrace"), duration.ShortHumanDuration(v1alpha1.DefaultRotationGrace))
+		grace := cmp.Or(Text(o, "spec", "rotationGrace"), duration.ShortHumanDuration(v1alpha1.DefaultRotationGrace))
+		return "a new webhook key; the old one works for " + grace
 	}
 	return ""
 }
