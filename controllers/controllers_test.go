@@ -5,7 +5,24 @@ import (
 	"testing"
 
 	"k8s.io/client-go/rest"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/release"
 )
+
+// A kind without metrics of its conditions fails without an alert. TestEachKindIsListed compares release.Kinds with the definitions.
+func TestEachKindHasMetrics(t *testing.T) {
+	exported := map[string]bool{}
+	for _, kinds := range kindsByModule {
+		for name := range kinds {
+			exported[name] = true
+		}
+	}
+	for _, kind := range release.Kinds {
+		if !exported[kind.Kind] {
+			t.Errorf("add %s to kindsByModule in controllers/controllers.go", kind.Kind)
+		}
+	}
+}
 
 // No TerdutServer may lead to the API server, neither by the operator's address nor by that of pods.
 func TestAPIServers(t *testing.T) {

@@ -28,11 +28,19 @@ func WarningDue(expiry *metav1.Time, now time.Time) int32 {
 
 // Expiry returns when the sandbox expires, or nil: spec.expiry, or a later date in the annotation resume.
 func Expiry(app *v1alpha1.App) *metav1.Time {
-	until, err := ParseDate(app.Annotations[v1alpha1.AnnotationResume])
-	if app.Spec.Expiry != nil && err == nil && until.After(app.Spec.Expiry.Time) {
+	if app.Spec.Expiry == nil {
+		return nil
+	}
+	if until, isWaived := WaivedUntil(app.Spec.Expiry.Time, app.Annotations); isWaived {
 		return new(metav1.NewTime(until))
 	}
 	return app.Spec.Expiry
+}
+
+// WaivedUntil returns the date in the annotation resume, and whether it postpones an expiry.
+func WaivedUntil(expiry time.Time, annotations map[string]string) (time.Time, bool) {
+	until, err := ParseDate(annotations[v1alpha1.AnnotationResume])
+	return until, err == nil && until.After(expiry)
 }
 
 // WhyStopped returns the reason why nothing may run in the sandbox, or "".

@@ -17,7 +17,7 @@ func expiry(r *resource.Resource, style Style) string {
 		return ""
 	}
 	text := sandbox.FormatTime(at)
-	if until, waiverErr := sandbox.ParseDate(r.Object.GetAnnotations()[tend.AnnotationResume]); waiverErr == nil && until.After(at) {
+	if until, isWaived := sandbox.WaivedUntil(at, r.Object.GetAnnotations()); isWaived {
 		text += ", waived until " + sandbox.FormatTime(until)
 		at = until
 	}
