@@ -124,7 +124,8 @@ func planAndApply(t *testing.T, x *testenv.Install, o *unstructured.Unstructured
 	before := snapshot(t, x)
 	x.Expect(env.Admin.Patch(t.Context(), o, client.RawPatch(types.MergePatchType, patch))).To(Succeed())
 	settle(x, o, ".+")
-	x.Eventually(func() string { return x.Field(o, `{.status.conditions[?(@.type=="MigrationReady")].status}`) }).Should(BeElementOf("", "True"), "%s", patch)
+	x.Eventually(func() string { return x.Field(o, `{.status.conditions[?(@.type=="MigrationReady")].status}`) }).
+		Should(BeElementOf("", "True"), "%s", patch)
 	x.Eventually(func() []string { return happened(before, snapshot(t, x)) }).WithPolling(time.Second).Should(ConsistOf(predicted), "%s: %v", patch, plans)
 	return predicted
 }

@@ -86,20 +86,26 @@ func TestSandbox(t *testing.T) {
 		object     *unstructured.Unstructured
 		path, want string
 	}{
-		{objects.New("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/app} {.metadata.labels.tendtech\.io/env}`, w.app.Name + " sandbox"},
+		{objects.New("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/app} {.metadata.labels.tendtech\.io/env}`,
+			w.app.Name + " sandbox"},
 		{objects.New("v1", "Namespace", "", w.box), `{.metadata.labels.tendtech\.io/owner}`, "alice_example.com"},
 		{objects.New("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/app-ref}`, w.app.Name + "/" + string(w.app.UID)},
 		{objects.New("v1", "Namespace", "", w.box), `{.metadata.annotations.tendtech\.io/owner}`, "alice@example.com"},
-		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "default-deny"), "{.spec}", `{"egress":[{}],"endpointSelector":{},"ingress":[{}]}`},
-		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "platform-gateways-allow"), `{.metadata.labels.tendtech\.io/generated-by}`, "tend-operator"},
+		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "default-deny"), "{.spec}",
+			`{"egress":[{}],"endpointSelector":{},"ingress":[{}]}`},
+		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "platform-gateways-allow"),
+			`{.metadata.labels.tendtech\.io/generated-by}`, "tend-operator"},
 		{objects.New(cilium, "CiliumNetworkPolicy", w.box, "edge-ingress-allow"), "{.kind}", "CiliumNetworkPolicy"},
 		{objects.New(network, "NetworkPolicy", w.box, "within"), "{.spec.ingress[0].from[0].namespaceSelector.matchLabels.*}", w.box},
-		{objects.New("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.cpu} {.status.hard.pods} {.status.hard.services\.nodeports}`, "4 20 0"},
+		{objects.New("v1", "ResourceQuota", w.box, "tend-caps"),
+			`{.status.hard.limits\.cpu} {.status.hard.pods} {.status.hard.services\.nodeports}`, "4 20 0"},
 		{objects.New("v1", "LimitRange", w.box, "tend-caps"), "{.spec.limits[0].default.cpu}", "500m"},
-		{objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data"), "{.data.DATA_URL} {.data.DATA_SCOPE}", "https://data.example.com invoices:ReadOnly,customers:ReadWrite"},
+		{objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data"), "{.data.DATA_URL} {.data.DATA_SCOPE}",
+			"https://data.example.com invoices:ReadOnly,customers:ReadWrite"},
 		{objects.New("v1", "ServiceAccount", w.box, "default"), "{.imagePullSecrets[*].name}", "registry"},
 		{objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box), "{.spec.destinations[*].namespace}", w.box},
-		{objects.New(rbac, "RoleBinding", w.box, "tend-owner"), "{.roleRef.name} {.subjects[*].name}", "tend-sandbox-owner alice@example.com finance"},
+		{objects.New(rbac, "RoleBinding", w.box, "tend-owner"), "{.roleRef.name} {.subjects[*].name}",
+			"tend-sandbox-owner alice@example.com finance"},
 	} {
 		w.Expect(w.Field(c.object, c.path)).To(Equal(c.want), "%s %s: %s", c.object.GetKind(), c.object.GetName(), c.path)
 	}
@@ -144,6 +150,7 @@ func (w *world) writes() []string {
 	w.looks(1) // the cache gets the confirmation
 	requests, events := len(env.Requests.About(w.app.Name)), len(w.Events(w.app))
 	w.looks(3)
-	writes := slices.DeleteFunc(env.Requests.About(w.app.Name)[requests:], func(request string) bool { return strings.HasPrefix(request, "GET ") })
+	writes := slices.DeleteFunc(env.Requests.About(w.app.Name)[requests:],
+		func(request string) bool { return strings.HasPrefix(request, "GET ") })
 	return append(writes, w.Events(w.app)[events:]...)
 }

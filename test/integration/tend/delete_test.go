@@ -26,8 +26,10 @@ func TestRetain(t *testing.T) {
 	w.Gone(w.app)
 	w.Event(w.app, "Normal Retained", "kept Namespace "+w.box+" with its policies and quota")
 	for _, o := range []client.Object{
-		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"),
-		objects.New("v1", "ResourceQuota", w.box, "tend-caps"), objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
+		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"),
+		objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"),
+		objects.New("v1", "ResourceQuota", w.box, "tend-caps"),
+		objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
 	} {
 		w.Expect(w.Read(o)).To(Succeed())
 		w.Expect(o.GetDeletionTimestamp()).To(BeNil())

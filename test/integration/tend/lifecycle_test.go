@@ -25,8 +25,10 @@ import (
 func TestNoFinalizersInTheSandbox(t *testing.T) {
 	w := newWorld(t, alice).start()
 	for _, o := range []*unstructured.Unstructured{
-		objects.New("v1", "Namespace", "", w.box), objects.New("v1", "ResourceQuota", w.box, "tend-caps"), objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data"),
-		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"), objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box),
+		objects.New("v1", "Namespace", "", w.box), objects.New("v1", "ResourceQuota", w.box, "tend-caps"),
+		objects.New("v1", "ConfigMap", w.box, "tend-sandbox-data"),
+		objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"),
+		objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box),
 		objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"),
 	} {
 		w.Expect(w.Read(o)).To(Succeed())

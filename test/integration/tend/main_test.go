@@ -34,7 +34,9 @@ func TestMain(m *testing.M) {
 		if err := e.Admin.Create(ctx, testenv.NewOwnerRole()); err != nil {
 			return err
 		}
-		err := e.StartModules(controllers.Options{Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport})
+		err := e.StartModules(controllers.Options{
+			Modules: []string{"tend"}, Resync: time.Second, Now: now.read, Transport: http.DefaultTransport,
+		})
 		return errors.Join(err, e.InstallCRDs("tekton.dev_*")) // see TestTektonInstalledLater
 	}, append(controlplane.WorkloadControllers(), "resourcequota-controller", "statefulset-controller")...)
 }

@@ -73,7 +73,8 @@ func TestProjectOutlivesItsApplications(t *testing.T) {
 	w.Delete(w.app)
 	w.Event(w.app, "Normal NamespaceDeleted")
 	project := w.project()
-	w.Expect(w.Field(project, "{.spec.syncWindows[*].kind} {.metadata.finalizers[*]}")).To(Equal("deny resources-finalizer.argocd.argoproj.io"))
+	w.Expect(w.Field(project, "{.spec.syncWindows[*].kind} {.metadata.finalizers[*]}")).
+		To(Equal("deny resources-finalizer.argocd.argoproj.io"))
 	w.Expect(project.GetDeletionTimestamp()).NotTo(BeNil())
 }
 
@@ -86,5 +87,6 @@ func TestBrokenPolicyHoldsBackNoOther(t *testing.T) {
 	})
 	w.Is(w.app, "PerimeterReady", "False")
 	w.shows(objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"), "{.kind}{.spec.ingress}", "NetworkPolicy")
-	w.Expect(w.Read(objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"))).To(Succeed(), "its replacement is not in force")
+	w.Expect(w.Read(objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"))).
+		To(Succeed(), "its replacement is not in force")
 }

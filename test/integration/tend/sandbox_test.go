@@ -129,7 +129,8 @@ func TestPerimeter(t *testing.T) {
 	w := newWorld(t, alice).start()
 	const kind = "CiliumNetworkPolicy"
 	open := map[string]any{"endpointSelector": map[string]any{}, "egress": []any{map[string]any{}}}
-	retired, byHand := objects.New("cilium.io/v2", kind, w.box, "tend-allow-synthetic-data"), objects.New("cilium.io/v2", kind, w.box, "by-hand")
+	retired := objects.New("cilium.io/v2", kind, w.box, "tend-allow-synthetic-data")
+	byHand := objects.New("cilium.io/v2", kind, w.box, "by-hand")
 	retired.Object["spec"], byHand.Object["spec"] = open, open
 	retired.SetLabels(map[string]string{"tendtech.io/generated-by": "tend-operator"})
 	w.Create(retired, byHand)

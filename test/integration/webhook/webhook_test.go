@@ -63,13 +63,15 @@ func breakWebhook(t *testing.T, x *testenv.Install, resources ...string) client.
 	config.Webhooks[0].Rules[0].Resources = append(resources, "podtemplates")
 	x.Create(config)
 	t.Cleanup(func() { x.Expect(client.IgnoreNotFound(env.Admin.Delete(context.Background(), config))).To(Succeed()) })
-	probe := objects.Parse[corev1.PodTemplate](t, "{metadata: {namespace: default, name: probe}, template: {spec: {containers: [{name: a, image: a}]}}}")
+	probe := objects.Parse[corev1.PodTemplate](t,
+		"{metadata: {namespace: default, name: probe}, template: {spec: {containers: [{name: a, image: a}]}}}")
 	x.Eventually(func() error { return env.Admin.Create(t.Context(), probe.DeepCopy(), client.DryRunAll) }).Should(HaveOccurred())
 	return config
 }
 
 func application(t *testing.T, x *testenv.Install, name, spec string) *steward.Application {
-	return objects.Parse[steward.Application](t, "{metadata: {namespace: "+x.Tenant+", name: "+name+"}, spec: {team: a, owner: a, "+spec+"}}")
+	return objects.Parse[steward.Application](t,
+		"{metadata: {namespace: "+x.Tenant+", name: "+name+"}, spec: {team: a, owner: a, "+spec+"}}")
 }
 
 // whileTimePasses returns a function that moves the clock, and then returns a condition.

@@ -55,7 +55,8 @@ func routes() []scenario {
 			change("ingressClass: misspelt"), noAddress,
 			change("ingressClass: null, gateway: {name: public}"), ready(theShop), absent(theIngress),
 		}},
-		{name: "issuer-does-not-answer", before: start.and(issuedBy("acme"), routed("shop", "ingressClass: traefik, certificateIssuer: acme")),
+		{name: "issuer-does-not-answer",
+			before: start.and(issuedBy("acme"), routed("shop", "ingressClass: traefik, certificateIssuer: acme")),
 			steps: steps{
 				omits("RouteReady", "not renewed"), change("certificateIssuer: misspelt"), ready(theShop),
 				mentions("RouteReady", "is from acme, and is not renewed until ClusterIssuer misspelt answers"),
