@@ -43,7 +43,7 @@ for platform in {linux,darwin,windows}/{amd64,arm64}; do
 	# Linux uses the flags of the image, and so its build cache. The others compile faster without inlining and debug information.
 	flags=(-trimpath -buildvcs=false '-ldflags=-s -w -buildid=')
 	[[ $os == linux ]] || flags+=('-gcflags=all=-l -dwarf=false')
-	CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build "${flags[@]}" -o "$scratch/$program" ./cmd/kubectl-terdut
+	GOFLAGS=-mod=readonly CGO_ENABLED=0 GOOS=$os GOARCH=$arch go build "${flags[@]}" -o "$scratch/$program" ./cmd/kubectl-terdut
 	pack "$program" LICENSE >"$out/$archive"
 	cat >>"$out/terdut.yaml" <<END
     - selector: {matchLabels: {os: $os, arch: $arch}}

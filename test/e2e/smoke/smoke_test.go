@@ -44,7 +44,8 @@ var _ = Describe("A release", Ordered, func() {
 		shell(ctx, "sha256sum --check SHA256SUMS")
 		shell(ctx, "mkdir from-archive && tar -C from-archive -xzf kubectl-terdut_linux_"+runtime.GOARCH+".tar.gz")
 		shell(ctx, `git clone --quiet --depth=1 "$REPOSITORY" clone`)
-		shell(ctx, "GOBIN=$PWD/from-git CGO_ENABLED=0 go -C clone install -trimpath ./cmd/kubectl-terdut") // flags that reuse the build cache
+		// These flags reuse the build cache of make release.
+		shell(ctx, "GOBIN=$PWD/from-git GOFLAGS= CGO_ENABLED=0 go -C clone install -trimpath ./cmd/kubectl-terdut")
 		cluster.Start(ctx, "smoke")
 		DeferCleanup(cluster.Stop)
 		installPrerequisites(ctx)
