@@ -18,7 +18,7 @@ func TestEachKindHasMetrics(t *testing.T) {
 		}
 	}
 	for _, kind := range release.Kinds {
-		if !exported[kind.Kind] {
+		if kind.Group != "" && !exported[kind.Kind] { // release also visits Secrets
 			t.Errorf("add %s to kindsByModule in controllers/controllers.go", kind.Kind)
 		}
 	}
