@@ -102,12 +102,14 @@ install_runtime() {
 	fi
 }
 
-install_cnpg() {
+# install_node builds containerd, CoreDNS, Alertmanager and CloudNativePG.
+install_node() {
 	case ${CNPG_VERSION:-1.31} in
 	1.30) directory=cnpg-1.30 build_static cnpg-1.30 tool ;;
-	1.31) directory=cnpg build_static cnpg tool ;;
+	1.31) ;;
 	*) fail "CNPG_VERSION is $CNPG_VERSION: choose 1.30 or 1.31" ;;
 	esac
+	build_static node "tool ./..." -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
 }
 
 # install_prometheus builds Prometheus 3 and its promtool, which neither Debian nor conda-forge has. Module v0.316.0 is release 3.16.0.
@@ -129,10 +131,7 @@ for group; do
 	node)
 		install_kubernetes tool
 		install_runtime
-		build_static containerd tool -tags=no_btrfs,no_devmapper,no_zfs,no_aufs
-		build_static coredns ". ./pause"
-		build_static alertmanager tool
-		install_cnpg
+		install_node
 		;;
 	actionlint) download actionlint actionlint=1.7.12 ;;
 	django) download django python=3.13 django=6.0.3 celery=5.6.3 gunicorn=25.3.0 psycopg2=2.9.11 redis-py=7.4.0 ;;

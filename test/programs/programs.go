@@ -26,7 +26,7 @@ func CloudNativePG() string {
 	if os.Getenv("CNPG_VERSION") == "1.30" {
 		return "cnpg-1.30"
 	}
-	return "cnpg"
+	return "node"
 }
 
 func find(name, group, directory string) (string, error) {

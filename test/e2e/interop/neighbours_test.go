@@ -40,7 +40,7 @@ func installPrometheusOperator(ctx context.Context) {
 
 // monitoringVersions returns the releases of Alertmanager and Prometheus.
 func monitoringVersions(ctx context.Context) (alertmanager, prometheus string) {
-	_, alertmanager = cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
+	_, alertmanager = cluster.Source(ctx, "node", "github.com/prometheus/alertmanager")
 	_, prometheus = cluster.Source(ctx, "prometheus", "github.com/prometheus/prometheus")
 	return alertmanager, strings.Replace(prometheus, "v0.3", "v3.", 1)
 }

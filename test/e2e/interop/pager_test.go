@@ -87,7 +87,7 @@ func connectAlertmanager(ctx context.Context) {
 			configuration = example
 		}
 	}
-	_, version := cluster.Source(ctx, "alertmanager", "github.com/prometheus/alertmanager")
+	_, version := cluster.Source(ctx, "node", "github.com/prometheus/alertmanager")
 	cluster.Load(ctx, cluster.ProgramImage("terdut-e2e.local/alertmanager:1", cluster.Program("alertmanager")))
 	cluster.Apply(ctx, "monitoring", cluster.Read(testdata+"pager.yaml",
 		"CONFIGURATION", strconv.Quote(configuration), "ALERTMANAGER_VERSION", version))

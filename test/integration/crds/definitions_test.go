@@ -27,7 +27,7 @@ import (
 
 // modules are the programs of test/programs whose Go modules carry their definitions, by the API group.
 var modules = map[string]struct{ program, path, directory string }{
-	"postgresql.cnpg.io":  {"cnpg", "github.com/cloudnative-pg/cloudnative-pg", "config/crd/bases"},
+	"postgresql.cnpg.io":  {"node", "github.com/cloudnative-pg/cloudnative-pg", "config/crd/bases"},
 	"barmancloud.cnpg.io": {"barman", "github.com/cloudnative-pg/plugin-barman-cloud", "config/crd/bases"},
 	"monitoring.coreos.com": {"prometheus-operator", "github.com/prometheus-operator/prometheus-operator",
 		"example/prometheus-operator-crd"},
