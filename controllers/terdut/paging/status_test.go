@@ -92,9 +92,11 @@ func TestObserveAndCopyToSource(t *testing.T) {
 	}
 
 	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
+	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
+	f.Expect(f.Remote.Calls("GET")).To(BeEmpty(), "a team without a policy costs no request between resyncs")
 	f.Now = f.Now.Add(24 * time.Hour)
 	f.Expect(observe()).To(ConsistOf(HaveField("Reason", v1alpha1.ReasonNobodyToPage)))
-	f.Expect(f.Remote.Calls("GET")).To(BeEmpty(), "a team without a policy costs no request at a resync")
+	f.Expect(f.Remote.Calls("GET")).To(HaveLen(1), "a resync looks for a policy that was set on the server")
 
 	applied := &facts{team: team}
 	rule("Ready", v1alpha1.ManagedBy)(applied)

@@ -144,16 +144,19 @@ func TestTeamSaysThatItsServerIsDown(t *testing.T) {
 func TestTeamSaysThatNobodyIsPaged(t *testing.T) {
 	start := installed(everything, "OperatorOnly").and(passes(time.Second), team("payments"), passes(time.Minute))
 	source := together(apply(aSource, "payments", "payments"), passes(time.Minute))
-	noPolicyIsRead := onServer(func(s *refserver.Server) error {
-		if calls := s.Calls("GET"); slices.ContainsFunc(calls, func(call string) bool { return strings.HasSuffix(call, "/escalation") }) {
-			return fmt.Errorf("the calls are %q", calls)
-		}
-		return nil
-	})
+	policyReadsAtMost := func(limit int) step {
+		return onServer(func(s *refserver.Server) error {
+			reads := slices.DeleteFunc(s.Calls("GET"), func(call string) bool { return !strings.HasSuffix(call, "/escalation") })
+			if len(reads) > limit {
+				return fmt.Errorf("the policy was read %d times, want at most %d", len(reads), limit)
+			}
+			return nil
+		})
+	}
 	t.Run("no rule", func(t *testing.T) {
-		playOnce(t, start.and(says(theirTeam, "CannotPage", ""), noPolicyIsRead,
+		playOnce(t, start.and(says(theirTeam, "CannotPage", ""), policyReadsAtMost(0),
 			source, says(theirTeam, "CannotPage", nobodyToPage), ready(theirTeam),
-			writesAtMost(0, passes(3*resync)), noPolicyIsRead,
+			writesAtMost(0, passes(3*resync)), policyReadsAtMost(3),
 			apply(aRule, "payments", "policy", "5m"), passes(time.Second), says(theirTeam, "CannotPage", ""))...)
 	})
 	t.Run("a rule that was never applied", func(t *testing.T) {
@@ -163,6 +166,10 @@ func TestTeamSaysThatNobodyIsPaged(t *testing.T) {
 	})
 	t.Run("a policy that was set on the server", func(t *testing.T) {
 		playOnce(t, start.and(source, somebodysChildren("strange"), annotate(theirTeam, v1alpha1.AnnotationReconcile, "1"), passes(time.Second),
+			says(theirTeam, "CannotPage", "False "+v1alpha1.ReasonUnmanagedPolicy))...)
+	})
+	t.Run("a resync finds a policy that was set on the server", func(t *testing.T) {
+		playOnce(t, start.and(source, somebodysChildren("strange"), passes(2*resync),
 			says(theirTeam, "CannotPage", "False "+v1alpha1.ReasonUnmanagedPolicy))...)
 	})
 	t.Run("the rule has moved", func(t *testing.T) {
