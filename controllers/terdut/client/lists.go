@@ -133,16 +133,6 @@ func (l *list[T]) lackedJustNow(match func(*T) bool) bool {
 	return true
 }
 
-// last returns the items however old they are, or nil if the list was never read or is invalidated.
-func (l *list[T]) last() []T {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.at.IsZero() {
-		return nil
-	}
-	return l.items
-}
-
 // age returns the time since the server has answered a request for the list. It is huge after
 // a failure.
 func (l *list[T]) age() time.Duration {

@@ -196,12 +196,6 @@ func (s *Server) Policy(ctx context.Context, team int64, fresh bool) (*terdutapi
 	return &all[0], nil
 }
 
-// HadNoPolicy reports whether the last read of a team's policy, however old, has found none. It sends no request.
-func (s *Server) HadNoPolicy(team int64) bool {
-	last := s.policyOf(team).last()
-	return len(last) == 1 && len(last[0].Levels) == 0
-}
-
 // SetPolicy replaces the escalation policy of a team, and reads it back.
 func (s *Server) SetPolicy(ctx context.Context, team int64, policy terdutapi.EscalationPolicy) error {
 	got, err := s.api.PutEscalation(ctx, team, policy)

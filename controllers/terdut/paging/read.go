@@ -12,7 +12,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
-	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
 const (
@@ -45,7 +44,8 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 		w.RequeueAfter(policyRetry) // no event of that rule leads to this team
 	}
 	if f.needsPolicy() {
-		f.policy, err = readPolicy(ctx, w, f, at)
+		fresh := w.Forced() || Current(team) == nil && !f.ruleIsLeaving
+		f.policy, err = at.Policy(ctx, record.Of(team).ID, fresh)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "read the policy of the team")
 			w.RequeueAfter(policyRetry)
@@ -68,17 +68,6 @@ func isRuleLeaving(ctx context.Context, cache client.Reader, team *v1alpha1.Terd
 		}
 	}
 	return false, err
-}
-
-// readPolicy returns the policy on the server. A team that is reported without a policy causes no request at a resync.
-func readPolicy(ctx context.Context, w *status.Writer, f *facts, at *terdut.Server) (*terdutapi.EscalationPolicy, error) {
-	team := f.team
-	id := record.Of(team).ID
-	fresh := w.Forced() || Current(team) == nil && !f.ruleIsLeaving
-	if !fresh && at.HadNoPolicy(id) {
-		return &terdutapi.EscalationPolicy{}, nil
-	}
-	return at.Policy(ctx, id, fresh)
 }
 
 // readUsers adds the users to the facts. If the shared list shows nobody to page, it asks the server, and again after topicRetry.
