@@ -92,13 +92,13 @@ func TestPlatformInstallsTheTestedVersions(t *testing.T) {
 	const samples = "config/samples/platform/"
 	installed := read(t, "docs/start/production.md") + read(t, samples+"monitoring.yaml") + read(t, samples+"oncall.yaml")
 	for project, c := range map[string]struct{ file, pin, place string }{
-		"CloudNativePG":       {"cnpg/go.mod", "/cloudnative-pg v", "/cnpg-"},
+		"CloudNativePG":       {"node/go.mod", "/cloudnative-pg v", "/cnpg-"},
 		"barman-cloud plugin": {"barman/go.mod", "/plugin-barman-cloud v", "/plugin-barman-cloud/releases/download/v"},
 		"Prometheus operator": {"prometheus-operator/go.mod", "/prometheus-operator v", "/prometheus-operator/releases/download/v"},
 		"kube-state-metrics":  {"kube-state-metrics/go.mod", "/kube-state-metrics/v2 v", "/examples/standard?ref=v"},
 		"metrics-server":      {"metrics-server/go.mod", "/metrics-server v", "/metrics-server/releases/download/v"},
 		"Prometheus":          {"prometheus/go.mod", "/prometheus/prometheus v", "version: v"},
-		"Alertmanager":        {"alertmanager/go.mod", "/prometheus/alertmanager v", "version: v"},
+		"Alertmanager":        {"node/go.mod", "/prometheus/alertmanager v", "version: v"},
 		"ntfy":                {"install.sh", "ntfy=", "/ntfy:v"},
 	} {
 		g := NewWithT(t)
