@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,6 +56,47 @@ func TestAddedWithKubectl(t *testing.T) {
 		live.ManagedFields = []metav1.ManagedFieldsEntry{update("injector", "", agent), test.entry}
 		got := strings.Join(AddedWithKubectl(config, live, "revision"), " ")
 		if strings.TrimPrefix(got, "spec.template.spec.") != test.want {
+			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestUndoOverAddition(t *testing.T) {
+	const (
+		memory   = `"f:resources":{"f:limits":{"f:memory":{}}}`
+		variable = `"f:env":{"k:{\"name\":\"MODE\"}":{"f:value":{}}}`
+		key      = `"f:env":{".":{},"k:{\"name\":\"MODE\"}":{".":{},"f:name":{}}}`
+		token    = `"k:{\"name\":\"TOKEN\"}":{".":{},"f:name":{}}`
+	)
+	inContainer := func(fields string) string {
+		return `"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"shop\"}":{` + fields + `}}}}}`
+	}
+	template := corev1ac.PodTemplateSpec().WithSpec(corev1ac.PodSpec().WithContainers(corev1ac.Container().WithName("shop")))
+	rendered := contentOf(appsv1ac.Deployment("shop", "prod").
+		WithAnnotations(map[string]string{"revision": "2"}).
+		WithSpec(appsv1ac.DeploymentSpec().WithTemplate(template)))
+	for name, test := range map[string]struct{ manager, added, undone, want string }{
+		"a limit": {"kubectl-set", `"f:resources":{"f:limits":{}}`, memory, ".resources.limits .resources.limits.memory"},
+		"a variable beside an empty one": {
+			"kubectl-set", strings.Replace(key, `".":{}`, `".":{},`+token, 1), variable,
+			`.env[name="MODE"] .env[name="MODE"].name .env[name="MODE"].value`,
+		},
+		"the port of a probe": {
+			"kubectl-edit", `"f:livenessProbe":{".":{},"f:tcpSocket":{},"f:periodSeconds":{}}`,
+			`"f:livenessProbe":{"f:tcpSocket":{"f:port":{}}}`, "",
+		},
+		"the variable of a controller": {"injector", key, variable, ""},
+	} {
+		entries := []metav1.ManagedFieldsEntry{
+			entry(test.manager, "Update", `{`+inContainer(test.added)+`}`),
+			entry("kubectl", "Update", `{"f:metadata":{"f:annotations":{"f:revision":{}}},`+inContainer(test.undone)+`}`),
+		}
+		var removed []string
+		for field := range undoneFields(entries, rendered, "revision").All() {
+			removed = append(removed, strings.TrimPrefix(field.String(), `.spec.template.spec.containers[name="shop"]`))
+		}
+		slices.Sort(removed)
+		if got := strings.Join(removed, " "); got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
 		}
 	}

@@ -48,20 +48,63 @@ func (b *Batch) ClaimUndone(ctx context.Context, config runtime.ApplyConfigurati
 func undoneFields(entries []metav1.ManagedFieldsEntry, want map[string]any, mark string) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	i := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
-		return entry.Operation == metav1.ManagedFieldsOperationUpdate && !strings.HasPrefix(entry.Manager, "kubectl-") &&
+		return entry.Operation == metav1.ManagedFieldsOperationUpdate && !isKubectlCommand(entry.Manager) &&
 			fieldsOf(entry).Has(fieldpath.MakePathOrDie("metadata", "annotations", mark))
 	})
 	if i < 0 {
 		return found
 	}
 	undo := undoable.Filter(fieldsOf(entries[i]))
-	others := fieldsOfManagers(slices.Delete(slices.Clone(entries), i, i+1), func(string) bool { return true })
+	rest := slices.Delete(slices.Clone(entries), i, i+1)
+	people := fieldsOfManagers(rest, isKubectlCommand)
+	controllers := fieldsOfManagers(rest, func(manager string) bool { return !isKubectlCommand(manager) })
+	overwritten := overwrittenAdditions(undo, people).Difference(controllers)
+	undo = undo.Union(overwritten)
+	others := people.Union(controllers).Difference(overwritten)
 	for field := range undo.All() {
 		if lookUp(want, field) == nil && !isPartOfAddition(field, undo, others, want) {
 			found.Insert(field.Copy())
 		}
 	}
 	return found
+}
+
+// isKubectlCommand reports whether a field manager is a command such as kubectl set, edit or patch.
+func isKubectlCommand(manager string) bool {
+	return strings.HasPrefix(manager, "kubectl-")
+}
+
+// overwrittenAdditions returns the maps and list items that people have added, and in which an undo has replaced all their
+// values. People still own such a map, or such an item with its key, although its content is the undo's.
+func overwrittenAdditions(undo, people *fieldpath.Set) *fieldpath.Set {
+	values := people.Union(undo).Leaves().Intersection(people)
+	found := fieldpath.NewSet()
+	for addition := range people.All() {
+		if subtree(undo, addition).Empty() {
+			continue
+		}
+		itself := withKey(addition)
+		if subtree(values, addition).Difference(itself).Empty() {
+			found = found.Union(itself)
+		}
+	}
+	return found
+}
+
+// subtree returns the fields of a set that are at or below a path.
+func subtree(fields *fieldpath.Set, at fieldpath.Path) *fieldpath.Set {
+	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(at)))
+}
+
+// withKey returns a path, and the fields of its key if it leads to a list item.
+func withKey(at fieldpath.Path) *fieldpath.Set {
+	fields := fieldpath.NewSet(at.Copy())
+	if key := at[len(at)-1].Key; key != nil {
+		for _, field := range *key {
+			fields.Insert(append(at.Copy(), fieldpath.PathElement{FieldName: &field.Name}))
+		}
+	}
+	return fields
 }
 
 // isPartOfAddition reports whether an undo has only changed a field of something that others have added, such as the image of
