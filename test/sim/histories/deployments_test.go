@@ -153,9 +153,16 @@ func (c *cluster) syncDeployment(o *unstructured.Unstructured) {
 }
 
 // stayPaused makes no progress, and has no deadline. A Deployment without pods still scales up, with a template that it has had.
+// That also takes back the stop with which Recreate begins, without any write of the operator.
 func (d *deployment) stayPaused() {
 	if active, _ := d.active(); len(active) == 0 && len(d.sets) > 0 {
-		d.resize(cmp.Or(d.current, d.sets[len(d.sets)-1]), d.replicas())
+		s := cmp.Or(d.current, d.sets[len(d.sets)-1])
+		if s.sizedFor == d.replicas() { // the operator has not scaled it since
+			for _, p := range s.pods {
+				p.stopped = false
+			}
+		}
+		d.resize(s, d.replicas())
 	}
 	if d.progress.Status == corev1.ConditionTrue {
 		d.setProgress(corev1.ConditionUnknown, "DeploymentPaused")
