@@ -5,6 +5,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
@@ -88,4 +89,25 @@ func TestEditsOfRelease07StayUntilARollback(t *testing.T) {
 	f.askForRollback(1)
 	workload := f.choose().RunningProcesses(f.App, f.Snap)[0]
 	f.Expect(apply.As[corev1.PodSpec](workload.Earlier.Template().Spec)).To(Equal(recorded))
+}
+
+func TestOnlyTheRecordedImageCountsAsServed(t *testing.T) {
+	const image = `{"f:spec":{"f:template":{"f:spec":{"f:containers":{"k:{\"name\":\"shop\"}":{"f:image":{}}}}}}}`
+	f := serving(t, "")
+	f.Edit("workload: {image: 'shop:2'}")
+	f.deploy()
+	d := f.Snap.Workload.Deployment
+	ours := d.ManagedFields
+	f.removeByHand(func(c *corev1.Container) { c.Image = "" })
+	f.pod().Containers[0].Image = "shop:1"
+	d.ManagedFields = append(d.ManagedFields, metav1.ManagedFieldsEntry{
+		Manager: "kubectl-set", Operation: metav1.ManagedFieldsOperationUpdate, FieldsV1: metav1.NewFieldsV1(image),
+	})
+	f.becomeReady()
+	f.Expect(f.Snap.Revisions.History.Find(2).HasServed()).To(BeFalse(), "kubectl has set the image of the ready pods")
+
+	f.pod().Containers[0].Image = "mirror.example.com/shop:2"
+	d.ManagedFields = ours
+	f.becomeReady()
+	f.Expect(f.Snap.Revisions.History.Find(2).HasServed()).To(BeTrue(), "a policy has rewritten our image")
 }
