@@ -27,6 +27,9 @@ const (
 // tolerationPolicy is a condition of the cluster: it appends a toleration at each write of a Deployment or CronJob.
 const tolerationPolicy = "toleration-policy"
 
+// policyToleration is the key of that toleration.
+const policyToleration = "spot"
+
 // setByHand changes the main container of a process. The arguments are the process, and image, limit, command, the name of a
 // variable, or that name and a minus to remove it.
 func (r *run) setByHand(args []string) {
@@ -123,7 +126,7 @@ func (c *cluster) admit(before, after *unstructured.Unstructured) error {
 		"CronJob":    {"spec", "jobTemplate", "spec", "template", "spec", "tolerations"},
 	}[after.GetKind()]
 	if path != nil && c.conditions.Has(tolerationPolicy) {
-		toleration := &corev1.Toleration{Key: "spot", Operator: corev1.TolerationOpExists}
+		toleration := &corev1.Toleration{Key: policyToleration, Operator: corev1.TolerationOpExists}
 		spot, err := runtime.DefaultUnstructuredConverter.ToUnstructured(toleration)
 		must(err)
 		after.Object["spec"] = runtime.DeepCopyJSONValue(after.Object["spec"])

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -94,9 +96,20 @@ func (o *oracle) recordPods(name string, before, after *unstructured.Unstructure
 		o.stopped.Insert(name)
 	case wasStopped && !o.stopped.Has(name):
 		o.written[name] = cmp.Or(o.written[name], preview.Started)
-	case wasStopped, !world.Equal(field[any](before, "spec", "template"), field[any](after, "spec", "template")):
+	case wasStopped, !equality.Semantic.DeepEqual(templateBeforePolicy(before), templateBeforePolicy(after)):
 		o.written[name] = cmp.Or(o.written[name], preview.Restarted)
 	}
+}
+
+// templateBeforePolicy returns the pod template of a Deployment without the tolerations that the policy has appended.
+// No plan can foresee that admission restarts the pods at each write.
+func templateBeforePolicy(deployment *unstructured.Unstructured) *corev1.PodTemplateSpec {
+	template := &corev1.PodTemplateSpec{}
+	must(runtime.DefaultUnstructuredConverter.FromUnstructured(field[map[string]any](deployment, "spec", "template"), template))
+	template.Spec.Tolerations = slices.DeleteFunc(template.Spec.Tolerations, func(t corev1.Toleration) bool {
+		return t.Key == policyToleration
+	})
+	return template
 }
 
 // runsNoPods reports whether a Deployment wants no pods, or only pods that a scheduling gate keeps from running.
