@@ -74,12 +74,13 @@ func TestExamplesPageAPerson(t *testing.T) {
 	}
 }
 
-// TestWhatTheNodeSuitesRead checks the passages that test/e2e takes from the pages, so that an edit fails here first.
+// TestWhatTheNodeSuitesRead checks the passages that test/e2e takes from pages and samples, so that an edit fails here first.
 func TestWhatTheNodeSuitesRead(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(read(t, "docs/sandboxes/classes.md")).To(MatchRegexp("```yaml\nmodules:\n  tend:[^`]+10.0.0.1/32"))
 	g.Expect(read(t, "docs/operate/monitoring.md")).To(MatchRegexp("(?s)## The prober.+```yaml\nmodules:\n  steward:\n    prober: http"))
 	g.Expect(read(t, "docs/services/examples.md")).To(MatchRegexp("```yaml\nspec:\n  workload:\n[^`]+DB_HOST[^`]+DB_PASSWORD"))
+	g.Expect(read(t, "config/samples/services/gitea.yaml")).To(MatchRegexp(`(?s)\n    storage: 10Gi\n.+database: \{`))
 	g.Expect(read(t, "docs/on-call/alert-sources.md")).
 		To(MatchRegexp("(?s)kind: TerdutAlertSource.+kind: AlertmanagerConfig.+timeout: 15m.+```yaml\nroute:\n.+\nreceivers:\n"))
 

@@ -110,7 +110,7 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 		cluster.Kubectl(ctx, "create secret generic gitea.secret-key --from-literal=SECRET_KEY="+key, "-n", namespace)
 		begin := time.Now()
 		gitea.apply(ctx, volume, volume+"    restore: {repository: "+folders[1]+"}\n",
-			"{type: postgres}", "{type: postgres, restore: {archive: "+folders[0]+"}}")
+			"database: {", "database: {restore: {archive: "+folders[0]+"}, ")
 		gitea.await(ctx, "VolumeReady", "Ready")
 		gitea.await(ctx, "Ready", "Ready")
 		gitea.page(ctx, repository)
