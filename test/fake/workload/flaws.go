@@ -13,7 +13,7 @@ const (
 	Unpullable = "unpullable"
 	// Crashes ends soon after each start.
 	Crashes = "crashes"
-	// Fails exits with an error.
+	// Fails exits with an error. In a Deployment, the kubelet restarts it.
 	Fails = "fails"
 	// Hangs runs until the test ends it, also in a Job.
 	Hangs = "hangs"
@@ -24,10 +24,14 @@ const (
 // PlayFlaw gives a pod the status that the flaw of its first image causes, if it has one.
 func PlayFlaw(pod *corev1.Pod) {
 	image := pod.Spec.Containers[0].Image
+	failed := Exited(1)
+	if pod.Spec.RestartPolicy == corev1.RestartPolicyAlways {
+		failed = CrashLooping(1, 3)
+	}
 	for flaw, container := range map[string]corev1.ContainerStatus{
 		Unpullable: Waiting("ErrImagePull", ""),
 		Crashes:    CrashLooping(1, 3),
-		Fails:      Exited(1),
+		Fails:      failed,
 		Hangs:      Running(true),
 	} {
 		if strings.HasSuffix(image, flaw) {
