@@ -68,8 +68,8 @@ func Object(config any) *unstructured.Unstructured {
 
 // WithLiveTemplate converts a rendered Deployment, after giving it the pod template that was last applied.
 func WithLiveTemplate(rendered *appsv1ac.DeploymentApplyConfiguration, live *appsv1.Deployment) *unstructured.Unstructured {
-	if applied, err := appsv1ac.ExtractDeployment(live, apply.FieldManager); err == nil && applied.Spec != nil {
-		rendered.Spec.Template = applied.Spec.Template
+	if applied := apply.AppliedSpec(live); applied != nil {
+		rendered.Spec.Template = applied.Template
 	}
 	return Object(rendered)
 }

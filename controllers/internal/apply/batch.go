@@ -54,7 +54,7 @@ func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, se
 }
 
 // ApplyExact is for a configuration that depends on the child itself. It returns a conflict if the
-// child is not the version that was seen, and overwrites seen with the result of a write.
+// child has changed since it was seen, and overwrites seen with the result of a write.
 func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
 	want, err := b.pending(config, seen)
 	if err != nil || want == nil {
@@ -69,9 +69,14 @@ func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen
 	if seen == nil {
 		return b.create(ctx, want)
 	}
-	want.SetResourceVersion(seen.GetResourceVersion())
-	change, err := b.write(ctx, want)
-	if err != nil || want.GetResourceVersion() == seen.GetResourceVersion() {
+	live, err := b.applier.readUnchanged(ctx, want, seen)
+	if err != nil {
+		return nil, err
+	}
+	version := live.ResourceVersion
+	want.SetResourceVersion(version)
+	change, err := b.update(ctx, want, live)
+	if err != nil || want.GetResourceVersion() == version {
 		return change, err
 	}
 	if u, ok := seen.(*unstructured.Unstructured); ok {
@@ -81,14 +86,25 @@ func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen
 	return change, runtime.DefaultUnstructuredConverter.FromUnstructured(want.Object, seen)
 }
 
+// readUnchanged returns the metadata of a child from the API server, or a conflict if the child has changed since it was seen.
+func (a *Applier) readUnchanged(ctx context.Context, want, seen client.Object) (*metav1.PartialObjectMetadata, error) {
+	kind := want.GetObjectKind().GroupVersionKind()
+	live, err := a.read(ctx, kind, client.ObjectKeyFromObject(want))
+	switch {
+	case err != nil:
+		return nil, err
+	case live == nil, live.ResourceVersion != seen.GetResourceVersion() && !hasOnlyNewerCounts(seen, live):
+		return nil, apierrors.NewConflict(schema.GroupResource{Resource: kind.Kind}, want.GetName(), errors.New("the cache is stale"))
+	}
+	return live, nil
+}
+
 // write reads the child live, because the cache may be older than our own last write, and creates or updates it.
 func (b *Batch) write(ctx context.Context, want *unstructured.Unstructured) (*Change, error) {
 	live, err := b.applier.read(ctx, want.GroupVersionKind(), client.ObjectKeyFromObject(want))
-	switch version := want.GetResourceVersion(); {
+	switch {
 	case err != nil:
 		return nil, err
-	case version != "" && (live == nil || live.ResourceVersion != version):
-		return nil, apierrors.NewConflict(schema.GroupResource{Resource: want.GetKind()}, want.GetName(), errors.New("the cache is stale"))
 	case live == nil:
 		return b.create(ctx, want)
 	}
@@ -116,7 +132,11 @@ func (b *Batch) update(ctx context.Context, want *unstructured.Unstructured, liv
 		return nil, ownerErr
 	case !owned(want, live, b.owner):
 		return nil, ErrNotOwned
-	case change.Action == Corrected:
+	}
+	if err = b.applier.markCorrection(ctx, want, live, change); err != nil {
+		return nil, err
+	}
+	if change.Action == Corrected {
 		return b.applier.correct(ctx, want, live, change)
 	}
 	if err = b.applier.update(ctx, want, live); err != nil {

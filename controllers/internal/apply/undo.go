@@ -28,8 +28,8 @@ func (b *Batch) ClaimUndone(ctx context.Context, config runtime.ApplyConfigurati
 	if fields.Empty() {
 		return nil
 	}
-	live, err := b.applier.read(ctx, want.GroupVersionKind(), client.ObjectKeyFromObject(want))
-	if live == nil || live.ResourceVersion != seen.GetResourceVersion() { // ApplyExact returns the conflict
+	live, err := b.applier.readUnchanged(ctx, want, seen)
+	if err != nil {
 		return named(want, err)
 	}
 	entries, err := claim(live.ManagedFields, fields, want.GetAPIVersion())

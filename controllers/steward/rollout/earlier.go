@@ -199,8 +199,8 @@ func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Re
 	e := &spec.EarlierProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
 	switch existing := snap.PodsOf(app, ref); {
 	case existing.Deployment != nil:
-		if ours, err := appsv1ac.ExtractDeployment(existing.Deployment, apply.FieldManager); err == nil && ours.Spec != nil {
-			e.Deployment = appsv1ac.DeploymentSpec().WithTemplate(ours.Spec.Template).WithStrategy(ours.Spec.Strategy).
+		if ours := apply.AppliedSpec(existing.Deployment); ours != nil {
+			e.Deployment = appsv1ac.DeploymentSpec().WithTemplate(ours.Template).WithStrategy(ours.Strategy).
 				WithReplicas(max(ptr.Deref(existing.Deployment.Spec.Replicas, 1), 1))
 			e.Hashed = spec.ValuesOf(e.Uses)
 		}

@@ -89,6 +89,33 @@ var _ = Describe("In an incident", Label("incident"), func() {
 		requests.expectNoneLost(ctx, "incident-undo")
 	})
 
+	It("the correction of an edit starts no second pod on a volume", func(ctx SpecContext) {
+		shop := newReleasedShop(ctx, "incident-volume", "  env: [{name: DATA, value: /data}]", "tier: development",
+			"volume: {storage: 1Gi, paths: {data: /data}}")
+		alice := newLaptop(ctx, shop.namespace)
+		history := shop.watchPods(ctx)
+		shop.apply(ctx, goodVersion)
+		shop.await(ctx, "Ready", "Ready")
+		shop.apply(ctx, fixedVersion)
+		shop.await(ctx, "Ready", "Ready")
+		released := shop.podSpec(ctx)
+
+		for _, edit := range []string{
+			"kubectl rollout undo deployment/shop",
+			"kubectl set image deployment/shop shop=example.com/shop:" + brokenVersion,
+			"kubectl set env deployment/shop DATA-",
+		} {
+			alice.succeed(ctx, edit)
+			Eventually(ctx, shop.podSpec).Should(BeComparableTo(released))
+			cluster.AwaitRollout(ctx, shop.namespace, "deployment/shop")
+			Expect(shop.awaitPods(ctx, fixedVersion)).To(HaveLen(1))
+		}
+		history.stop()
+		Expect(history.mostAtOnce).To(Equal(1))
+		Eventually(ctx, requestJSON[string]).WithArguments(http.MethodGet, shop.url(ctx, "/files/starts")).
+			Should(And(HaveSuffix(fixedVersion+"\n"), Not(ContainSubstring("shared"))))
+	})
+
 	It("a revert goes ahead although its migration refuses the newer schema", func(ctx SpecContext) {
 		shop := newMigratedShop(ctx, "incident-revert")
 		alice := newLaptop(ctx, shop.namespace)

@@ -34,7 +34,13 @@ func generateKubectl(seed uint64) history {
 	if g.IntN(4) == 0 {
 		h = append(h, do("begin", tolerationPolicy))
 	}
+	if seed%2 == 1 {
+		h = append(h, do("begin", kubernetesFirst))
+	}
 	create := step{verb: "create", pause: settled}
+	if seed%3 == 0 {
+		create.args = append(create.args, "workload.strategy: Recreate")
+	}
 	for _, block := range append([]string{"migration: {args: [migrate]}", "database: {}"}, podAdditions...) {
 		if g.IntN(3) > 0 {
 			create.args = append(create.args, block)

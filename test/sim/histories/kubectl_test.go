@@ -27,6 +27,9 @@ const (
 // tolerationPolicy is a condition of the cluster: it appends a toleration at each write of a Deployment or CronJob.
 const tolerationPolicy = "toleration-policy"
 
+// kubernetesFirst is a condition of the cluster: its controllers act on a write of kubectl before the operator does.
+const kubernetesFirst = "kubernetes-first"
+
 // policyToleration is the key of that toleration.
 const policyToleration = "spot"
 
@@ -109,6 +112,9 @@ func (r *run) writeByHand(process client.Object, manager string) {
 		r.oracle.added.Delete(process.GetUID())
 	case !hadToken && manager == world.KubectlSet:
 		r.oracle.added.Insert(process.GetUID())
+	}
+	if r.cluster.conditions.Has(kubernetesFirst) {
+		r.cluster.work()
 	}
 }
 

@@ -212,8 +212,8 @@
 - name: autoscaler-undone
   what: The number of pods is reset because an old cache shows a Deployment that no autoscaler has changed.
   file: controllers/internal/apply/batch.go
-  old: 'want.SetResourceVersion(seen.GetResourceVersion())'
-  new: 'if want.GetKind() != "Deployment" { want.SetResourceVersion(seen.GetResourceVersion()) } else { return b.write(ctx, want) }'
+  old: '!hasOnlyNewerCounts(seen, live)'
+  new: 'kind.Kind != "Deployment"'
   foundBy: Scenarios/shop-scaled-behind
 - name: repair-undone
   what: Each change of an Application undoes the repairs on its database.
