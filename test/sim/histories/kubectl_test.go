@@ -114,7 +114,18 @@ func (r *run) writeByHand(process client.Object, manager string) {
 		r.oracle.added.Insert(process.GetUID())
 	}
 	if r.cluster.conditions.Has(kubernetesFirst) {
-		r.cluster.work()
+		r.cluster.actOnEdit(process.GetName())
+	}
+}
+
+// actOnEdit gives the cluster a turn after a write of kubectl, and notes the pods that the edited process gets in that turn.
+func (c *cluster) actOnEdit(process string) {
+	before := slices.Clone(c.pods)
+	c.work()
+	for _, p := range c.pods {
+		if p.owner.Name == process && !slices.Contains(before, p) {
+			p.byKubectl = true
+		}
 	}
 }
 
