@@ -99,6 +99,8 @@ func (u upgrade) volumeRestoreEnds() {
 	u.Expect(field(u.current().Cluster[workload], "spec", "replicas")).To(BeEquivalentTo(0))
 
 	u.setStatus(u.stored.Cluster["/registry/pods/search/photos.restore"], `{"phase": "Succeeded"}`)
+	u.reconcileAll() // Kubernetes completes a Job some time after its pod
+	u.Expect(u.await(job).GetUID()).To(Equal(u.stored.Cluster[job].GetUID()))
 	u.completeJob(client.ObjectKeyFromObject(u.stored.Cluster[job]))
 	u.completeJob(client.ObjectKeyFromObject(u.await("/registry/jobs/search/photos.backup-now")))
 	u.Eventually(func(g Gomega) {

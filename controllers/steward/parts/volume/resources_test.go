@@ -64,4 +64,7 @@ func TestOtherResourcesReplaceOnlyARestoreThatDoesNotRun(t *testing.T) {
 	pod.Labels = map[string]string{batchv1.ControllerUidLabel: "job"}
 	f.Snap.Volume.Pods = []corev1.Pod{pod}
 	f.Expect(f.Child(restore).Obsolete).To(BeFalse(), "it runs")
+
+	f.Snap.Volume.Pods[0].Status.Phase = corev1.PodSucceeded
+	f.Expect(f.Child(restore).Obsolete).To(BeFalse(), "Kubernetes is about to complete it")
 }

@@ -200,7 +200,9 @@ func mayFinish(snap *live.Snapshot, existing *batchv1.Job, desired *batchv1ac.Jo
 		return !slices.Equal(has.Command, wants.Command)
 	}
 	attempts := snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(existing.UID))
-	return slices.ContainsFunc(attempts, func(pod corev1.Pod) bool { return pod.Status.Phase == corev1.PodRunning })
+	return slices.ContainsFunc(attempts, func(pod corev1.Pod) bool {
+		return pod.Status.Phase == corev1.PodRunning || pod.Status.Phase == corev1.PodSucceeded
+	})
 }
 
 // resticContainer returns the container that runs restic, or an empty one. Admission may have added others.
