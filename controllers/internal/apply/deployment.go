@@ -34,12 +34,12 @@ func AppliedSpec(live *appsv1.Deployment) *appsv1ac.DeploymentSpecApplyConfigura
 // markCorrection makes a corrected pod template unique if the edit has stopped its pods. Recreate waits only for the pods of other
 // templates, so Kubernetes would start a second pod beside the pod that is ending. Later writes keep the annotation, because its
 // removal would restart the pod.
-func (a *Applier) markCorrection(ctx context.Context, want *unstructured.Unstructured, live client.Object, change *Change) error {
+func (a *Applier) markCorrection(ctx context.Context, want *unstructured.Unstructured, live client.Object) error {
 	if want.GetKind() != "Deployment" {
 		return nil
 	}
 	strategy, _, _ := unstructured.NestedString(want.Object, "spec", "strategy", "type")
-	mayOverlap := strategy == string(appsv1.RecreateDeploymentStrategyType) && correctsTemplate(live, change)
+	mayOverlap := strategy == string(appsv1.RecreateDeploymentStrategyType) && mayCorrectTemplate(want, live)
 	isMarked := slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return hasField(entry, path{"spec", "template", "metadata", "annotations", correctedAnnotation})
 	})
@@ -60,14 +60,16 @@ func (a *Applier) markCorrection(ctx context.Context, want *unstructured.Unstruc
 	return unstructured.SetNestedField(want.Object, mark, "spec", "template", "metadata", "annotations", correctedAnnotation)
 }
 
-// correctsTemplate reports whether a change takes back an edit of a pod template. An undo may only have added fields, and
-// is known by the hash that it has replaced. A restored Deployment, in which the operator owns nothing, was not edited.
-func correctsTemplate(live client.Object, change *Change) bool {
-	if !slices.ContainsFunc(live.GetManagedFields(), isOurs) {
+// mayCorrectTemplate reports whether an apply may take back an edit of a pod template. Each rendered field that the operator does
+// not own counts, because a removed field looks like a new field. An undo may only have added fields, and is known by the hash
+// that it has replaced. A restored Deployment, in which the operator owns nothing, was not edited.
+func mayCorrectTemplate(want *unstructured.Unstructured, live client.Object) bool {
+	ours := ourFields(live.GetManagedFields())
+	if ours.Empty() {
 		return false
 	}
-	isInTemplate := func(drift Drift) bool { return strings.HasPrefix(drift.Path, "spec.template.") }
-	return slices.ContainsFunc(change.Drift, isInTemplate) || !Owns(live, "metadata", "annotations", HashAnnotation)
+	isInTemplate := func(field path) bool { return strings.HasPrefix(field.String(), "spec.template.") }
+	return slices.ContainsFunc(missing(ours, want.Object, nil), isInTemplate) || !Owns(live, "metadata", "annotations", HashAnnotation)
 }
 
 // mayBeStoppingPods reports whether Kubernetes may have stopped the pods of an edited Deployment, and has started no new pod.
