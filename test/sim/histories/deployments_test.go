@@ -243,6 +243,7 @@ func (c *cluster) syncReplicaSet(owner *unstructured.Unstructured, s *replicaSet
 		}
 		p := c.createPod(owner, s.template, s.spec, labels.Set{appsv1.DefaultDeploymentUniqueLabelKey: s.hash})
 		p.set = s
+		p.byKubectl = c.oracle.lastWrittenByKubectl.Has(owner.GetUID())
 		s.pods = append(s.pods, p)
 	}
 	for _, ready := range []bool{false, true} {

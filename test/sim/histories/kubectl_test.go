@@ -105,6 +105,7 @@ func (r *run) rollout(args []string) {
 
 func (r *run) writeByHand(process client.Object, manager string) {
 	r.oracle.manualWrites[process.GetName()]++
+	r.oracle.lastWrittenByKubectl.Insert(process.GetUID())
 	hadToken := r.oracle.hasToken(process.GetName())
 	must(r.user.Update(ctx, process, client.FieldOwner(manager)))
 	switch {
@@ -114,18 +115,7 @@ func (r *run) writeByHand(process client.Object, manager string) {
 		r.oracle.added.Insert(process.GetUID())
 	}
 	if r.cluster.conditions.Has(kubernetesFirst) {
-		r.cluster.actOnEdit(process.GetName())
-	}
-}
-
-// actOnEdit gives the cluster a turn after a write of kubectl, and notes the pods that the edited process gets in that turn.
-func (c *cluster) actOnEdit(process string) {
-	before := slices.Clone(c.pods)
-	c.work()
-	for _, p := range c.pods {
-		if p.owner.Name == process && !slices.Contains(before, p) {
-			p.byKubectl = true
-		}
+		r.cluster.work()
 	}
 }
 

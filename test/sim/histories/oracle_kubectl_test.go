@@ -31,12 +31,14 @@ type editRecord struct {
 	manualWrites, stepWrites map[string]int
 	// added has the processes to which kubectl set env has added TOKEN, unless an undo has dropped it since.
 	added sets.Set[types.UID]
+	// lastWrittenByKubectl has the processes that the operator has not written since kubectl did.
+	lastWrittenByKubectl sets.Set[types.UID]
 }
 
 func newEditRecord() editRecord {
 	return editRecord{
 		revisions: map[int64]*steward.ApplicationSpec{}, manualWrites: map[string]int{}, stepWrites: map[string]int{},
-		added: sets.New[types.UID](),
+		added: sets.New[types.UID](), lastWrittenByKubectl: sets.New[types.UID](),
 	}
 }
 

@@ -99,6 +99,7 @@ func (o *oracle) operatorWrote(before, after *unstructured.Unstructured) {
 		return
 	}
 	o.countWrite(before, after)
+	o.lastWrittenByKubectl.Delete(after.GetUID())
 	switch kind := after.GetKind(); {
 	case kind == "Application":
 		o.checkReady(before, after)

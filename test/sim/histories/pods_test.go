@@ -143,7 +143,7 @@ type pod struct {
 	sidecar bool
 	// stopped is true if it ends because its ReplicaSet was scaled to zero, by a new template or by a suspension.
 	stopped bool
-	// byKubectl is true if Kubernetes has created it for a write of kubectl, before the operator's turn.
+	// byKubectl is true if Kubernetes has created it after a write of kubectl, and before the operator's next write.
 	byKubectl bool
 	// created is always set, started once its container runs, and deleted once it terminates.
 	created, started, deleted time.Time
