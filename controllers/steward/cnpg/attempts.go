@@ -2,6 +2,7 @@ package cnpg
 
 import (
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -20,6 +21,8 @@ const (
 	maxAttempts = 7
 
 	phaseUnrecoverable = "Cluster is unrecoverable and needs manual intervention"
+	// bootstrapFailed begins the reason of that phase if the init container has caused it.
+	bootstrapFailed = "Instance bootstrap failed"
 )
 
 // helpPhases are the phases in which a Cluster asks for a person.
@@ -36,7 +39,10 @@ func (s *ClusterStatus) AsksForHelp() bool { return helpPhases.Has(s.Phase) }
 // HasGivenUp reports whether a Cluster gets no further without a person. members are its pods. An init container gets as many
 // attempts as a Job, and any number while the other instances accept writes.
 func HasGivenUp(cluster *Cluster, members []corev1.Pod) bool {
-	if cluster.Status.Phase != phaseUnrecoverable || !slices.ContainsFunc(members, triesAgain) {
+	// The phase outlasts a deleted pod, which may have belonged to an earlier Cluster of the same name.
+	awaitsNextPod := len(members) == 0 && strings.HasPrefix(cluster.Status.PhaseReason, bootstrapFailed)
+	isRetried := awaitsNextPod || slices.ContainsFunc(members, triesAgain)
+	if cluster.Status.Phase != phaseUnrecoverable || !isRetried {
 		return cluster.Status.AsksForHelp()
 	}
 	return FailedAttempts(OwnPods(cluster, members)) >= maxAttempts && !AcceptsWrites(cluster)

@@ -22,6 +22,7 @@ func TestHasGivenUp(t *testing.T) {
 	const (
 		unrecoverable = "phase: Cluster is unrecoverable and needs manual intervention"
 		serves        = unrecoverable + ", currentPrimary: db-1, readyInstances: 2, instancesStatus: {healthy: [db-1, db-2]}"
+		blamesPod     = unrecoverable + ", phaseReason: 'Instance bootstrap failed for the following Pods: db-1.'"
 		failed        = "lastState: {terminated: {exitCode: 1}}"
 		secondRun     = "restartCount: 1, state: {running: {}}, " + failed
 		seventhRun    = "restartCount: 6, state: {running: {}}, " + failed
@@ -43,6 +44,8 @@ func TestHasGivenUp(t *testing.T) {
 		"seven failed attempts":          {unrecoverable, instance(afterSeventh, 0), 7, true},
 		"a standby that goes on failing": {serves, instance(succeeded, 0) + "," + instance(afterSeventh, 0), 7, false},
 		"a phase that lags":              {unrecoverable, instance(succeeded, 0), 0, false},
+		"a failed pod that is gone":      {blamesPod, "", 0, false},
+		"a failed pod that stays":        {blamesPod, instance(afterSeventh, 0), 7, true},
 		"all instances crash":            {unrecoverable, instance(succeeded, 3), 0, true},
 		"no claim is left":               {unrecoverable, "", 0, true},
 		"an invalid definition":          {"phase: Invalid cluster definition", instance(secondRun, 0), 1, true},
