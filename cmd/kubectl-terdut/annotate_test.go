@@ -76,9 +76,10 @@ func TestPauseAndResume(t *testing.T) {
 
 func TestCompletionProposesWhatTheCommandTakes(t *testing.T) {
 	c := clustertest.New(t).WithDefinitions().Put(readyShop, readySource, "{kind: TerdutTeam, metadata: {namespace: payments, name: a}}")
+	c.Put("{kind: Application, metadata: {namespace: payments, name: reports}}")
 	for args, want := range map[string][]string{
 		"rotate t": {"terdutalertsource/shop"}, "rotate a": {}, "history t": {}, "history sh": {"shop"},
-		"logs s": {"shop"}, "logs sapp/": {"sapp/shop"},
+		"logs s": {"shop"}, "logs sapp/": {"sapp/reports", "sapp/shop"}, "logs sa": {"sapp/reports", "sapp/shop"},
 		"pause t": {"terdutteam/a", "terdutalertsource/shop"},
 	} {
 		stdout, _, err := executeIn(t, c, "__complete "+strings.Replace(args, " ", " -n payments ", 1))

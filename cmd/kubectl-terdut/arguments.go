@@ -65,24 +65,32 @@ func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 		if err != nil {
 			return nil, cobra.ShellCompDirectiveError
 		}
-		var out []string
-		for _, r := range all {
-			k := resource.KindOf(r.Kind)
-			spellings := []string{strings.ToLower(k.Kind) + "/" + r.Name, k.Short + "/" + r.Name}
-			switch {
-			case k != resource.Application:
-			case len(kinds) == 1:
-				spellings = slices.Insert(spellings, 0, r.Name)
-			default:
-				spellings = append(spellings, r.Name)
-			}
-			i := slices.IndexFunc(spellings, func(spelling string) bool { return strings.HasPrefix(spelling, typed) })
-			if i >= 0 && slices.Contains(kinds, k) {
-				out = append(out, spellings[i])
-			}
-		}
-		return out, cobra.ShellCompDirectiveNoFileComp
+		return matchingResources(all, kinds, typed), cobra.ShellCompDirectiveNoFileComp
 	}
+}
+
+// matchingResources returns one spelling of each resource of some kinds that begins with the typed text.
+func matchingResources(all []*resource.Resource, kinds []*resource.Kind, typed string) []string {
+	matches := func(spelling string) bool { return strings.HasPrefix(spelling, typed) }
+	var proposals, bareNames []string
+	for _, r := range all {
+		k := resource.KindOf(r.Kind)
+		if !slices.Contains(kinds, k) {
+			continue
+		}
+		spellings := []string{strings.ToLower(k.Kind) + "/" + r.Name, k.Short + "/" + r.Name}
+		if k == resource.Application && matches(r.Name) {
+			spellings = append(spellings, r.Name)
+			bareNames = append(bareNames, r.Name)
+		}
+		if i := slices.IndexFunc(spellings, matches); i >= 0 {
+			proposals = append(proposals, spellings[i])
+		}
+	}
+	if len(kinds) == 1 && len(bareNames) > 0 {
+		return bareNames
+	}
+	return proposals
 }
 
 // namespaces returns those that the shell proposes for --namespace.
