@@ -133,7 +133,7 @@ func (b *Batch) update(ctx context.Context, want *unstructured.Unstructured, liv
 	case !owned(want, live, b.owner):
 		return nil, ErrNotOwned
 	}
-	if err = b.applier.markCorrection(ctx, want, live); err != nil {
+	if err = b.applier.startAfterOldPods(ctx, want, live); err != nil {
 		return nil, err
 	}
 	if change.Action == Corrected {

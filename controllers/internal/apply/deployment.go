@@ -8,16 +8,20 @@ import (
 	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	appsv1ac "k8s.io/client-go/applyconfigurations/apps/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 )
 
-// correctedAnnotation is on the pod template of a Deployment with the strategy Recreate: the generation of the last edit that was
-// corrected while its pods were ending. It is outside the hash, so that such a correction is paced and reported like any other.
-const correctedAnnotation = "terdut.ryuvia.com/corrected"
+// afterDrainAnnotation is on the pod template of a Deployment with the strategy Recreate: the last generation whose template was
+// replaced while pods were ending. It is outside the hash, so that such a write is paced and reported like any other.
+// Running pods have it under the prefix of steward, and another name would restart them.
+const afterDrainAnnotation = "platform.steward.sh/after-drain"
 
 // AppliedSpec returns the rendered fields that the operator still owns in the spec of a Deployment, or nil if there are none.
 func AppliedSpec(live *appsv1.Deployment) *appsv1ac.DeploymentSpecApplyConfiguration {
@@ -26,38 +30,51 @@ func AppliedSpec(live *appsv1.Deployment) *appsv1ac.DeploymentSpecApplyConfigura
 		return nil
 	}
 	if template := applied.Spec.Template; template != nil && template.ObjectMetaApplyConfiguration != nil {
-		delete(template.Annotations, correctedAnnotation)
+		delete(template.Annotations, afterDrainAnnotation)
 	}
 	return applied.Spec
 }
 
-// markCorrection makes a corrected pod template unique if the edit has stopped its pods. Recreate waits only for the pods of other
-// templates, so Kubernetes would start a second pod beside the pod that is ending. Later writes keep the annotation, because its
-// removal would restart the pod.
-func (a *Applier) markCorrection(ctx context.Context, want *unstructured.Unstructured, live client.Object) error {
+// startAfterOldPods makes a pod template unique if it arrives while the pods of a Deployment are ending. Recreate waits only for
+// the pods of other templates, so a rollback, a revert or a correction would start a second pod beside the pod that is ending.
+// Later writes keep the annotation, because its removal would restart the pod.
+func (a *Applier) startAfterOldPods(ctx context.Context, want *unstructured.Unstructured, live client.Object) error {
 	if want.GetKind() != "Deployment" {
 		return nil
 	}
 	strategy, _, _ := unstructured.NestedString(want.Object, "spec", "strategy", "type")
-	mayOverlap := strategy == string(appsv1.RecreateDeploymentStrategyType) && mayCorrectTemplate(want, live)
+	recreates := strategy == string(appsv1.RecreateDeploymentStrategyType)
 	isMarked := slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
-		return hasField(entry, path{"spec", "template", "metadata", "annotations", correctedAnnotation})
+		return hasField(entry, path{"spec", "template", "metadata", "annotations", afterDrainAnnotation})
 	})
-	if !mayOverlap && !isMarked {
+	if !recreates && !isMarked {
 		return nil
 	}
 	deployment := &appsv1.Deployment{}
 	if err := a.Live.Get(ctx, client.ObjectKeyFromObject(live), deployment); err != nil {
 		return err
 	}
-	mark := deployment.Spec.Template.Annotations[correctedAnnotation]
-	if mayOverlap && mayBeStoppingPods(deployment) {
+	mark := deployment.Spec.Template.Annotations[afterDrainAnnotation]
+	interruptsRollout := pods.AwaitsOldPods(deployment) && changesTemplate(want, deployment)
+	interruptsEdit := mayBeStoppingPods(deployment) && mayCorrectTemplate(want, live)
+	if recreates && (interruptsRollout || interruptsEdit) {
 		mark = strconv.FormatInt(deployment.Generation, 10)
 	}
 	if mark == "" {
 		return nil
 	}
-	return unstructured.SetNestedField(want.Object, mark, "spec", "template", "metadata", "annotations", correctedAnnotation)
+	return unstructured.SetNestedField(want.Object, mark, "spec", "template", "metadata", "annotations", afterDrainAnnotation)
+}
+
+// changesTemplate reports whether a rendered Deployment has another pod template than the operator has applied.
+func changesTemplate(want *unstructured.Unstructured, live *appsv1.Deployment) bool {
+	applied := AppliedSpec(live)
+	if applied == nil {
+		return false
+	}
+	before := As[appsv1.DeploymentSpec](applied).Template
+	after := As[appsv1.Deployment](want).Spec.Template
+	return !equality.Semantic.DeepEqual(before, after)
 }
 
 // mayCorrectTemplate reports whether an apply may take back an edit of a pod template. Each rendered field that the operator does

@@ -10,9 +10,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
@@ -67,6 +69,44 @@ var _ = Describe("a Deployment", func() {
 			}
 			w.edit(ctx, "fighter", setImage)
 			Expect(w.applyDeployment(ctx)).To(HaveField("Action", apply.Contested))
+		})
+
+		// No pod is ever created here, so an observed Deployment looks as if it waited for its old pods.
+		DescribeTable("is reverted to a template that no ending pod has", func(ctx SpecContext, change func()) {
+			before := *w
+			change()
+			w.applyDeployment(ctx)
+			w.observed(ctx)
+
+			*w = before
+			Expect(w.applyDeployment(ctx)).To(HaveField("Action", apply.Updated))
+			reverted := w.live(ctx).Spec.Template
+			Expect(reverted.Spec).To(Equal(first.Spec))
+			Expect(reverted).NotTo(Equal(first))
+			Expect(w.applyDeployment(ctx)).To(BeNil())
+		},
+			Entry("after another image", func() { w.image = "registry.test/demo:2" }),
+			Entry("after a changed variable", func() { w.env = map[string]string{"MODE": "loud", "EMPTY": ""} }),
+		)
+
+		It("keeps its template through an update of other fields", func(ctx SpecContext) {
+			w.labels["tier"] = "batch"
+			Expect(w.applyDeployment(ctx)).To(HaveField("Action", apply.Updated))
+			Expect(w.live(ctx).Spec.Template).To(Equal(first))
+		})
+
+		It("keeps the annotation that release 0.7 has rendered", func(ctx SpecContext) {
+			w = newWorld(ctx)
+			w.recreate = true
+			w.apply(ctx, func() runtime.ApplyConfiguration {
+				d := w.deployment()
+				d.Spec.Template.WithAnnotations(map[string]string{steward.Domain + "/after-drain": "7"})
+				return d
+			})
+			stored := w.observed(ctx).Spec.Template
+
+			w.applyDeployment(ctx)
+			Expect(w.live(ctx).Spec.Template).To(Equal(stored))
 		})
 
 		It("keeps a corrected template through later writes", func(ctx SpecContext) {

@@ -3,14 +3,12 @@ package process
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
@@ -21,12 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-const (
-	// annotationHeldSecretsOnly is [rollout.AnnotationHeldHash] without the values of ConfigMaps. It is left out if both are equal.
-	annotationHeldSecretsOnly = v1alpha1.Domain + "/held-secrets-only-hash"
-	// annotationAfterDrain is on a pod template: the generation of the Deployment whose old pods it last had to wait for.
-	annotationAfterDrain = v1alpha1.Domain + "/after-drain"
-)
+// annotationHeldSecretsOnly is [rollout.AnnotationHeldHash] without the values of ConfigMaps. It is left out if both are equal.
+const annotationHeldSecretsOnly = v1alpha1.Domain + "/held-secrets-only-hash"
 
 // renderMainDeployment returns the Deployment of the workload, with its Service, autoscaler and disruption budget. It
 // carries the annotations and warnings that concern the whole Application.
@@ -59,7 +53,6 @@ func renderDeployment(
 	size := currentSize(app, snap, choice, p)
 	existing := snap.PodsOf(app, p.Ref)
 	template, hashes := runningTemplate(app, snap, choice, p)
-	startAfterOldPods(existing.Deployment, choice, template)
 	object := child.Deployment(app, p.Name, p.Label, size.Recreate, template, hashes)
 	object.WithAnnotations(annotations).WithAnnotations(choice.Run.Annotations())
 	if size.replacing {
@@ -91,24 +84,6 @@ func renderDeployment(
 func getsAnotherRevision(existing *appsv1.Deployment, choice *rollout.Choice) bool {
 	has := revision.KeyOf(existing.Annotations).Number
 	return has != 0 && has != choice.Run.Number
-}
-
-// startAfterOldPods makes a template unique if it arrives while a Deployment waits for its old pods. Kubernetes waits only
-// for the pods of other templates, so a rollback would start a second pod beside the pod that is ending. The annotation
-// stays, because its removal would restart the pod. existing may be nil.
-func startAfterOldPods(existing *appsv1.Deployment, choice *rollout.Choice, template *child.PodTemplate) {
-	if existing == nil {
-		return
-	}
-	before := existing.Spec.Template.Annotations
-	mark := before[annotationAfterDrain]
-	hasOtherValues := before[v1alpha1.AnnotationSecretsHash] != template.Annotations[v1alpha1.AnnotationSecretsHash]
-	if pods.AwaitsOldPods(existing) && (getsAnotherRevision(existing, choice) || hasOtherValues) {
-		mark = strconv.FormatInt(existing.Generation, 10)
-	}
-	if mark != "" {
-		template.WithAnnotations(map[string]string{annotationAfterDrain: mark})
-	}
 }
 
 // waitForLastPod returns a problem while a stopped or deleted Deployment has a pod that is ending, or nil. Kubernetes would
