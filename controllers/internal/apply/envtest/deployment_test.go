@@ -14,7 +14,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
@@ -100,7 +99,7 @@ var _ = Describe("a Deployment", func() {
 			w.recreate = true
 			w.apply(ctx, func() runtime.ApplyConfiguration {
 				d := w.deployment()
-				d.Spec.Template.WithAnnotations(map[string]string{steward.Domain + "/after-drain": "7"})
+				d.Spec.Template.WithAnnotations(map[string]string{"platform.steward.sh/after-drain": "7"})
 				return d
 			})
 			stored := w.observed(ctx).Spec.Template
