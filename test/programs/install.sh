@@ -156,7 +156,7 @@ for group; do
 	backups)
 		directory=barman build_static barman tool
 		ln -sf manager "$root/barman/bin/plugin-barman-cloud"
-		download seaweedfs seaweedfs=4.18
+		download seaweedfs seaweedfs=4.09 # 4.12 to 4.20 reconnect to their own master, which can leave them spinning on two cores
 		;;
 	argocd)
 		download kustomize kustomize=5.7.1

@@ -33,7 +33,7 @@ spec:
             - -ip=127.0.0.1
             - -ip.bind=0.0.0.0
             - -master.telemetry=false
-            - -master.peers=none # else 4.12 to 4.20 reconnect to their own master in a loop, which takes a whole core
+            - -master.peers=none
             # Each bucket takes up to 7 volumes, which start empty. There must be enough for the buckets of all parts.
             - -master.volumeSizeLimitMB=256
             - -volume.max=256
