@@ -18,6 +18,7 @@ import (
 const maxRequestedNumber = 1 << 30
 
 // Choice says which revision the processes get. Scaling, suspension and the values of Secrets apply to any.
+// Use a choice for one rendering only: rendering modifies the templates of the earlier processes that it has cached.
 type Choice struct {
 	// Wanted is the revision of the spec.
 	Wanted revision.Key

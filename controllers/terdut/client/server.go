@@ -249,11 +249,11 @@ func (s *Server) CreateServiceAccount(ctx context.Context, name string, team int
 	return made, explain(err, "create service account %q", name)
 }
 
-// DeleteServiceAccount deletes an account and its keys. One that is not there is no error.
+// DeleteServiceAccount deletes an account and its keys. A missing account is no error.
 func (s *Server) DeleteServiceAccount(ctx context.Context, id int64) error {
 	err := s.api.DeleteServiceAccount(ctx, id)
 	err = confirmDeleted(ctx, s.accounts, wire.DeleteServiceAccount, err, func(a *terdutapi.ServiceAccount) bool { return a.ID == id })
-	if NotOffered(err) { // a proxy says that of every route during an outage
+	if NotOffered(err) { // during an outage, a proxy can report every route as missing
 		return s.diagnose(ctx, err, "delete service account %d", id)
 	}
 	return explain(err, "delete service account %d", id)

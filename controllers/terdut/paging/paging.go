@@ -88,7 +88,8 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 	return &unmanaged
 }
 
-// nobodyToPage returns the condition of a team whose policy reaches nobody. A real server may page whoever is on call all the same.
+// nobodyToPage returns the condition of a team whose policy reaches nobody. The message says "may", because a real
+// server might still page the person on call.
 func (f *facts) nobodyToPage(cause, advice string) *metav1.Condition {
 	return new(status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage,
 		fmt.Sprintf("TerdutTeam %q %s, so its alerts may page nobody: %s", f.team.Name, cause, advice)))

@@ -63,8 +63,8 @@ type rangeAnswer struct {
 var systemKeys = regexp.MustCompile(
 	`^/registry/(clusterrole|events|flowschemas|ipaddresses|\w*leases|priority|ranges|servicecidrs)|/default/|/namespaces/default$|/kube-`)
 
-// dump returns all objects but definitions and those of systemKeys. It decodes only what has changed since the last dump, and
-// shares the other objects with that dump: do not change them.
+// dump returns the stored objects, without definitions and systemKeys. Unchanged objects are shared with the previous dump, so
+// callers must not modify the result.
 func (e *etcd) dump(ctx context.Context) (objects, error) {
 	var latest rangeAnswer
 	if err := post(ctx, e.url+"/v3/kv/range", rangeRequest{Key: []byte("/")}, &latest); err != nil {
