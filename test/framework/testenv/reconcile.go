@@ -37,13 +37,12 @@ func (x *Install) Reconcile(objects ...client.Object) {
 	}
 }
 
-// Wake starts a reconcile of each object in place of a timer of the operator, and does not wait. Unlike Reconcile, it
-// retries nothing that has failed.
-func (x *Install) Wake(objects ...client.Object) {
+// Wake starts a reconcile in place of a timer of the operator, and does not wait. Unlike Reconcile, it retries nothing
+// that has failed.
+func (x *Install) Wake(o client.Object) {
 	x.t.Helper()
-	for _, o := range objects {
-		x.Expect(client.IgnoreNotFound(x.env.Admin.Patch(x.t.Context(), o.DeepCopyObject().(client.Object), WakePatch()))).To(gomega.Succeed())
-	}
+	err := x.env.Admin.Patch(x.t.Context(), o.DeepCopyObject().(client.Object), WakePatch())
+	x.Expect(client.IgnoreNotFound(err)).To(gomega.Succeed())
 }
 
 // WhileWaking wakes an object repeatedly while a test waits for something that the operator polls and does not watch.
@@ -98,7 +97,11 @@ func (x *Install) Writes() []string {
 			x.Expect(x.statuses(resources)).To(gomega.Equal(before))
 		}
 	})
-	confirmations := rounds * len(resources)
+	return WithoutConfirmations(writes, rounds*len(resources))
+}
+
+// WithoutConfirmations removes one write of a status for each requested reconcile.
+func WithoutConfirmations(writes []string, confirmations int) []string {
 	return slices.DeleteFunc(writes, func(write string) bool {
 		if !strings.Contains(write, "/status") {
 			return false

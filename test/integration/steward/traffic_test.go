@@ -83,18 +83,12 @@ func (w *world) writes() []string {
 		w.Reconcile(w.app)
 	}
 	_, from := traffic.in(w.Tenant, 0)
-	confirmations := 3
-	for range confirmations {
+	const rounds = 3
+	for range rounds {
 		w.Reconcile(w.app)
 	}
 	writes, _ := traffic.in(w.Tenant, from)
-	return slices.DeleteFunc(writes, func(write string) bool {
-		if !strings.HasSuffix(write, "/status") {
-			return false
-		}
-		confirmations--
-		return confirmations >= 0
-	})
+	return testenv.WithoutConfirmations(writes, rounds)
 }
 
 // mostAttempts returns how often the most frequent write into the namespace was sent.
