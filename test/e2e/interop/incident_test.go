@@ -127,11 +127,17 @@ var _ = Describe("In an incident", Label("incident"), func() {
 		Expect(shop.workloadPods(ctx)).To(HaveEach(runVersion(newSchemaVersion)))
 
 		shop.apply(ctx, oldSchemaVersion)
-		Expect(alice.succeed(ctx, awaitReady)).To(ContainSubstring("warning: the revert goes ahead"))
+		status := alice.succeed(ctx, awaitReady)
+		Expect(status).To(ContainSubstring("warning: the revert goes ahead"))
 		Expect(shop.workloadPods(ctx)).To(HaveEach(runVersion(oldSchemaVersion)))
 		Expect(shop.sql(ctx, currentSchema)).To(Equal("2"))
 		Expect(alice.succeed(ctx, "kubectl terdut history shop")).To(MatchRegexp(`(?m)^3 .* Tolerated .* running, wanted `))
 		requests.expectNoneLost(ctx, "incident-revert")
+
+		By("repeating the migration with the command of the warning, once it can succeed")
+		shop.sql(ctx, "TRUNCATE migrations; ALTER TABLE orders DROP COLUMN since_1")
+		alice.succeed(ctx, submatch(status, `(kubectl terdut run .*) ARGS`)+" migrate")
+		Expect(shop.sql(ctx, currentSchema)).To(Equal("1"))
 	})
 
 	It("the command that rollback prints frees the requests behind a blocked ALTER TABLE", func(ctx SpecContext) {
