@@ -11,8 +11,8 @@ import (
 
 	. "github.com/onsi/gomega"
 
+	guide "git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
-	guide "git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 

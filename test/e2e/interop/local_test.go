@@ -11,7 +11,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
-	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
 // local is the label of the part in which the node stands in for a cluster on a laptop.

@@ -28,7 +28,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/cluster"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
-	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
 // platform is the label of the part that begins with an empty cluster.

@@ -69,7 +69,7 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		shop.sql(ctx, fmt.Sprintf(laterWrites, "control"))
 		shop.sql(ctx, "INSERT INTO control SELECT * FROM orders WHERE id = "+shop.sql(ctx, newOrder))
 
-		recipe := "set -e" + cluster.CodeBlock(restorePage, "Select the rows", "count", copyOnRestorePage, restore(ctx, moment)) +
+		recipe := "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count", copyOnRestorePage, restore(ctx, moment)) +
 			cluster.CodeBlock(restorePage, "Undo an UPDATE", "UPDATE")
 		Expect(alice.succeed(ctx, recipe)).To(ContainSubstring(" 1000\n"))
 		Expect(alice.succeed(ctx, recipe)).To(ContainSubstring("UPDATE 0"))
@@ -111,6 +111,6 @@ func copyIn(output string) string {
 func restoreTables(ctx context.Context, l laptop, name string) {
 	GinkgoHelper()
 	l.succeed(ctx, cluster.CodeBlock(restorePage, "Move the sequences ahead", "setval", copyOnRestorePage, name))
-	l.succeed(ctx, "set -e"+cluster.CodeBlock(restorePage, "Restore a table", "pg_constraint", copyOnRestorePage, name))
+	l.succeed(ctx, "set -e\n"+cluster.CodeBlock(restorePage, "Restore a table", "pg_constraint", copyOnRestorePage, name))
 	l.succeed(ctx, cluster.CodeBlock(restorePage, "Restore a table", "terdut dump", copyOnRestorePage, name))
 }

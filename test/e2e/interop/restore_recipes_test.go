@@ -61,7 +61,7 @@ var _ = Describe("Recipes for data", Label("restore", "data-recipes"), Ordered, 
 		programs, err := postgres.Programs()
 		Expect(err).NotTo(HaveOccurred())
 		address := cluster.Kubectl(ctx, "get service shop-db-rw -o jsonpath={.spec.clusterIP} -n", namespace)
-		const password = "export PGPASSWORD=$(kubectl get secret shop-db-app -o jsonpath={.data.password} | base64 -d)"
+		const password = "export PGPASSWORD=$(kubectl get secret shop-db-app -o jsonpath={.data.password} | base64 -d)\n"
 
 		acknowledged := stopWriters(ctx, startPayments(ctx, shop))
 		alice.succeed(ctx, password+cluster.CodeBlock(databasePage, "Import a database", "pg_dump",

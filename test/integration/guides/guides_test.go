@@ -24,8 +24,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
-	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 

@@ -17,7 +17,7 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
-	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
 const stagesGuide = "stages.md"

@@ -16,8 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
-	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
 )
 
 // workplace is a directory in which the users of a stage follow the guides. The tenant's namespace stands for "payments".

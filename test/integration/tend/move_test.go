@@ -58,7 +58,8 @@ func TestRecipeForALargerClass(t *testing.T) {
 	w.start()
 	large := &v1alpha1.AppClass{ObjectMeta: metav1.ObjectMeta{Name: w.class.Name + "-large"}}
 
-	w.follow(classesPage, "Give one sandbox more", 0, "sandbox", w.class.Name, "large", large.Name, "invoice-bot", w.app.Name)
+	w.follow(classesPage, "Give one sandbox more", "patch appclass",
+		"sandbox", w.class.Name, "large", large.Name, "invoice-bot", w.app.Name)
 
 	w.Is(w.app, "CapsEnforced", "True Ready: 8 CPU")
 	w.Ready(w.app)

@@ -4,12 +4,9 @@ package tend_test
 
 import (
 	"net/netip"
-	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -19,30 +16,20 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-const classesPage = "docs/sandboxes/classes.md"
+const classesPage = "sandboxes/classes.md"
 
-// follow runs one of the sh blocks under a heading as the administrator, and returns its output. Pairs of old and new
-// strings are replaced.
-func (w *world) follow(page, heading string, index int, replacements ...string) string {
+// follow runs the commands that [page.Code] finds as the administrator, and returns their output.
+func (w *world) follow(name, heading, text string, replacements ...string) string {
 	w.t.Helper()
-	text, err := os.ReadFile(testenv.Path(page))
-	w.Expect(err).NotTo(HaveOccurred())
-	_, section, _ := strings.Cut(string(text), "## "+heading+"\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	blocks := regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(section, -1)
-	w.Expect(len(blocks)).To(BeNumerically(">", index), "blocks under %q", heading)
-	script := blocks[index][1]
-	for pair := range slices.Chunk(replacements, 2) {
-		w.Expect(script).To(ContainSubstring(pair[0]))
-	}
-
+	script := page.Code(w.t, name, heading, text, replacements...)
 	kubectl, err := programs.Path("kubectl")
 	w.Expect(err).NotTo(HaveOccurred())
-	command := exec.CommandContext(w.t.Context(), "sh", "-ec", strings.NewReplacer(replacements...).Replace(script))
+	command := exec.CommandContext(w.t.Context(), "sh", "-ec", script)
 	command.Dir = testenv.Path(".")
 	command.Env = []string{"PATH=" + filepath.Dir(kubectl), "KUBECONFIG=" + env.Plane.AdminKubeconfig(), "HOME=" + w.t.TempDir()}
 	output, err := command.CombinedOutput()
@@ -54,9 +41,9 @@ func (w *world) follow(page, heading string, index int, replacements ...string) 
 func TestRecipeForTheInternet(t *testing.T) {
 	w := newWorld(t, alice).start()
 	original := len(w.class.Spec.Policies)
-	w.follow(classesPage, "HTTPS to the internet", 0, "sandbox", w.class.Name)
+	w.follow(classesPage, "HTTPS to the internet", "patch appclass", "sandbox", w.class.Name)
 	w.Change(w.class, func() { w.class.Spec.Caps.CPU = "6" })
-	w.follow(classesPage, "HTTPS to the internet", 0, "sandbox", w.class.Name)
+	w.follow(classesPage, "HTTPS to the internet", "patch appclass", "sandbox", w.class.Name)
 
 	internet := &v1alpha1.AppClass{ObjectMeta: metav1.ObjectMeta{Name: "internet"}}
 	w.Expect(w.Read(internet)).To(Succeed())
@@ -101,9 +88,10 @@ func TestRecipeForOldSandboxes(t *testing.T) {
 	w := newWorld(t, alice).start()
 	w.Change(w.app, func() { w.app.Spec.Expiry = new(metav1.NewTime(started.AddDate(-1, 0, 0))) })
 	w.Is(w.app, "Ready", "False Expired")
-	w.Expect(w.follow(classesPage, "Remove old sandboxes", 0)).To(MatchRegexp(`(?m)^%s +False +Expired .* alice@example.com `, w.app.Name))
+	w.Expect(w.follow(classesPage, "Remove old sandboxes", "get tapp")).
+		To(MatchRegexp(`(?m)^%s +False +Expired .* alice@example.com `, w.app.Name))
 
-	w.follow(classesPage, "Remove old sandboxes", 1, "invoice-bot", w.app.Name, "delete", "delete --timeout=3m")
+	w.follow(classesPage, "Remove old sandboxes", "delete tapp", "invoice-bot", w.app.Name, "delete", "delete --timeout=3m")
 	w.Gone(w.app, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}})
 }
 
@@ -115,13 +103,13 @@ func TestRecipeForARestoredApp(t *testing.T) {
 	w.run(false)
 	w.Delete(w.app)
 	w.Gone(w.app)
-	w.Expect(w.follow(classesPage, "Remove old sandboxes", 0)).To(MatchRegexp(`(?m)^%s +Active .* alice_example.com`, w.box))
+	w.Expect(w.follow(classesPage, "Remove old sandboxes", "get tapp")).To(MatchRegexp(`(?m)^%s +Active .* alice_example.com`, w.box))
 
 	w.app = restored
 	w.Create(w.app)
 	w.Is(w.app, "Ready", "False NamespaceTaken")
 	const list = "get apps.tendtech.io" // which would include the Apps of other tests
-	w.follow("docs/reference/sandboxes.md", "Restored Apps", 0, list, list+" --field-selector=metadata.name="+w.app.Name)
+	w.follow("reference/sandboxes.md", "Restored Apps", list, list, list+" --field-selector=metadata.name="+w.app.Name)
 	w.Ready(w.app)
 
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })

@@ -1,7 +1,6 @@
 package restore
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,13 +8,12 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
-var (
-	shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
-	// printedCommand finds a command for a database in the output, with its further lines.
-	printedCommand = regexp.MustCompile(`(?m)^  kubectl terdut (psql|dump) .*(\n    .*)*`)
-)
+// printedCommand finds a command for a database in the output, with its further lines.
+var printedCommand = regexp.MustCompile(`(?m)^  kubectl terdut (psql|dump) .*(\n    .*)*`)
 
 // TestRecipes repairs accidents with the commands of the guide and of the output. Each damaged row of the moment must return,
 // other rows keep their later changes and deletions, no ID is used twice, and the service's inserts go on.
@@ -40,21 +38,21 @@ func TestRecipes(t *testing.T) {
 func wrongUpdate(in *incident) {
 	in.damage(`UPDATE orders SET status = 'cancelled', "netPrice" = "netPrice" * 100`, "")
 	in.restore("Restore a copy")
-	selection := in.block("Select the rows", 0)
+	selection := in.block("Select the rows", "count")
 	in.Expect(in.run(selection)).To(ContainSubstring(" 1000\n"))
-	in.runTwice(selection + in.block("Undo an UPDATE", 0))
-	in.runTwice(selection + in.block("Undo an UPDATE", 0, "status", `'"netPrice"'`, "'cancelled'", "old_value * 100"))
+	in.runTwice(selection + in.block("Undo an UPDATE", "UPDATE"))
+	in.runTwice(selection + in.block("Undo an UPDATE", "UPDATE", "status", `'"netPrice"'`, "'cancelled'", "old_value * 100"))
 }
 
 func cascadingDelete(in *incident) {
 	const example = "table=orders rows='true'"
 	in.damage("DELETE FROM customers WHERE id <= 100", "")
 	in.restore("Restore a copy")
-	for variables := range strings.Lines(in.block("Restore deleted rows", 1)) {
-		in.runTwice(in.block("Select the rows", 0, example, variables) + in.block("Restore deleted rows", 0))
+	for variables := range strings.Lines(in.block("Restore deleted rows", "table=customers")) {
+		in.runTwice(in.block("Select the rows", "count", example, variables) + in.block("Restore deleted rows", "INSERT"))
 	}
-	in.runTwice(in.block("Select the rows", 0, example, "table=support.tickets rows='customer_id <= 100'") +
-		in.block("Undo an UPDATE", 0, "status", "customer_id", "'cancelled'", "NULL"))
+	in.runTwice(in.block("Select the rows", "count", example, "table=support.tickets rows='customer_id <= 100'") +
+		in.block("Undo an UPDATE", "UPDATE", "status", "customer_id", "'cancelled'", "NULL"))
 }
 
 func droppedTable(in *incident) {
@@ -63,7 +61,7 @@ func droppedTable(in *incident) {
 	restored := in.restore("Restore a copy")
 	in.listDropped()
 
-	output, err := in.try(in.block("Restore a table", 1))
+	output, err := in.try(in.block("Restore a table", "terdut dump"))
 	in.Expect(err).To(HaveOccurred())
 	in.Expect(output).To(ContainSubstring("(customer_id)=(200)"))
 	in.exec(restored, "DELETE FROM customers WHERE id = 200")
@@ -82,23 +80,23 @@ func droppedPartition(in *incident) {
 	in.excused.Insert(rowKey{"events", 1901}) // it was deleted after the moment
 	in.restore("Restore a copy")
 	in.exec(in.live, "CREATE TABLE support.old_events PARTITION OF events FOR VALUES FROM (MINVALUE) TO ('2026-12-01Z')")
-	recipe := in.block("Select the rows", 0, "orders", "support.old_events") + in.block("Restore deleted rows", 0)
+	recipe := in.block("Select the rows", "count", "orders", "support.old_events") + in.block("Restore deleted rows", "INSERT")
 	in.run(recipe)
 	// The service deletes restored rows here. As the guide says, a later repetition would return them.
 	in.Expect(in.run(recipe)).To(ContainSubstring("INSERT 0 0"))
 }
 
 func (in *incident) listDropped() {
-	in.runTwice(in.block("Move the sequences ahead", 0))
-	in.runTwice(in.block("Restore a table", 0))
+	in.runTwice(in.block("Move the sequences ahead", "setval"))
+	in.runTwice(in.block("Restore a table", "pg_constraint"))
 }
 
 // bringBack restores the listed tables. A repetition must fail, because the tables have new rows by then.
 func (in *incident) bringBack() {
-	in.run(in.block("Restore a table", 1))
+	in.run(in.block("Restore a table", "terdut dump"))
 	in.dropped = ""
 	in.serve()
-	output, err := in.try(in.block("Restore a table", 0) + in.block("Restore a table", 1))
+	output, err := in.try(in.block("Restore a table", "pg_constraint") + in.block("Restore a table", "terdut dump"))
 	in.Expect(err).To(HaveOccurred())
 	in.Expect(output).To(ContainSubstring("already exists"))
 }
@@ -113,13 +111,13 @@ func switchAndFetch(in *incident) {
 	in.damaged = in.damaged.Union(in.inserted)
 	in.serve()
 	for _, table := range shopTables {
-		in.runTwice(in.block("Fetch the later rows", 0, "orders", table.name) + in.block("Restore deleted rows", 0))
+		in.runTwice(in.block("Fetch the later rows", "count", "orders", table.name) + in.block("Restore deleted rows", "INSERT"))
 	}
 }
 
 // restore creates the copy for the command under a heading, and runs each psql and dump that the command prints.
 func (in *incident) restore(heading string) *pgx.Conn {
-	words := strings.Fields(in.block(heading, 0))
+	words := strings.Fields(in.block(heading, "terdut restore"))
 	options := Options{Time: words[slices.Index(words, "--time")+1], Production: slices.Contains(words, "--production")}
 	plan, err := newPlan(ownDatabase(newShop(in.t, "")), nil, options, testNow)
 	in.Expect(err).NotTo(HaveOccurred())
@@ -132,17 +130,8 @@ func (in *incident) restore(heading string) *pgx.Conn {
 	return restored
 }
 
-// block returns a block of commands under a heading of the guide, with pairs of old and new strings replaced.
-func (in *incident) block(heading string, index int, replacements ...string) string {
+// block returns the commands that contain a text under a heading of the guide, with pairs of old and new strings replaced.
+func (in *incident) block(heading, text string, replacements ...string) string {
 	in.t.Helper()
-	page, err := os.ReadFile("../../../../" + guide)
-	in.Expect(err).NotTo(HaveOccurred())
-	_, section, _ := strings.Cut(string(page), "# "+heading+"\n")
-	section, _, _ = strings.Cut(section, "\n##")
-	blocks := shellBlock.FindAllStringSubmatch(section, -1)
-	in.Expect(len(blocks)).To(BeNumerically(">", index), heading)
-	for pair := range slices.Chunk(replacements, 2) {
-		in.Expect(blocks[index][1]).To(ContainSubstring(pair[0]))
-	}
-	return strings.NewReplacer(replacements...).Replace(blocks[index][1])
+	return page.Code(in.t, "services/restore.md", heading, text, replacements...)
 }

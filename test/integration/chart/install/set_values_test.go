@@ -9,7 +9,7 @@ import (
 
 	. "github.com/onsi/gomega"
 
-	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
 const (

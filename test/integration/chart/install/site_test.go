@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	stewardv1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
-	"git.ryuvia.com/niklas/terdut-operator/test/integration/guides/page"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
 // platformSample returns the documents of a file in config/samples/platform whose kinds match an expression.
