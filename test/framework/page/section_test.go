@@ -7,7 +7,8 @@ import (
 )
 
 func TestCodeUnder(t *testing.T) {
-	const content = "# Page\n`before`\n## Task\n1. Set `rows`:\n\n   ```sh\n   one |\n     two\n   ```\n\n```\nthree\n```\n### Next\n`after`\n"
+	const content = "# Page\n`before`\n## Task\n" +
+		"1. Set `rows`:\n\n   ```sh\n   one |\n     two\n   ```\n\n```\nthree\n```\n### Next\n`after`\n"
 	g := NewWithT(t)
 	g.Expect(codeUnder(content, "Task")).To(Equal([]string{"one |\n  two\n", "three\n", "rows"}))
 	g.Expect(codeUnder(content, "Missing")).To(BeEmpty())

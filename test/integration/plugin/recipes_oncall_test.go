@@ -14,8 +14,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
-const webhookSecretOfGuide = "prod-alertmanager-terdut-webhook"
-
 // onCallWorkplace has a server, and the team, rule and alert source of the on-call guides.
 type onCallWorkplace struct{ *workplace }
 
@@ -62,7 +60,7 @@ func withoutOutput(transcript string) string {
 
 func (w onCallWorkplace) webhookKey() string {
 	w.t.Helper()
-	return w.Secret(w.Tenant, webhookSecretOfGuide)["key"]
+	return w.Secret(w.Tenant, "prod-alertmanager-terdut-webhook")["key"]
 }
 
 func TestRecipesForKeys(t *testing.T) {
