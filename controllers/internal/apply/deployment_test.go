@@ -58,6 +58,11 @@ func TestTemplateIsMarkedOnlyWhilePodsEnd(t *testing.T) {
 
 			g.Expect(applier.startAfterOldPods(t.Context(), want, live)).To(Succeed())
 			g.Expect(As[appsv1.Deployment](want).Spec.Template.Annotations[afterDrainAnnotation]).To(Equal(c.wantMark))
+
+			live.Spec.Paused = true
+			want = As[unstructured.Unstructured](rendered)
+			g.Expect(applier.startAfterOldPods(t.Context(), want, live)).To(Succeed())
+			g.Expect(As[appsv1.Deployment](want).Spec.Template.Annotations).To(BeEmpty(), "a paused Deployment stops no pods")
 		})
 	}
 }

@@ -98,11 +98,11 @@ func Fail(d *appsv1.Deployment, problem *status.Error) {
 }
 
 // AwaitsOldPods reports whether a Deployment with the strategy Recreate has made no attempt at a new pod yet. Kubernetes makes
-// it when the last old pod has ended.
+// it when the last old pod has ended. A paused Deployment stops no pod, and waits for a person.
 func AwaitsOldPods(d *appsv1.Deployment) bool {
 	recreates := d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && ptr.Deref(d.Spec.Replicas, 1) > 0
 	isObserved := d.Status.ObservedGeneration > 0 && d.Status.ObservedGeneration >= d.Generation
-	return recreates && isObserved && d.Status.UpdatedReplicas == 0 && !IsRefused(d)
+	return recreates && !d.Spec.Paused && isObserved && d.Status.UpdatedReplicas == 0 && !IsRefused(d)
 }
 
 // IsRefused reports whether the cluster rejects the pods of a Deployment, as a quota or a policy does.

@@ -73,6 +73,42 @@ func TestPodThatOutlastsItsGracePeriodFailsARelease(t *testing.T) {
 	})
 }
 
+func TestReleaseWaitsForAPausedDeployment(t *testing.T) {
+	for name, c := range map[string]struct{ deployment, strategy string }{
+		"a rolling update": {"shop", "RollingUpdate"},
+		"Recreate":         {"shop", "Recreate"},
+		"a single worker":  {"shop-mail", "RollingUpdate"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tell(t, func(s story) {
+				s.then("create", "workload.strategy: "+c.strategy, hastyWorker, autoRollback)
+				s.then("rollout", c.deployment, "pause")
+				s.then("edit", withImage("2"))
+				s.pass(time.Hour)
+				s.Expect(s.condition("Stalled").Reason).To(BeEmpty())
+				s.Expect(s.isReady()).To(BeFalse())
+
+				s.then("rollout", c.deployment, "resume")
+				s.Expect(s.isReady()).To(BeTrue())
+				s.Expect(s.workers()).To(ConsistOf(repository + "2"))
+			})
+		})
+	}
+}
+
+func TestTimeoutBeginsAfterThePause(t *testing.T) {
+	tell(t, func(s story) {
+		s.then("create", hastyWorker)
+		s.then("rollout", "shop-mail", "pause")
+		s.then("edit", withImage("2"+workerDies))
+		s.pass(time.Hour)
+		s.then("rollout", "shop-mail", "resume")
+		s.Expect(s.condition("Stalled").Reason).To(BeEmpty())
+		s.pass(15 * time.Minute)
+		s.Expect(s.condition("Stalled").Reason).To(Equal("RolloutFailed"))
+	})
+}
+
 func TestReturnDuringADrainStartsNoSecondPod(t *testing.T) {
 	const first = repository + "1" + drainsSlowly
 	for name, c := range map[string]struct {

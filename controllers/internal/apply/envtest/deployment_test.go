@@ -122,6 +122,7 @@ var _ = Describe("a Deployment", func() {
 
 		DescribeTable("keeps its pods if the edit has stopped none", func(ctx SpecContext, change func(*appsv1.Deployment)) {
 			w.edit(ctx, "somebody", change)
+			w.observed(ctx)
 			Expect(w.applyDeployment(ctx)).To(HaveField("Action", apply.Corrected))
 			Expect(w.live(ctx).Spec.Template).To(Equal(first))
 		},
