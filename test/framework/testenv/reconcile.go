@@ -103,7 +103,7 @@ func (x *Install) Writes() []string {
 // WithoutConfirmations removes one write of a status for each requested reconcile.
 func WithoutConfirmations(writes []string, confirmations int) []string {
 	return slices.DeleteFunc(writes, func(write string) bool {
-		if !strings.Contains(write, "/status") {
+		if !strings.HasSuffix(write, "/status") {
 			return false
 		}
 		confirmations--
