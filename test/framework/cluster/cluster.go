@@ -21,6 +21,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/helm"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
 var (
@@ -121,11 +122,7 @@ func Read(path string, replacements ...string) string {
 	if !filepath.IsAbs(path) {
 		path = filepath.Join(Root, path)
 	}
-	text := string(must(os.ReadFile(path)))
-	for i := 0; i < len(replacements); i += 2 {
-		gomega.Expect(strings.Contains(text, replacements[i])).To(gomega.BeTrue(), "%s does not contain %q", path, replacements[i])
-	}
-	return strings.NewReplacer(replacements...).Replace(text)
+	return page.Replace(ginkgo.GinkgoTB(), path, string(must(os.ReadFile(path))), replacements...)
 }
 
 // DeleteNamespace deletes a namespace, and gives its pods no time to shut down.

@@ -3,6 +3,10 @@
 package plugin_test
 
 import (
+	"encoding/json"
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -10,22 +14,22 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
 
-// onCallWorkplace has a server, and the team, rule and alert source of the on-call guides.
+// onCallWorkplace is a workplace for the on-call guides.
 type onCallWorkplace struct{ *workplace }
 
+// newOnCallWorkplace creates a server, and the team, rule and alert source of the guides.
 func newOnCallWorkplace(t *testing.T) onCallWorkplace {
 	t.Helper()
 	w := onCallWorkplace{newWorkplace(t)}
 	w.awaitRight(teamMember, "create terdutteams")
-	w.Server.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind("TerdutServer"))
-	manifest, err := yaml.Marshal(w.Server)
-	w.Expect(err).NotTo(HaveOccurred())
-	w.save("terdutserver.yaml", string(manifest))
-	w.Create(testenv.NewSecret(w.Platform, testenv.DatabaseSecret, "password", "opens nothing"), w.Server)
+	w.createServer()
 	w.Ready(w.Server)
 	for _, name := range []string{"alice", "bob"} {
 		w.Expect(w.Peer.AddUser(name)).Error().NotTo(HaveOccurred())
@@ -38,13 +42,22 @@ func newOnCallWorkplace(t *testing.T) onCallWorkplace {
 	return w
 }
 
-// code returns the code with a text, under a heading of an on-call guide, in the namespaces of the test.
-func (w onCallWorkplace) code(guide, heading, text string) string {
+func (w onCallWorkplace) createServer() {
+	w.t.Helper()
+	w.Server.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind("TerdutServer"))
+	manifest, err := yaml.Marshal(w.Server)
+	w.Expect(err).NotTo(HaveOccurred())
+	w.save("terdutserver.yaml", string(manifest))
+	w.Create(testenv.NewSecret(w.Platform, testenv.DatabaseSecret, "password", "opens nothing"), w.Server)
+}
+
+// code returns the code block with a text, under a heading of an on-call guide, in the namespaces of the test.
+func (w onCallWorkplace) code(guide, heading, text string, replacements ...string) string {
 	w.t.Helper()
 	return strings.NewReplacer(
 		"-n oncall", "-n "+w.Platform, "namespace: oncall", "namespace: "+w.Platform,
 		"-n payments", "-n "+w.Tenant, "namespace: payments", "namespace: "+w.Tenant,
-	).Replace(page.Code(w.t, "on-call/"+guide, heading, text))
+	).Replace(page.Code(w.t, "on-call/"+guide, heading, text, replacements...))
 }
 
 // withoutOutput returns the commands of a transcript.
@@ -75,7 +88,7 @@ func TestRecipesForKeys(t *testing.T) {
 	w.Expect(w.Peer.IntegrationID(first)).NotTo(BeZero())
 
 	t.Log("after a leak, only the new key works")
-	noGrace := w.code("alert-sources.md", "Rotate the key", "0s")
+	noGrace := page.InlineCode(t, "on-call/alert-sources.md", "Rotate the key", "0s")
 	w.as(teamMember, "echo '  "+noGrace+"' >>source.yaml; kubectl apply -f source.yaml")
 	w.as(teamMember, rotateSource)
 	w.Expect(w.Peer.IntegrationID(w.webhookKey())).NotTo(BeZero())
@@ -90,6 +103,54 @@ func TestRecipesForKeys(t *testing.T) {
 		w.Expect(w.Peer.KeyID(w.Key())).NotTo(BeZero())
 		w.Eventually(w.Peer.KeyID).WithArguments(previous).Should(BeZero())
 	}
+}
+
+func TestRecipeForAnExistingIntegration(t *testing.T) {
+	const heading = "Use an existing integration"
+	w := newOnCallWorkplace(t)
+	w.as(teamMember, "kubectl delete --cascade=foreground -f source.yaml")
+	team := w.Peer.Teams()[0].ID
+	request := terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "prod-alertmanager"}
+	existing, err := w.Peer.Admin().CreateIntegration(t.Context(), team, request)
+	w.Expect(err).NotTo(HaveOccurred())
+
+	w.as(teamMember, w.code("alert-sources.md", heading, "create secret", "https://...", existing.URL, "key=...", "key="+existing.Key))
+	w.save("addition.yaml", w.code("alert-sources.md", heading, "existingKeySecretRef"))
+	w.as(teamMember, "kubectl patch --local -f source.yaml --type=merge --patch-file=addition.yaml -o yaml | kubectl apply -f -")
+	w.as(teamMember, "kubectl terdut status -f source.yaml --wait")
+	w.Expect(w.webhookKey()).To(Equal(existing.Key))
+
+	t.Log("the key stays without the reference and its Secret")
+	w.as(teamMember, "kubectl apply -f source.yaml; kubectl delete secret alertmanager-key; kubectl terdut status -f source.yaml --wait")
+	w.Expect(w.webhookKey()).To(Equal(existing.Key))
+	w.Expect(w.Peer.Integrations(team)).To(ConsistOf(HaveField("ID", existing.ID)))
+}
+
+// inEnvelope moves a successful response of the server into the property "result".
+func inEnvelope(w http.ResponseWriter, r *http.Request, next http.Handler) {
+	response := httptest.NewRecorder()
+	next.ServeHTTP(response, r)
+	body := response.Body.String()
+	if response.Code < http.StatusBadRequest {
+		body = `{"result": ` + body + `}`
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(response.Code)
+	_, _ = io.WriteString(w, body) // the caller may be gone
+}
+
+func TestRecipeForAnUnreadableBootstrap(t *testing.T) {
+	w := onCallWorkplace{newWorkplace(t)}
+	w.Peer.SetFault(refserver.On(wire.Bootstrap, inEnvelope))
+	w.createServer()
+	w.Is(w.Server, "Stalled", "True UnexpectedAnswer")
+
+	show, patch, _ := strings.Cut(w.code("keys.md", "Recover from an unreadable bootstrap", "bootstrap-answer"), "\n")
+	var response struct{ Result terdutapi.BootstrapResult }
+	w.Expect(json.Unmarshal([]byte(w.as(platformTeam, show)), &response)).To(Succeed())
+	w.as(platformTeam, page.Replace(t, "keys.md", patch, "...", response.Result.Key))
+	w.Ready(w.Server)
+	w.Expect(w.Peer.KeyID(w.Key())).NotTo(BeZero())
 }
 
 func TestRecipeForADeletedServer(t *testing.T) {

@@ -100,7 +100,7 @@ func (d *shopDatabase) endLock() {
 	pid := fmt.Sprint(holder.PgConn().PID())
 	d.Eventually(d.attempt).WithArguments(teamMember, localPsql+d.recipe("day-two.md", heading, "pg_blocking_pids")).
 		Should(MatchRegexp(`\{%s\}.*ALTER TABLE orders`, pid))
-	d.execute(d.connect("app", "app"), strings.Replace(d.recipe("day-two.md", heading, "terminate"), "PID", pid, 1))
+	d.execute(d.connect("app", "app"), strings.Replace(d.inlineCode("day-two.md", heading, "terminate"), "PID", pid, 1))
 	d.Eventually(migrated).Should(Receive(BeNil()))
 }
 

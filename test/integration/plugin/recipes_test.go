@@ -67,10 +67,16 @@ func (w *workplace) as(user, script string) string {
 	return output
 }
 
-// recipe returns the code with a text, under a heading of a guide for services.
+// recipe returns the code block with a text, under a heading of a guide for services.
 func (w *workplace) recipe(guide, heading, text string) string {
 	w.t.Helper()
 	return strings.ReplaceAll(page.Code(w.t, "services/"+guide, heading, text), "payments", w.Tenant)
+}
+
+// inlineCode is recipe for code within a sentence.
+func (w *workplace) inlineCode(guide, heading, text string) string {
+	w.t.Helper()
+	return strings.ReplaceAll(page.InlineCode(w.t, "services/"+guide, heading, text), "payments", w.Tenant)
 }
 
 func (w *workplace) save(name, content string) {
@@ -135,7 +141,7 @@ func TestRecipesForServingPods(t *testing.T) {
 	w.as(teamMember, w.recipe("secrets.md", "IAM roles", "restart"))
 	w.Eventually(w.pods).Should(ConsistOf(Not(BeElementOf(old))))
 	name := w.workload("{..serviceAccountName}")
-	w.Expect(w.recipe("secrets.md", "IAM roles", "system:")).To(Equal("system:serviceaccount:" + w.Tenant + ":" + name))
+	w.Expect(w.inlineCode("secrets.md", "IAM roles", "system:")).To(Equal("system:serviceaccount:" + w.Tenant + ":" + name))
 	account := &corev1.ServiceAccount{}
 	w.Expect(env.Admin.Get(t.Context(), client.ObjectKey{Namespace: w.Tenant, Name: name}, account)).To(Succeed())
 	w.Expect(account.Annotations).To(HaveKey("eks.amazonaws.com/role-arn"))
@@ -153,16 +159,16 @@ func TestRecipeForDeletion(t *testing.T) {
 			w := newWorkplace(t)
 			w.Create(testenv.NewSecret(w.Tenant, "other", "KEY", "a"))
 			w.deployShop(workload + fmt.Sprintf(blocks, ""))
-			doomed := fmt.Sprintf(blocks, w.recipe("deletion.md", heading, "deletionPolicy"))
+			doomed := fmt.Sprintf(blocks, w.inlineCode("deletion.md", heading, "deletionPolicy"))
 			w.saveShop(workload + doomed)
 			if isGone {
 				w.as(teamMember, "kubectl delete sapp shop")
-				w.saveShop(workload + doomed + ", " + w.recipe("deletion.md", heading, "suspended"))
+				w.saveShop(workload + doomed + ", " + w.inlineCode("deletion.md", heading, "suspended"))
 			}
 			w.Expect(w.data(w.Tenant)).To(ContainElements(HaveSuffix("/shop-db"), HaveSuffix("/shop-data"), "secret/shop.key"))
 
 			w.as(teamMember, w.recipe("deletion.md", heading, "delete sapp"))
-			w.Eventually(w.attempt).WithArguments(teamMember, w.recipe("deletion.md", heading, "kubectl get")).Should(BeEmpty())
+			w.Eventually(w.attempt).WithArguments(teamMember, w.inlineCode("deletion.md", heading, "kubectl get")).Should(BeEmpty())
 			w.as(teamMember, w.recipe("deletion.md", heading, "delete secret"))
 			w.Eventually(w.data).WithArguments(w.Tenant).Should(ConsistOf("secret/other"))
 		})

@@ -133,5 +133,5 @@ func (in *incident) restore(heading string) *pgx.Conn {
 // block returns the commands that contain a text under a heading of the guide, with pairs of old and new strings replaced.
 func (in *incident) block(heading, text string, replacements ...string) string {
 	in.t.Helper()
-	return page.Code(in.t, "services/restore.md", heading, text, replacements...)
+	return page.Code(in.t, strings.TrimPrefix(guide, "docs/"), heading, text, replacements...)
 }
