@@ -46,6 +46,11 @@ func rewrite(request, answer edit) refserver.Fault {
 	}
 }
 
+// InEnvelope returns a fault that moves a successful answer into a property with this name.
+func InEnvelope(name string) refserver.Fault {
+	return rewrite(unchanged, replace(`(?s).+`, `{"`+name+`":$0}`))
+}
+
 // refuseIf answers 400 to the requests whose body has a pattern, and changes the answers to the others.
 func refuseIf(pattern, message string, answer edit) refserver.Fault {
 	refused := regexp.MustCompile(pattern)

@@ -4,9 +4,6 @@ package plugin_test
 
 import (
 	"encoding/json"
-	"io"
-	"net/http"
-	"net/http/httptest"
 	"strings"
 	"testing"
 
@@ -16,6 +13,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/differences"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
@@ -126,22 +124,9 @@ func TestRecipeForAnExistingIntegration(t *testing.T) {
 	w.Expect(w.Peer.Integrations(team)).To(ConsistOf(HaveField("ID", existing.ID)))
 }
 
-// inEnvelope moves a successful response of the server into the property "result".
-func inEnvelope(w http.ResponseWriter, r *http.Request, next http.Handler) {
-	response := httptest.NewRecorder()
-	next.ServeHTTP(response, r)
-	body := response.Body.String()
-	if response.Code < http.StatusBadRequest {
-		body = `{"result": ` + body + `}`
-	}
-	w.Header().Set("Content-Type", "application/json")
-	w.WriteHeader(response.Code)
-	_, _ = io.WriteString(w, body) // the caller may be gone
-}
-
 func TestRecipeForAnUnreadableBootstrap(t *testing.T) {
 	w := onCallWorkplace{newWorkplace(t)}
-	w.Peer.SetFault(refserver.On(wire.Bootstrap, inEnvelope))
+	w.Peer.SetFault(refserver.On(wire.Bootstrap, differences.InEnvelope("result")))
 	w.createServer()
 	w.Is(w.Server, "Stalled", "True UnexpectedAnswer")
 
