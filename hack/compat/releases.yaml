@@ -51,3 +51,6 @@
 
 - version: "0.8"
   commit: 51cc065ecd156ec6bad2d7d4b440a8c08fccd8c0
+
+- version: "0.9"
+  commit: b3560e61344cd8e8f9790932936940d59e14d85c

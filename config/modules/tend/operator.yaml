@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -19,7 +19,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 rules:
   - apiGroups:
     - ""
@@ -208,7 +208,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 rules:
   - apiGroups: [""]
     resources: [configmaps, persistentvolumeclaims, pods, secrets, serviceaccounts, services]
@@ -288,7 +288,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 rules:
   - apiGroups: [tendtech.io]
     resources: [apps]
@@ -304,7 +304,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -323,7 +323,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -350,7 +350,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -368,7 +368,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -389,7 +389,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     terdut.ryuvia.com/module: tend
 spec:
   replicas: 1
@@ -417,7 +417,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.9.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.10.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -487,7 +487,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   matchConstraints:
     resourceRules:
@@ -520,7 +520,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   matchConstraints:
     resourceRules:
@@ -583,7 +583,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   matchConstraints:
     namespaceSelector:
@@ -605,7 +605,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   matchConstraints:
     namespaceSelector:
@@ -657,7 +657,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   policyName: terdut-operator-tend-names
   validationActions: [Deny]
@@ -669,7 +669,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   policyName: terdut-operator-tend-owner
   validationActions: [Deny]
@@ -681,7 +681,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   policyName: terdut-operator-tend-services
   validationActions: [Deny]
@@ -693,7 +693,7 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
 spec:
   policyName: terdut-operator-tend-hostnames
   validationActions: [Deny]

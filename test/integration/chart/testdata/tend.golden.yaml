@@ -8,9 +8,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 # The Deployment mounts the token itself. Other pods with this account do not get it by default.
 automountServiceAccountToken: false
 ---
@@ -22,9 +22,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 rules:
   - apiGroups:
     - ""
@@ -212,9 +212,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 rules:
   - apiGroups:
     - apiextensions.k8s.io
@@ -244,9 +244,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 rules:
   - apiGroups: [""]
     resources: [configmaps, persistentvolumeclaims, pods, secrets, serviceaccounts, services]
@@ -327,9 +327,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 rules:
   - apiGroups: [tendtech.io]
     resources: [apps]
@@ -346,9 +346,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -366,9 +366,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -386,9 +386,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -408,9 +408,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 rules:
   - apiGroups:
     - coordination.k8s.io
@@ -438,9 +438,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -459,9 +459,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   # Headless, so that Prometheus reads every replica.
   clusterIP: None
@@ -483,9 +483,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
     terdut.ryuvia.com/module: tend
   annotations:
     terdut.ryuvia.com/set-values: "metrics.serviceMonitor.enabled metrics.serviceMonitor.labels.release modules.tend.class.caps.cpu modules.tend.class.caps.memory modules.tend.class.caps.pods modules.tend.class.caps.storage modules.tend.enabled modules.tend.perimeter.edge modules.tend.perimeter.gateways modules.tend.users modules.terdut.enabled"
@@ -515,7 +515,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "git.ryuvia.com/niklas/terdut-operator:v0.9.0"
+          image: "git.ryuvia.com/niklas/terdut-operator:v0.10.0"
           args:
             # Only the replica with the lease works; during an update, the new one waits for it.
             - --leader-elect
@@ -586,9 +586,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   caps:
     cpu: "4"
@@ -660,8 +660,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator-tend
-    app.kubernetes.io/version: v0.9.0
-    helm.sh/chart: terdut-operator-0.9.0
+    app.kubernetes.io/version: v0.10.0
+    helm.sh/chart: terdut-operator-0.10.0
     release: prometheus
 spec:
   groups:
@@ -752,8 +752,8 @@ metadata:
     app.kubernetes.io/instance: terdut-operator
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: terdut-operator-tend
-    app.kubernetes.io/version: v0.9.0
-    helm.sh/chart: terdut-operator-0.9.0
+    app.kubernetes.io/version: v0.10.0
+    helm.sh/chart: terdut-operator-0.10.0
     release: prometheus
 spec:
   selector:
@@ -773,9 +773,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   matchConstraints:
     resourceRules:
@@ -809,9 +809,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   matchConstraints:
     resourceRules:
@@ -875,9 +875,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   matchConstraints:
     namespaceSelector:
@@ -900,9 +900,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   matchConstraints:
     namespaceSelector:
@@ -955,9 +955,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   policyName: terdut-operator-tend-names
   validationActions: [Deny]
@@ -970,9 +970,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   policyName: terdut-operator-tend-owner
   validationActions: [Deny]
@@ -985,9 +985,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   policyName: terdut-operator-tend-services
   validationActions: [Deny]
@@ -1000,9 +1000,9 @@ metadata:
   labels:
     app.kubernetes.io/name: terdut-operator-tend
     app.kubernetes.io/instance: terdut-operator
-    app.kubernetes.io/version: "v0.9.0"
+    app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: terdut-operator-0.9.0
+    helm.sh/chart: terdut-operator-0.10.0
 spec:
   policyName: terdut-operator-tend-hostnames
   validationActions: [Deny]
