@@ -90,9 +90,10 @@ func TestRolloutsNameTheirCause(t *testing.T) {
 		back    = "image example.com/shop:2 -> example.com/shop:1"
 	)
 	announces := func(cause string) step {
-		return together(hasEvent("Updated Deployment shop ("+cause+")"), checks(func(r *run) error {
-			if lines := strings.Count(r.log.String(), cause); lines != 1 {
-				return fmt.Errorf("%d lines of the log say %q", lines, cause)
+		event := "Updated Deployment shop (" + cause + ")"
+		return together(hasEvent(event), checks(func(r *run) error {
+			if lines := strings.Count(r.log.String(), event); lines != 1 {
+				return fmt.Errorf("%d lines of the log say %q", lines, event)
 			}
 			return nil
 		}))
