@@ -42,6 +42,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/scope"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
@@ -193,10 +194,13 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets
 	sources := &alertsource.Kind{Secrets: &secrets.Outbox{Client: c, Live: live, Condition: v1alpha1.ConditionSynced}}
 	return errors.Join(
 		servers.SetupWithManager(ctx, mgr, allSecrets),
-		watches.ForTeams(mgr).Owns(&corev1.Secret{}).Complete(teams),
-		watches.ForMembers(mgr, rules.New()).Complete(lifecycle.NewReconciler(rules, resolver, reporter)),
-		watches.ForMembers(mgr, switches.New()).Complete(lifecycle.NewReconciler(switches, resolver, reporter)),
-		watches.ForMembers(mgr, sources.New()).Owns(&corev1.Secret{}).Complete(lifecycle.NewReconciler(sources, resolver, reporter)),
+		watches.ForTeams(mgr).Owns(&corev1.Secret{}).Complete(logging.Reconciles(teams)),
+		watches.ForMembers(mgr, rules.New()).
+			Complete(logging.Reconciles(lifecycle.NewReconciler(rules, resolver, reporter))),
+		watches.ForMembers(mgr, switches.New()).
+			Complete(logging.Reconciles(lifecycle.NewReconciler(switches, resolver, reporter))),
+		watches.ForMembers(mgr, sources.New()).Owns(&corev1.Secret{}).
+			Complete(logging.Reconciles(lifecycle.NewReconciler(sources, resolver, reporter))),
 	)
 }
 
@@ -256,6 +260,8 @@ func newReporter(mgr ctrl.Manager, o Options, name, domain string) (*status.Repo
 	if !reporter.Namespaced { // else there is no right to watch Namespaces
 		reporter.Recorder = namespaceRecorder{next: reporter.Recorder, cache: reporter.Client}
 	}
+	// The log also has the Events that namespaceRecorder drops.
+	reporter.Recorder = logging.Recorder{Next: reporter.Recorder, Scheme: mgr.GetScheme(), Log: mgr.GetLogger()}
 	return reporter, nil
 }
 
@@ -280,9 +286,12 @@ func Scheme() *runtime.Scheme {
 	return s
 }
 
-// NewManager returns a manager whose clients and caches are not stopped by an object that cannot be decoded.
+// NewManager returns a manager that logs its writes at the debug level. An object that cannot be decoded does not stop
+// its clients and caches.
 func NewManager(cfg *rest.Config, options ctrl.Options) (ctrl.Manager, error) {
-	return ctrl.NewManager(decode.Config(cfg, options.Scheme, ctrl.Log.WithName("decode")), options)
+	cfg = decode.Config(cfg, options.Scheme, ctrl.Log.WithName("decode"))
+	cfg.Wrap(logging.KubernetesWrites)
+	return ctrl.NewManager(cfg, options)
 }
 
 // ManagerOptions returns the options of a manager that Register can be called with; the

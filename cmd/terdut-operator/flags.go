@@ -30,6 +30,7 @@ type settings struct {
 	loopback    bool
 	metrics     string
 	probes      string
+	pprof       string
 	leaderElect bool
 	leaseSuffix string
 	namespace   string
@@ -57,6 +58,8 @@ func parse() settings {
 		"for tests only: call terdut-servers on loopback addresses")
 	flag.StringVar(&s.metrics, "metrics-bind-address", ":8080", "address of the metrics endpoint; 0 turns it off")
 	flag.StringVar(&s.probes, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 turns them off")
+	flag.StringVar(&s.pprof, "pprof-bind-address", "0",
+		"address of Go's profiling endpoints, such as 127.0.0.1:8082; 0 turns them off. They have no authentication")
 	flag.BoolVar(&s.leaderElect, "leader-elect", false, "enable leader election, so that one replica works and the others stand by")
 	flag.StringVar(&s.leaseSuffix, "lease-suffix", "",
 		"suffix for the leader lease's name. A second operator in the same namespace needs one")
@@ -82,6 +85,9 @@ const bodies = 8
 
 // moduleNames returns the modules to run.
 func (s settings) moduleNames() []string { return strings.Split(s.modules, ",") }
+
+// servesProfiles reports whether the profiling endpoints are turned on.
+func (s settings) servesProfiles() bool { return s.pprof != "" && s.pprof != "0" }
 
 // leaseName returns the name of the leader lease.
 func (s settings) leaseName() string { return lease.Name(s.moduleNames(), s.leaseSuffix) }

@@ -14,11 +14,11 @@ import (
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for release with a kubeconfig that has auth-provider
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
-	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"git.ryuvia.com/niklas/terdut-operator/charts"
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 )
 
 // gcPercent is the default of GOGC. Most of the heap is the cache, which lives long; with Go's
@@ -26,7 +26,6 @@ import (
 const gcPercent = 40
 
 func main() {
-	runtime.MemProfileRate = 0 // no profile is served, and its table takes memory
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
 	}
@@ -51,11 +50,14 @@ func command(args []string) error {
 		fmt.Println(charts.Version())
 		return nil
 	}
-	ctrl.SetLogger(zap.New(zap.UseFlagOptions(&s.log)))
+	ctrl.SetLogger(logging.New(s.log))
 	return run(s)
 }
 
 func run(s settings) error {
+	if !s.servesProfiles() {
+		runtime.MemProfileRate = 0 // The table of sampled allocations takes memory.
+	}
 	proxy, err := s.proxyURL()
 	if err != nil {
 		return err
@@ -92,6 +94,7 @@ func run(s settings) error {
 	options := controllers.ManagerOptions(watched...)
 	options.Metrics = metricsserver.Options{BindAddress: s.metrics}
 	options.HealthProbeBindAddress = s.probes
+	options.PprofBindAddress = s.pprof
 	options.LeaderElection = s.leaderElect
 	options.LeaderElectionID = s.leaseName()
 	options.LeaderElectionNamespace = s.namespace

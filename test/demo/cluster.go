@@ -17,6 +17,7 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/controlplane"
@@ -61,7 +62,7 @@ func (d *demo) start(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("create the operator's log: %w", err)
 	}
-	ctrl.SetLogger(zap.New(zap.WriteTo(log)))
+	ctrl.SetLogger(logging.New(zap.Options{DestWriter: log}))
 	klog.SetLogger(ctrl.Log)
 	// The programs are built while Kubernetes starts.
 	built := make(chan error, 1)

@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -46,6 +47,9 @@ const (
 	// lateSaveTimeout is the time for writing the status of a reconcile that has timed out.
 	lateSaveTimeout = 10 * time.Second
 )
+
+// postponed is the logged outcome of a reconcile that is repeated shortly, because of a stale cache or a rate limit.
+const postponed = "Postponed"
 
 // Later ends a reconcile that must wait for its turn, and changes nothing.
 type Later time.Duration
@@ -289,6 +293,7 @@ func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
 func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition) (ctrl.Result, error) {
 	var later Later
 	if errors.As(err, &later) {
+		logging.SetOutcome(ctx, postponed)
 		return ctrl.Result{RequeueAfter: time.Duration(later)}, nil
 	}
 	known, other := w.explain(err)
@@ -297,6 +302,7 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 		return ctrl.Result{}, nil
 	}
 	if other == nil && w.outlasts(known) {
+		logging.SetOutcome(ctx, known[0].Reason)
 		w.RequeueAfter(jitter(outageRetry))
 		return ctrl.Result{RequeueAfter: w.next}, nil
 	}
@@ -341,6 +347,9 @@ func (w *Writer) outlasts(known []*Error) bool {
 func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Result, error) {
 	before, _, _ := w.saved.StatusFields()
 	after, _, _ := w.obj.StatusFields()
+	if c := meta.FindStatusCondition(*after, ready); c != nil {
+		logging.SetOutcome(ctx, c.Reason)
+	}
 	news := changes(*before, *after)
 	if len(*before) == 0 { // that a new object is in progress is not worth an Event
 		news = slices.DeleteFunc(news, isProgress)
@@ -367,6 +376,7 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	}
 	switch {
 	case errors.Is(other, ErrStale), apierrors.IsConflict(other):
+		logging.SetOutcome(ctx, postponed)
 		return ctrl.Result{RequeueAfter: conflictRetry}, nil
 	case IsNamespaceTerminating(other): // no failure: the object is about to be deleted too
 		w.RequeueAfter(outageRetry)

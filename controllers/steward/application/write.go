@@ -12,7 +12,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -47,9 +46,6 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 	}
 	if change != nil && res.Cause != "" {
 		change.Cause = res.Cause
-		if res.Name == x.app.Name { // the workload stands for all processes
-			logf.FromContext(ctx).Info("rolling out", "cause", res.Cause)
-		}
 	}
 	res.Ours = res.Err == nil
 	if !res.Ours && res.Kind != kinds.Secret {

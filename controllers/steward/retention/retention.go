@@ -14,7 +14,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	logf "sigs.k8s.io/controller-runtime/pkg/log"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -124,7 +123,6 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	if err := apply.Delete(ctx, k.Status.Client, data, apply.IfUnchanged(data)); err != nil { // its policy may have changed
 		return err
 	}
-	logf.FromContext(ctx).Info("deleted data, as its deletion policy says", "data", s.String())
 	k.Status.Event(v1alpha1.EventDataDeleted, "deletes %s with its data, as its deletion policy says", s.Ref)
 	return waiting
 }

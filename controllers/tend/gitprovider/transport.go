@@ -18,6 +18,8 @@ import (
 	"time"
 
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 )
 
 const (
@@ -61,6 +63,7 @@ func (c *Clients) For(address, token string, ca []byte) (*http.Client, error) {
 				return nil, errors.New("ca.crt has no certificate in PEM format")
 			}
 		}
+		t.next = logging.Changes("Git server", t.next)
 		account = &http.Client{Transport: t}
 	}
 	c.accounts.Set(key, account, cacheTTL)

@@ -24,6 +24,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
@@ -194,7 +195,8 @@ func (c *Clients) connection(ctx context.Context, server *v1alpha1.TerdutServer)
 	if err != nil {
 		return nil, err
 	}
-	one = &connection{base: BaseURL(server), ca: ca, limits: c.newLimits(server, measured(name, c.network(roots)))}
+	transport := logging.Changes("terdut-server", measured(name, c.network(roots)))
+	one = &connection{base: BaseURL(server), ca: ca, limits: c.newLimits(server, transport)}
 	if one.api, err = one.client(callTimeout, func() string { return *one.limits.key.Load() }); err != nil {
 		return nil, err
 	}

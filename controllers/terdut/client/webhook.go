@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -83,6 +84,8 @@ func (one *connection) TryWebhook(ctx context.Context, address, key string) Webh
 	empty := terdutapi.AlertmanagerWebhook{
 		Version: "4", GroupKey: v1alpha1.ManagedBy, Status: terdutapi.AlertResolved, Alerts: []terdutapi.AlertmanagerAlert{},
 	}
+	// The request changes nothing, and its path contains the key.
+	ctx = logging.Silent(ctx)
 	for range 2 { // one lost answer must not leave a key unchecked
 		switch err := one.api.SendAlerts(ctx, key, empty); {
 		case err == nil, Unreadable(err):

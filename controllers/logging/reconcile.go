@@ -1,0 +1,45 @@
+package logging
+
+import (
+	"context"
+	"time"
+
+	"github.com/go-logr/logr"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+)
+
+// outcomeKey is the context key of the *string that holds the outcome of the current reconcile.
+type outcomeKey struct{}
+
+// Reconciles returns a reconciler that logs one line per reconcile at the debug level, with its outcome, its duration
+// and the time until the next one. The outcome is Error, the value passed to [SetOutcome], or else Done.
+func Reconciles(next reconcile.Reconciler) reconcile.Reconciler {
+	return reconcile.Func(func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
+		log := logr.FromContextOrDiscard(ctx).V(debug)
+		if !log.Enabled() {
+			return next.Reconcile(ctx, request)
+		}
+		outcome := "Done"
+		started := time.Now()
+		result, err := next.Reconcile(context.WithValue(ctx, outcomeKey{}, &outcome), request)
+		duration := time.Since(started).Round(time.Microsecond)
+
+		requeue := "none"
+		if result.RequeueAfter > 0 {
+			requeue = result.RequeueAfter.Round(time.Millisecond).String()
+		}
+		if err != nil { // controller-runtime logs the error itself.
+			outcome = "Error"
+			requeue = "backoff"
+		}
+		log.Info("Reconciled", "outcome", outcome, "duration", duration.String(), "requeue", requeue)
+		return result, err
+	})
+}
+
+// SetOutcome sets the outcome that [Reconciles] logs for the current reconcile.
+func SetOutcome(ctx context.Context, outcome string) {
+	if target, ok := ctx.Value(outcomeKey{}).(*string); ok {
+		*target = outcome
+	}
+}
