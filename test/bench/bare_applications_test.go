@@ -98,7 +98,9 @@ func (t applicationTemplate) provision(ctx context.Context, api client.Client, a
 		if err := json.Unmarshal(body, child); err != nil {
 			return err
 		}
-		if err := api.Patch(ctx, child, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner("bare")); err != nil {
+		patch := client.RawPatch(types.ApplyPatchType, body)
+		unvalidated := client.FieldValidation(metav1.FieldValidationIgnore) // as the operator sends it
+		if err := api.Patch(ctx, child, patch, client.FieldOwner("bare"), unvalidated); err != nil {
 			return fmt.Errorf("apply %s %s: %w", child.Kind, child.Name, err)
 		}
 	}

@@ -140,8 +140,11 @@ func send(ctx context.Context, c client.Client, want *unstructured.Unstructured)
 	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(FieldManager), client.ForceOwnership)
 }
 
-// sendNew is send for a child that must not exist yet. It asks only for the metadata of the answer, which come as protobuf:
-// nothing reads the rest, and decoding it from JSON is slow.
+// sendNew is send for a child that must not exist yet. It requests only the metadata of the response, as protobuf,
+// because nothing reads the rest and decoding it from JSON is slow.
+//
+// It turns field validation off. With validation, the API server parses the body a second time only to find duplicate
+// keys, which the encoder cannot produce. Server-side apply rejects unknown fields either way.
 func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructured) error {
 	want.SetResourceVersion(createOnly)
 	body, err := json.Marshal(want.Object)
@@ -150,7 +153,8 @@ func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructur
 	}
 	answer := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: want.GetNamespace(), Name: want.GetName()}}
 	answer.SetGroupVersionKind(want.GroupVersionKind())
-	return c.Patch(ctx, answer, client.RawPatch(types.ApplyPatchType, body), client.FieldOwner(FieldManager), client.ForceOwnership)
+	return c.Patch(ctx, answer, client.RawPatch(types.ApplyPatchType, body),
+		client.FieldOwner(FieldManager), client.ForceOwnership, client.FieldValidation(metav1.FieldValidationIgnore))
 }
 
 // cached returns the child from the cache, or nil.

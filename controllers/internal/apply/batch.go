@@ -26,6 +26,10 @@ type Batch struct {
 // For returns a Batch for the children of an owner.
 func (a *Applier) For(owner client.Object) *Batch { return &Batch{applier: a, owner: owner} }
 
+// ConfirmOwner skips the live read of the owner. Call it only if this reconcile has added the owner's finalizer. That
+// patch is locked to the version that was read, so it has already shown that the owner exists and is not being deleted.
+func (b *Batch) ConfirmOwner() { b.ownerExists = true }
+
 // Cached returns the child of a configuration from the cache, or nil. It is for callers that have not read their children.
 func (b *Batch) Cached(ctx context.Context, config runtime.ApplyConfiguration) (client.Object, error) {
 	want, err := toUnstructured(config)

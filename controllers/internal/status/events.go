@@ -67,6 +67,13 @@ func changes(before, after []metav1.Condition) []metav1.Condition {
 	return out
 }
 
+// isExpectedOfNewObject reports whether a condition is not worth an Event in the first status of an object. Every new
+// object is in progress, and in a cluster without the Prometheus operator every Application lacks monitoring.
+func isExpectedOfNewObject(c metav1.Condition) bool {
+	lacksMonitoring := c.Type == "MonitoringReady" && c.Reason == "DependencyNotInstalled"
+	return lacksMonitoring || isProgress(c)
+}
+
 func isProgress(c metav1.Condition) bool {
 	return strings.HasSuffix(c.Reason, "Progress") || c.Reason == "Progressing"
 }

@@ -36,8 +36,16 @@ func addFinalizer(obj client.Object, domain string) bool {
 // AddFinalizer adds our finalizer if it is missing. It is called before the first write
 // that needs a clean-up.
 func (w *Writer) AddFinalizer(ctx context.Context) error {
-	return w.finalizer(ctx, addFinalizer)
+	wasMissing := !w.HasFinalizer()
+	if err := w.finalizer(ctx, addFinalizer); err != nil {
+		return err
+	}
+	w.addedFinalizer = w.addedFinalizer || wasMissing
+	return nil
 }
+
+// AddedFinalizer reports whether this reconcile has added the finalizer.
+func (w *Writer) AddedFinalizer() bool { return w.addedFinalizer }
 
 // RemoveFinalizer removes our finalizer: the clean-up is done.
 func (w *Writer) RemoveFinalizer(ctx context.Context) error {

@@ -96,6 +96,8 @@ type Writer struct {
 	next  time.Duration
 	// wasReady is true if the object was Ready with this spec when the reconcile began.
 	wasReady bool
+	// addedFinalizer is true once this reconcile has added the finalizer.
+	addedFinalizer bool
 	// outOfSync is true once the reconcile has seen that something is missing or differs.
 	outOfSync bool
 	// stillForced is true if what the annotation reconcile asks for has to be tried again.
@@ -350,10 +352,11 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	if c := meta.FindStatusCondition(*after, ready); c != nil {
 		logging.SetOutcome(ctx, c.Reason)
 	}
-	news := changes(*before, *after)
-	if len(*before) == 0 { // that a new object is in progress is not worth an Event
-		news = slices.DeleteFunc(news, isProgress)
+	reported := *after
+	if len(*before) == 0 {
+		reported = slices.DeleteFunc(slices.Clone(reported), isExpectedOfNewObject)
 	}
+	news := changes(*before, reported)
 	if errors.Is(ctx.Err(), context.DeadlineExceeded) { // slow webhooks can use up the time of every reconcile
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), lateSaveTimeout)

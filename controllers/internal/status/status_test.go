@@ -272,3 +272,26 @@ func TestLongEventFitsTheAPIServer(t *testing.T) {
 		t.Errorf("the message has %d bytes", len(got))
 	}
 }
+
+func TestMissingMonitoringIsAnEventOnlyForAnExistingObject(t *testing.T) {
+	monitoring := False("MonitoringReady", "DependencyNotInstalled", "the Prometheus operator is not installed")
+	route := False("RouteReady", "DependencyNotInstalled", "the Gateway API is not installed")
+	for name, test := range map[string]struct {
+		obj        *thing
+		conditions []metav1.Condition
+		want       string
+	}{
+		"new object":                 {fresh(), []metav1.Condition{monitoring}, "Normal Ready"},
+		"another dependency too":     {fresh(), []metav1.Condition{monitoring, route}, "Normal Ready, Warning DependencyNotInstalled"},
+		"object with a first status": {settled(), []metav1.Condition{monitoring}, "Warning DependencyNotInstalled"},
+	} {
+		r, recorder := reporter(t, test.obj, interceptor.Funcs{})
+		_, err := r.For(test.obj).Finish(t.Context(), nil, test.conditions...)
+		if got := recorded(recorder); err != nil || got != test.want {
+			t.Errorf("%s: Events %q, %v; want %q", name, got, err, test.want)
+		}
+		if got := test.obj.conditions(); !strings.Contains(got, "MonitoringReady") {
+			t.Errorf("%s: the status lacks MonitoringReady: %s", name, got)
+		}
+	}
+}

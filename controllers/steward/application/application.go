@@ -85,6 +85,9 @@ func (r *Reconciler) converge(ctx context.Context, w *status.Writer, app *v1alph
 	}
 	batch := r.Applier.For(app)
 	batch.New = len(app.Status.Conditions) == 0
+	if w.AddedFinalizer() {
+		batch.ConfirmOwner()
+	}
 
 	// These writes come first: their results change the snapshot, and a crash must not forget what they record.
 	errs := history.Write(ctx, r.reader, w, batch, app, snap, facts.Records)
