@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/prometheus/prometheus/model/labels"
 	"github.com/prometheus/prometheus/promql/parser"
 )
 
@@ -34,27 +33,27 @@ var labelName = regexp.MustCompile("^" + label + "$")
 // checker checks and rewrites the nodes of one expression.
 type checker struct {
 	text, namespace string
-	// selectors, regexpSize and labelCopies are what the expression has used of its limits.
-	selectors, regexpSize, labelCopies int
+	// selectors and labelCopies are what the expression has used of its limits.
+	selectors, labelCopies int
+	// patterns are the regular expressions of its matchers and of label_replace.
+	patterns []pattern
 }
 
-// confine returns an expression whose selectors read only one namespace, in the syntax of the [oldest] release.
+// confine returns an expression whose selectors read only one namespace, in the syntax of the [oldest] release. On the
+// series of that namespace, it has the same result as the original.
 func confine(text, namespace string) (string, error) {
-	c := &checker{text: text, namespace: namespace, labelCopies: 1}
-	if err := c.checkMatcherRegexps(); err != nil {
+	expr, patterns, err := parse(text)
+	if err != nil {
 		return "", err
 	}
-	expr, err := parser.NewParser(parser.Options{}).ParseExpr(text)
-	if all, ok := errors.AsType[parser.ParseErrors](err); ok && len(all) > 0 {
-		return "", at(text, int(all[0].PositionRange.Start), all[0].Err)
-	}
-	if err == nil {
-		err = checkResult(expr)
-	}
-	if err != nil {
+	if err = checkResult(expr); err != nil {
 		return "", at(text, 0, err)
 	}
+	c := &checker{text: text, namespace: namespace, labelCopies: 1, patterns: patterns}
 	if err = parser.Walk(c, expr, nil); err != nil {
+		return "", err
+	}
+	if err = checkPatternsCached(text, c.patterns); err != nil {
 		return "", err
 	}
 	return expr.String(), nil
@@ -90,7 +89,7 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	}
 	switch n := node.(type) {
 	case *parser.VectorSelector:
-		return cmp.Or(c.confineSelector(n), checkOffset(n.OriginalOffset), checkLiteral(n.OriginalOffsetExpr))
+		return cmp.Or(c.confineSelector(n, path), checkOffset(n.OriginalOffset), checkLiteral(n.OriginalOffsetExpr))
 	case *parser.MatrixSelector:
 		return cmp.Or(checkLiteral(n.RangeExpr), checkRange(n.Range, path))
 	case *parser.SubqueryExpr:
@@ -110,44 +109,13 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	return fmt.Errorf("%s lacks this syntax: write the alert without it", oldest)
 }
 
-// confineSelector adds the matcher of the namespace, unless the selector has it.
-func (c *checker) confineSelector(selector *parser.VectorSelector) error {
-	var metric string
-	var isConfined bool
-	for _, m := range selector.LabelMatchers {
-		if err := checkLabels(m.Name); err != nil {
-			return err
-		}
-		switch isEqual := m.Type == labels.MatchEqual; {
-		case m.Name == "__name__" && isEqual:
-			metric = cmp.Or(metric, m.Value)
-		case m.Name == "namespace" && isEqual && m.Value == c.namespace:
-			isConfined = true
-		case m.Name == "namespace":
-			return fmt.Errorf("an alert reads only its own namespace, here %s: remove %s", c.namespace, m)
-		}
-	}
-	c.selectors++
-	switch {
-	case metric == "":
-		return errors.New(`the selector names no metric: name one, as in up{job="shop"}`)
-	case metric == "ALERTS", metric == "ALERTS_FOR_STATE":
-		return fmt.Errorf("with %s, an alert can multiply its own series: use the expression of the other alert", metric)
-	case c.selectors > maxSelectors:
-		return fmt.Errorf("the expression has more than %d selectors: split it into several alerts", maxSelectors)
-	case !isConfined:
-		own := &labels.Matcher{Type: labels.MatchEqual, Name: "namespace", Value: c.namespace}
-		selector.LabelMatchers = append(selector.LabelMatchers, own)
-	}
-	return nil
-}
-
 // checkLabelFunction checks the arguments of label_replace and label_join, which Prometheus does only when it evaluates them.
 func (c *checker) checkLabelFunction(call *parser.Call) error {
 	switch args := stringsOf(call.Args...); call.Func.Name {
 	case "label_replace":
-		target, replacement, pattern := args[0], args[1], args[3]
-		return cmp.Or(checkLabels(target), c.checkRegexp(pattern), c.countCopies(strings.Count(replacement, "$")))
+		target, replacement := args[0], args[1]
+		c.patterns = append(c.patterns, pattern{text: args[3], offset: int(call.PosRange.Start)})
+		return cmp.Or(checkLabels(target), c.countCopies(strings.Count(replacement, "$")))
 	case "label_join":
 		target, sources := args[0], args[2:]
 		return cmp.Or(checkLabels(target), checkLabels(sources...), c.countCopies(len(sources)))

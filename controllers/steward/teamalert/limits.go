@@ -4,13 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
-	"regexp/syntax"
 	"slices"
 	"time"
 
 	"github.com/prometheus/prometheus/promql/parser"
-	"github.com/prometheus/prometheus/util/strutil"
 )
 
 // The limits of one expression. docs/reference/alerts.md lists them.
@@ -89,64 +86,4 @@ func (c *checker) countCopies(values int) error {
 		return fmt.Errorf("label_replace and label_join could copy a value more than %d times: join fewer values", maxLabelCopies)
 	}
 	return nil
-}
-
-// checkMatcherRegexps checks the regular expressions of all matchers. It runs before the parser, which compiles them: with
-// repetitions, a short one can take more memory than the operator has. Other mistakes are left to the parser.
-func (c *checker) checkMatcherRegexps() error {
-	lexer := parser.Lex(c.text)
-	var item parser.Item
-	var expectsRegexp bool
-	for lexer.NextItem(&item); item.Typ != parser.EOF && item.Typ != parser.ERROR; lexer.NextItem(&item) {
-		if item.Typ == parser.STRING && expectsRegexp {
-			pattern, _ := strutil.Unquote(item.Val) // the parser reports an error
-			if err := c.checkRegexp(pattern); err != nil {
-				return at(c.text, int(item.Pos), err)
-			}
-		}
-		if item.Typ != parser.COMMENT {
-			expectsRegexp = item.Typ == parser.EQL_REGEX || item.Typ == parser.NEQ_REGEX
-		}
-	}
-	return nil
-}
-
-// unportableRegexp matches the syntax that depends on the version of Go with which Prometheus was built.
-var unportableRegexp = regexp.MustCompile(`\(\?<|\\[pPQ]`)
-
-// wideFoldedRange matches a range of thousands of characters whose case is ignored. Even parsing it visits each character.
-var wideFoldedRange = regexp.MustCompile(`(?s)\(\?[msU]*i.*\[.*-(\\x\{|[^\x00-\x{7ff}])`)
-
-// checkRegexp checks the syntax of a regular expression, and counts its size.
-func (c *checker) checkRegexp(pattern string) error {
-	if found := unportableRegexp.FindString(pattern); found != "" {
-		return fmt.Errorf("%s may refuse %s in a regular expression: write it another way", oldest, found)
-	}
-	if wideFoldedRange.MatchString(pattern) {
-		return errors.New("a range of characters is too large to ignore its case: remove (?i)")
-	}
-	parsed, err := syntax.Parse(pattern, syntax.Perl)
-	if problem, ok := errors.AsType[*syntax.Error](err); ok { // its text has the pattern without quotes
-		return fmt.Errorf("the regular expression is not valid: %s: %q", problem.Code, problem.Expr)
-	}
-	if err != nil {
-		return err
-	}
-	c.regexpSize += sizeOf(parsed)
-	if c.regexpSize > maxRegexpSize {
-		return errors.New("the regular expressions are too large: shorten them, or use + in place of a count such as {100}")
-	}
-	return nil
-}
-
-// sizeOf estimates the cost of compiling a regular expression: about its length with all repetitions written out.
-func sizeOf(re *syntax.Regexp) int {
-	size := max(len(re.Rune), 1)
-	for i := 0; re.Op == syntax.OpCharClass && i < len(re.Rune); i += 2 {
-		size += int(re.Rune[i+1]-re.Rune[i]) / 8000 // Prometheus takes milliseconds to compile a wide class, such as [^/]
-	}
-	for _, sub := range re.Sub {
-		size += sizeOf(sub) * max(re.Min, re.Max, 1)
-	}
-	return size
 }

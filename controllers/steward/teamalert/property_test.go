@@ -48,7 +48,7 @@ func evaluable() grammar {
 		"<selector>": {"a", "b", "foreign", "a{<matcher>}", "b{<matcher>,<matcher>}", `{"a"}`, `{__name__="b",<matcher>}`, "a # {\n"},
 		"<matcher>": {
 			`pod="1"`, `pod!="1"`, `pod=~".*"`, `pod!~'"} or a{'`, `namespace="prod"`, `"namespace"="other"`, `namespace=~".*"`,
-			`namespace=""`,
+			`namespace=""`, `namespace=~"prod"`, `namespace!~"prod"`,
 		},
 		"<matrix>":   {"<selector>[<duration>]", "sum(<vector>)[<duration>:1m]"},
 		"<scalar>":   {"2", "scalar(count(<vector>))"},

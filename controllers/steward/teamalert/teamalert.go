@@ -1,5 +1,8 @@
-// Package teamalert checks an alert that a team has written, and confines it to the team's namespace. It is the only
-// package that imports the parser of Prometheus.
+// Package teamalert checks an alert that a team has written, confines it to the team's namespace, and detects alerts
+// that cannot fire. It is the only package that imports the parser of Prometheus.
+//
+// An invalid edit keeps the existing rule, which is checked again. Check must therefore accept every rule that this or
+// an earlier version has written.
 package teamalert
 
 import (
@@ -51,8 +54,19 @@ func Check(alert Alert, namespace string) (string, error) {
 	if err = checkTemplates(alert.Description); err != nil {
 		return "", fmt.Errorf("description, %w", err)
 	}
-	if size := len(expr) + len(alert.Summary) + len(alert.Description); size > maxBytes {
+	if size := ruleSize(expr, alert, namespace); size > maxBytes {
 		return "", fmt.Errorf("expr, summary and description make a rule of %d bytes: shorten them to %d", size, maxBytes)
 	}
 	return expr, nil
+}
+
+// ruleSize returns the size that counts toward maxBytes. It leaves out two small additions of ours, so that neither can
+// invalidate a rule: the "~" of a namespace matcher, and the growth of a text in [FillNamespace].
+func ruleSize(expr string, alert Alert, namespace string) int {
+	size := len(expr) - strings.Count(expr, namespaceLabel+`=~"`)
+	growth := max(len(namespace)-len("{{$labels.namespace}}"), 0)
+	for _, text := range []string{alert.Summary, alert.Description} {
+		size += len(text) - growth*strings.Count(text, namespace)
+	}
+	return size
 }

@@ -19,13 +19,40 @@ func TestSelectorsAreConfined(t *testing.T) {
 		{`max_over_time(rate(a[5m])[7d:1m])`, `max_over_time(rate(a{OWN}[5m])[1w:1m])`},
 		{`increase(a{path=~"/[^/]+/[0-9a-f]{32}"}[31d])`, `increase(a{OWN,path=~"/[^/]+/[0-9a-f]{32}"}[31d])`},
 		{`vector(1)`, `vector(1)`},
+		{`topk(scalar(a{b=~"1",c!~""}), d{e="2",f!~'3"'})`, `topk(scalar(a{b=~"1",c!~"",OWN}), d{e="2",f!~"3\"",OWN})`},
+		// An equality matcher would become a label of the result of absent.
+		{`absent(a)`, `absent(a{namespace=~"prod"})`},
+		{`absent(((a offset 1m)))`, `absent(((a{namespace=~"prod"} offset 1m)))`},
+		{`absent_over_time(a{pod="1"}[5m])`, `absent_over_time(a{namespace=~"prod",pod="1"}[5m])`},
+		{`absent(a{pod=~".+",pod="1"})`, `absent(a{pod=~".+",pod="1",namespace=~"prod"})`},
+		{`absent(a == 1) or absent_over_time(a[5m:1m])`, `absent(a{OWN} == 1) or absent_over_time(a{OWN}[5m:1m])`},
 		// Spellings of Prometheus 3 that have an older form.
 		{`{"http.requests"} > 1_000`, `{__name__="http.requests",OWN} > 1000`},
 		{`delta(a[300]) > 1h`, `delta(a{OWN}[5m]) > 3600`},
 	} {
 		want := strings.ReplaceAll(c.want, "OWN", `namespace="prod"`)
 		NewWithT(t).Expect(Check(Alert{Expr: c.expr}, "prod")).To(Equal(want))
+		NewWithT(t).Expect(Check(Alert{Expr: want}, "prod")).To(Equal(want))
 	}
+}
+
+// An alert at a limit stays valid, and so does the rule that is written for it.
+func TestOurAdditionsCountTowardNoLimit(t *testing.T) {
+	namespace := strings.Repeat("n", 63)
+	ruleOf09 := `absent(a{b=~"c{999}d{998}",namespace="` + namespace + `"})`
+	alert := Alert{Expr: `absent(a{b=~"c{999}d{998}"})`, Summary: strings.Repeat("{{$labels.namespace}}", 10)}
+	alert.Description = strings.Repeat("x", maxBytes-len(ruleOf09)-len(alert.Summary))
+
+	g := NewWithT(t)
+	expr, err := Check(alert, namespace)
+	g.Expect(err).NotTo(HaveOccurred())
+	rule := FillNamespace(alert, namespace)
+	rule.Expr = expr
+	g.Expect(Check(rule, namespace)).To(Equal(expr))
+
+	alert.Description += "x"
+	g.Expect(Check(alert, namespace)).Error().To(MatchError(ContainSubstring("4001 bytes")))
+	g.Expect(Check(Alert{Expr: `absent(a{b=~"c{999}d{999}"})`}, namespace)).Error().To(MatchError(ContainSubstring("too large")))
 }
 
 func TestMistakesInExpressions(t *testing.T) {
@@ -33,7 +60,10 @@ func TestMistakesInExpressions(t *testing.T) {
 		{"a >\n  rat(b[5m])", `expr, line 2, column 3: .*"rat"`},
 		{" ", "no expression"},
 		{`a{$target}`, "column 3"},
-		{`a{b="ä"} / c{namespace="other"}`, `column 12: .*prod.*remove namespace="other"`},
+		{`a{b="ä"} / c{namespace="other"}`, `column 12: .*prod.*cannot use namespace="other".*ask the platform team`},
+		{`absent(a{namespace=~"prod.*"})`, "own namespace"},
+		{`absent(a{namespace!~"prod"})`, "own namespace"},
+		{`a{b=~"c",namespace=~"other",d=~"prod"}`, `cannot use namespace=~"other"`},
 		{`a{namespace=~"prod|other"}`, "own namespace"},
 		{`a{namespace="prod",namespace!="prod"}`, "own namespace"},
 		{`{job="shop"}`, "no metric"},
@@ -53,6 +83,10 @@ func TestMistakesInExpressions(t *testing.T) {
 		{`a * on ("inf") b`, "keyword"},
 		{`count_values("", a)`, `label ""`},
 		{`label_replace(a, "b", "c", "d", ("("))`, "missing closing"},
+		{`a{b=~"c)(d"}`, "column 6: .*unexpected \\)"},
+		{`a{b=~"\xff"}`, "UTF-8"},
+		{`a{b=~"\ud800"}`, "column"},
+		{"a{b=~`ä\n`} + rat(c)", `line 2, column 6: .*"rat"`},
 		{`a{b=~"(?<c>d)"}`, "column 6: .*2.42"},
 		{"a{b=~ # c\n\"(abc){1000}\"}", "too large"},
 		{`a{b!~"` + strings.Repeat("[^/]", 20) + `"}`, "too large"},

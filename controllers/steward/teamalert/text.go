@@ -11,7 +11,7 @@ import (
 
 const (
 	space  = `[ \t\n]`
-	format = `(humanize(1024|Duration|Percentage|Timestamp)?|printf +"%\.[0-9]f")`
+	format = `(humanize(1024|Duration|Percentage|Timestamp)?|printf +"%[0-9]?\.[0-9]f")`
 	label  = `[a-zA-Z_][a-zA-Z0-9_]*`
 )
 
@@ -29,8 +29,8 @@ func checkTemplates(text string) error {
 		case unicode.IsControl(r) && !strings.ContainsRune("\t\r\n", r), r == '\ufffe', r == '\uffff': // YAML refuses them
 			return at(text, i, fmt.Errorf("the character %U cannot be shown: remove it", r))
 		case strings.HasPrefix(text[i:], "{{") && !permittedTemplate.MatchString(text[i:]):
-			return at(text, i, errors.New(
-				"this template is not permitted: use {{ $value }}, {{ $value | humanize }} or {{ $labels.name }}"))
+			return at(text, i, errors.New("this template is not permitted: use {{ $value }}, {{ $value | humanize }}, "+
+				`{{ $value | printf "%.2f" }} or {{ $labels.name }}`))
 		}
 	}
 	return nil

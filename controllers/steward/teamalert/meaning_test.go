@@ -1,0 +1,156 @@
+package teamalert
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
+	"git.ryuvia.com/niklas/terdut-operator/test/framework/promtool"
+)
+
+// The series of prod at three times: all counters grow, then a stalls and b is gone, then a is gone too.
+var evaluationTimes = []time.Duration{9 * time.Minute, 19 * time.Minute, 39 * time.Minute}
+
+// labelSensitive returns a grammar in the syntax of Prometheus 2 whose results depend on the labels of their operands.
+// Some of its expressions fail when they are evaluated.
+func labelSensitive() grammar {
+	return grammar{
+		"<vector>": {
+			"<operand>", "<operand>", "(<vector> <set> <vector>)", "(<vector> <set> <matching> <vector>)", "<absent> <set> <operand>",
+			"(<vector> + <vector>)", "(<vector> * <matching> group_left (<label>) <vector>)", "sum by (<label>) (<vector>)",
+			"count without (<label>) (<vector>)", "absent(<vector>)", "absent_over_time((<vector>)[3m:1m])",
+			"max_over_time((<vector>)[3m:1m])", `label_replace(<vector>, "<label>", "x$1", "<label>", "(.*)")`,
+			`label_join(<vector>, "joined", "-", "namespace", "pod")`, "-<operand>", "(<vector> > 0)",
+		},
+		"<operand>": {"<absent>", "<absent>", "<selector>", "sum(rate(<selector>[5m])) == 0", "vector(1)", "hour() >= 0"},
+		"<absent>": {
+			"absent(<selector>)", "absent_over_time(<selector>[2m])", "absent(((<selector>)))", "absent(<selector> offset 10m)",
+			"absent(<selector> @ 300)", "absent((<selector> @ 2400))", "absent_over_time((<selector>[2m] offset 1m))",
+			"absent(+<selector>)", "absent_over_time(<selector>[3m:1m])",
+		},
+		"<selector>": {"a", "b", "missing", "a{<matcher>}", "missing{<matcher>,<matcher>}", `{__name__="b",<matcher>,<matcher>}`},
+		"<matcher>":  {`pod="1"`, `pod="3"`, `pod!="2"`, `pod=~".+"`, `pod!~"1"`, `namespace="prod"`, `namespace=~"prod"`},
+		"<set>":      {"or", "and", "unless"},
+		"<matching>": {"on ()", "on (<label>)", "ignoring (<label>)"},
+		"<label>":    {"pod", "namespace"},
+	}
+}
+
+// On the series of one namespace, Prometheus returns the same labels, values and errors for an expression and for its
+// confined form. TestOtherNamespacesChangeNoResult covers the other series.
+func TestConfinementChangesNoResult(t *testing.T) {
+	g := NewWithT(t)
+	server := startPrometheus(t)
+	expressions := []string{"sum(rate(a[15m])) == 0 or absent(a)", "absent(a) and hour() >= 0", `absent(a{pod=~".+",pod="1"})`}
+	random := rand.New(rand.NewPCG(*seed, 0))
+	for range 800 {
+		expressions = append(expressions, labelSensitive().draw(random, "<vector>", 5))
+	}
+	slices.Sort(expressions)
+
+	var accepted, firing, silent, failing, brokenByEquality int
+	for _, text := range slices.Compact(expressions) {
+		confined, err := Check(Alert{Expr: text}, "prod")
+		if err != nil {
+			continue
+		}
+		accepted++
+		withEquality := strings.ReplaceAll(confined, `namespace=~"prod"`, `namespace="prod"`)
+		for _, at := range evaluationTimes {
+			want := server.query(g, text, at)
+			g.Expect(server.query(g, confined, at)).To(Equal(want), "%s\n%s\nat %s", text, confined, at)
+			switch {
+			case want.ErrorType != "":
+				failing++
+			case want.Series == "":
+				silent++
+			default:
+				firing++
+			}
+			if !strings.Contains(text, `namespace=~`) && server.query(g, withEquality, at) != want {
+				brokenByEquality++
+			}
+		}
+	}
+	t.Logf("%d expressions at %d times: %d results fire, %d are empty and %d fail; an equality matcher would change %d",
+		accepted, len(evaluationTimes), firing, silent, failing, brokenByEquality)
+	g.Expect([]int{firing, silent, brokenByEquality}).To(HaveEach(BeNumerically(">", 100)), "the grammar is too weak")
+}
+
+// httpClient turns off compression, which would cost Prometheus more than the queries do.
+var httpClient = &http.Client{Transport: &http.Transport{DisableCompression: true}}
+
+// prometheus is the URL of a Prometheus server.
+type prometheus string
+
+// startPrometheus starts a Prometheus whose storage holds the series for evaluationTimes.
+func startPrometheus(t *testing.T) prometheus {
+	t.Helper()
+	g := NewWithT(t)
+	program := promtool.Program(t, "prometheus")
+	var samples strings.Builder
+	for _, series := range []struct {
+		name, pod string
+		minutes   int
+	}{{"a", "1", 25}, {"a", "2", 25}, {"b", "1", 10}} {
+		for minute := range series.minutes {
+			fmt.Fprintf(&samples, "%s{namespace=\"prod\",pod=%q} %d %d\n", series.name, series.pod, min(minute, 10), minute*60)
+		}
+	}
+	dir := t.TempDir()
+	input, storage := filepath.Join(dir, "samples.txt"), filepath.Join(dir, "data")
+	g.Expect(os.WriteFile(input, []byte(samples.String()+"# EOF\n"), 0o600)).To(Succeed())
+	backfill := exec.CommandContext(t.Context(), promtool.Program(t, "promtool"), "tsdb", "create-blocks-from", "openmetrics", input, storage)
+	output, err := backfill.CombinedOutput()
+	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
+
+	address := process.FreeAddress("127.0.0.1")
+	cmd := exec.Command(program,
+		"--config.file="+os.DevNull, "--storage.tsdb.path="+storage, "--web.listen-address="+address, "--log.level=error")
+	cmd.Stderr = os.Stderr
+	running, err := process.Start(cmd)
+	g.Expect(err).NotTo(HaveOccurred())
+	t.Cleanup(func() { running.Stop(time.Minute) })
+
+	server := prometheus("http://" + address)
+	g.Eventually(func(g Gomega) string { return server.query(g, "a", 0).Series }, time.Minute, 100*time.Millisecond).ShouldNot(BeEmpty())
+	return server
+}
+
+// result is the outcome of a query in a comparable form.
+type result struct {
+	// Series has one line for each series, in sorted order.
+	Series    string
+	ErrorType string
+}
+
+// query evaluates an expression at a time after the Unix epoch.
+func (p prometheus) query(g Gomega, expr string, at time.Duration) result {
+	response, err := httpClient.PostForm(string(p)+"/api/v1/query", url.Values{"query": {expr}, "time": {fmt.Sprint(at.Seconds())}})
+	g.Expect(err).NotTo(HaveOccurred())
+	defer func() { _ = response.Body.Close() }()
+	var body struct {
+		ErrorType, Error string
+		Data             struct{ Result []json.RawMessage }
+	}
+	g.Expect(json.NewDecoder(response.Body).Decode(&body)).To(Succeed())
+	g.Expect(body.ErrorType).To(BeElementOf("", "execution"), "%s: %s", expr, body.Error)
+	var lines []string
+	for _, series := range body.Data.Result {
+		lines = append(lines, string(series))
+	}
+	slices.Sort(lines)
+	return result{Series: strings.Join(lines, "\n"), ErrorType: body.ErrorType}
+}

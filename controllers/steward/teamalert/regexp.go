@@ -1,0 +1,100 @@
+package teamalert
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"regexp"
+	"regexp/syntax"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/lru"
+)
+
+// maxRegexpHeight is the deepest nesting that Go's regexp package accepts.
+const maxRegexpHeight = 1000
+
+// verdicts caches the result of checkPatterns by the SHA-256 of the expression. An entry takes about 200 bytes, plus a
+// short message if the expression was rejected.
+var verdicts = lru.New(16384)
+
+// unportableRegexp matches the syntax that depends on the version of Go with which Prometheus was built.
+var unportableRegexp = regexp.MustCompile(`\(\?<|\\[pPQ]`)
+
+// wideFoldedRange matches a range of thousands of characters whose case is ignored. Even parsing it visits each character.
+var wideFoldedRange = regexp.MustCompile(`(?s)\(\?[msU]*i.*\[.*-(\\x\{|[^\x00-\x{7ff}])`)
+
+// checkPatternsCached is checkPatterns with a cache for expressions that may ignore case. Only those can be slow to
+// parse: the permitted ranges of one expression can add up to a million characters.
+func checkPatternsCached(text string, patterns []pattern) error {
+	if !slices.ContainsFunc(patterns, pattern.mayIgnoreCase) {
+		return checkPatterns(text, patterns)
+	}
+	key := sha256.Sum256([]byte(text))
+	if verdict, found := verdicts.Get(key); found {
+		err, _ := verdict.(error) // nil for an accepted expression
+		return err
+	}
+	err := checkPatterns(text, patterns)
+	verdicts.Add(key, err)
+	return err
+}
+
+func (p pattern) mayIgnoreCase() bool { return strings.Contains(p.text, "(?") }
+
+// checkPatterns checks the syntax and the total size of the regular expressions in an expression.
+func checkPatterns(text string, patterns []pattern) error {
+	var size int
+	for _, p := range patterns {
+		parsed, err := parseRegexp(p.text)
+		if err != nil {
+			return at(text, p.offset, err)
+		}
+		size += sizeOf(parsed)
+		if size > maxRegexpSize {
+			return at(text, p.offset, errors.New(
+				"the regular expressions are too large: shorten them, or use + in place of a count such as {100}"))
+		}
+	}
+	return nil
+}
+
+// parseRegexp parses a regular expression, and rejects it unless every supported Prometheus can compile it.
+func parseRegexp(text string) (*syntax.Regexp, error) {
+	if found := unportableRegexp.FindString(text); found != "" {
+		return nil, fmt.Errorf("%s may refuse %s in a regular expression: write it another way", oldest, found)
+	}
+	if wideFoldedRange.MatchString(text) {
+		return nil, errors.New("a range of characters is too large to ignore its case: remove (?i)")
+	}
+	parsed, err := syntax.Parse(text, syntax.Perl)
+	if err == nil && heightOf(parsed) == maxRegexpHeight {
+		// Prometheus anchors the expression, which can add one level.
+		_, err = syntax.Parse("^(?:"+text+")$", syntax.Perl)
+	}
+	if problem, ok := errors.AsType[*syntax.Error](err); ok { // its text has the pattern without quotes
+		return nil, fmt.Errorf("the regular expression is not valid: %s: %.60q", problem.Code, problem.Expr)
+	}
+	return parsed, err
+}
+
+func heightOf(re *syntax.Regexp) int {
+	var height int
+	for _, sub := range re.Sub {
+		height = max(height, heightOf(sub))
+	}
+	return height + 1
+}
+
+// sizeOf estimates the cost of compiling a regular expression: about its length with all repetitions written out.
+func sizeOf(re *syntax.Regexp) int {
+	size := max(len(re.Rune), 1)
+	for i := 0; re.Op == syntax.OpCharClass && i < len(re.Rune); i += 2 {
+		size += int(re.Rune[i+1]-re.Rune[i]) / 8000 // Prometheus takes milliseconds to compile a wide class, such as [^/]
+	}
+	for _, sub := range re.Sub {
+		size += sizeOf(sub) * max(re.Min, re.Max, 1)
+	}
+	return size
+}

@@ -1,0 +1,118 @@
+package teamalert
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/prometheus/prometheus/model/labels"
+	"github.com/prometheus/prometheus/promql/parser"
+	"k8s.io/apimachinery/pkg/util/sets"
+)
+
+const (
+	nameLabel      = "__name__"
+	namespaceLabel = "namespace"
+)
+
+// confineSelector checks a selector, and adds a matcher for the namespace unless it already has one. path holds the
+// selector's ancestors.
+func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser.Node) error {
+	equality := labels.Matcher{Type: labels.MatchEqual, Name: namespaceLabel, Value: c.namespace}
+	literalRegexp := labels.Matcher{Type: labels.MatchRegexp, Name: namespaceLabel, Value: regexp.QuoteMeta(c.namespace)}
+	var isConfined bool
+	for _, m := range selector.LabelMatchers {
+		if err := checkLabels(m.Name); err != nil {
+			return err
+		}
+		if m.Name != namespaceLabel {
+			continue
+		}
+		if written := m.String(); written != equality.String() && written != literalRegexp.String() {
+			return fmt.Errorf("an alert reads only its own namespace, here %s, and cannot use %s: for series of another "+
+				"namespace, ask the platform team for the alert. Series of %[1]s need no matcher", c.namespace, written)
+		}
+		isConfined = true
+	}
+	if err := c.checkMetric(metricOf(selector)); err != nil {
+		return err
+	}
+
+	// absent and absent_over_time copy equality matchers into the labels of their result. An additional label would
+	// change what the result matches in "or", "and" and "unless", so these functions get a regular expression.
+	own := &equality
+	if isArgumentOfAbsent(path) {
+		own = &literalRegexp
+	}
+	if !isConfined {
+		selector.LabelMatchers = append(selector.LabelMatchers, own)
+	}
+	if isArgumentOfAbsent(path) {
+		keepMatcherOrder(selector)
+	}
+	return nil
+}
+
+// checkMetric checks the metric name of a selector, and counts the selector.
+func (c *checker) checkMetric(metric string) error {
+	c.selectors++
+	switch {
+	case metric == "":
+		return errors.New(`the selector names no metric: name one, as in up{job="shop"}`)
+	case metric == "ALERTS", metric == "ALERTS_FOR_STATE":
+		return fmt.Errorf("with %s, an alert can multiply its own series: use the expression of the other alert", metric)
+	case c.selectors > maxSelectors:
+		return fmt.Errorf("the expression has more than %d selectors: split it into several alerts", maxSelectors)
+	}
+	return nil
+}
+
+// metricOf returns the name of the metric that a selector reads, or "" if it can read several.
+func metricOf(selector *parser.VectorSelector) (metric string) {
+	for _, m := range selector.LabelMatchers {
+		if m.Name == nameLabel && m.Type == labels.MatchEqual {
+			metric = cmp.Or(metric, m.Value)
+		}
+	}
+	return metric
+}
+
+// isArgumentOfAbsent reports whether the selector with the given ancestors is the argument of absent or
+// absent_over_time. Prometheus ignores parentheses around it.
+func isArgumentOfAbsent(path []parser.Node) bool {
+	for _, ancestor := range slices.Backward(path) {
+		switch n := ancestor.(type) {
+		case *parser.ParenExpr, *parser.MatrixSelector:
+			continue
+		case *parser.Call:
+			return isAbsent(n)
+		}
+		return false
+	}
+	return false
+}
+
+func isAbsent(call *parser.Call) bool {
+	return call.Func.Name == "absent" || call.Func.Name == "absent_over_time"
+}
+
+// keepMatcherOrder stops the printer from sorting the matchers of a selector that has several for one label, because
+// their order decides whether absent returns that label. It moves the matchers into the name, which is printed
+// verbatim, so the selector is only good for printing afterwards.
+func keepMatcherOrder(selector *parser.VectorSelector) {
+	names := sets.New[string]()
+	var matchers []string
+	for _, m := range selector.LabelMatchers {
+		if m.Name != nameLabel || selector.Name == "" {
+			names.Insert(m.Name)
+			matchers = append(matchers, m.String())
+		}
+	}
+	if names.Len() < len(matchers) {
+		selector.Name += "{" + strings.Join(matchers, ",") + "}"
+		selector.LabelMatchers = nil
+	}
+}
