@@ -42,6 +42,14 @@ func TestTeamAlerts(t *testing.T) {
 			readsRulesAtRest(false), setAlerts(paid), readsRulesAtRest(false), setAlerts(mistyped), readsRulesAtRest(true),
 		),
 		"a plan": start.and(setAlerts(paid), checks(planKeepsMistypedAlert)),
+		"a hint": start.and(
+			setAlerts(`{name: Errors, expr: 'requests{exported_namespace="a"} > 0', summary: a}`), hasRules("Errors"),
+			mentions("MonitoringReady", "Errors probably cannot fire"), ready(theShop),
+		),
+		"a mistake in an alert with absent": start.and(
+			setAlerts("{name: NoPayments, expr: absent(paid), summary: a}"), setAlerts(mistyped),
+			shows(theAlerts, "{..rules[0].expr}", `absent(paid{namespace=~"platform"})`), mentions("MonitoringReady", "previous rule"),
+		),
 		"a correction": wrong.and(
 			setAlerts(paid), omits("MonitoringReady", "mistake"),
 			shows(theShop, "{.status.revision.wanted}", "1"), shows(thePods, "{.metadata.generation}", "1"),

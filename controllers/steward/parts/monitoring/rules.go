@@ -25,7 +25,7 @@ import (
 func renderRules(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
 ) []child.Child {
-	teamRules, warnings := renderTeamRules(app, snap, facts)
+	teamRules, warnings := renderTeamRules(app, snap, running, facts)
 	children := append(renderPartRules(app, snap, choice, running), teamRules...)
 	if len(children) > 0 {
 		last := &children[len(children)-1]

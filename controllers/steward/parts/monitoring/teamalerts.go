@@ -22,7 +22,9 @@ func teamRulesRef(app *v1alpha1.Application) kinds.Ref {
 }
 
 // renderTeamRules returns the PrometheusRule with the team's alerts, if any of them applies, and the warnings about them.
-func renderTeamRules(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) ([]child.Child, []warning.Warning) {
+func renderTeamRules(
+	app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, facts *Facts,
+) ([]child.Child, []warning.Warning) {
 	wanted := app.Spec.Observability.GetAlerts()
 	if len(wanted) == 0 {
 		return nil, nil
@@ -40,6 +42,7 @@ func renderTeamRules(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 	if len(checked) == 0 || !getsTeamRules(app, snap) {
 		return nil, warnings
 	}
+	warnings = append(warnings, silentAlertHints(checked, scrapeTargets(app, running))...)
 	file := alerts.File{Groups: []alerts.Group{alerts.ForTeam(app, checked)}}
 	return []child.Child{child.Custom(app, teamRulesRef(app), objectMeta(app, snap), file)}, warnings
 }
@@ -90,6 +93,12 @@ func previousAlert(alert v1alpha1.Alert, existing []alerts.Rule, namespace strin
 func checkAlert(alert v1alpha1.Alert, namespace string) (v1alpha1.Alert, error) {
 	texts := teamalert.Alert{Name: alert.Name, Expr: alert.Expr, Summary: alert.Summary, Description: alert.Description}
 	expr, err := teamalert.Check(texts, namespace)
+	if err != nil {
+		return alert, err
+	}
+	texts = teamalert.FillNamespace(texts, namespace)
 	alert.Expr = expr
-	return alert, err
+	alert.Summary = texts.Summary
+	alert.Description = texts.Description
+	return alert, nil
 }

@@ -106,6 +106,52 @@ annotations: {summary: Old, description: Older}`))
 	warnsThatIt("left out")
 }
 
+func TestTeamAlertKeepsRulesOfEachVersion(t *testing.T) {
+	for _, expr := range []string{
+		// Version 0.9 wrote an equality matcher under absent.
+		`absent(paid{namespace="prod"})`, `absent_over_time(paid{job="shop",namespace="prod"}[10m])`,
+		`absent(paid{namespace=~"prod"})`, `absent(paid{pod=~".+",pod="1",namespace=~"prod"})`,
+	} {
+		f := stewardtest.New(t, withTwoRules)
+		f.App.Spec.Observability.GetAlerts()[0].Expr = "absent(paid"
+		f.Facts.Monitoring.TeamRules = []alerts.Rule{{
+			Alert: "NoPayments", Expr: expr, Annotations: map[string]string{"summary": "Gone in {{ $labels.namespace }}"},
+		}}
+		f.Expect(f.Field(teamRules, "{.spec.groups[0].rules[0].expr}")).To(Equal(expr))
+		f.Expect(f.Field(teamRules, "{.spec.groups[0].rules[0].annotations.summary}")).To(Equal("Gone in prod"))
+		f.Expect(warningsOfRules(f)).To(ConsistOf(ContainSubstring("keeps its previous rule")))
+	}
+}
+
+func TestHintsForSilentTeamAlerts(t *testing.T) {
+	const scrapedWorker = "workers: [{name: mail, ports: [{name: metrics, containerPort: 90}]}]"
+	for name, c := range map[string]struct{ edit, expr, hint string }{
+		"an ingress":             {expr: `requests{exported_namespace="prod"} > 0`, hint: "exported_namespace"},
+		"the development tier":   {edit: "tier: development", expr: `rate(paid{job="shop"}[1m]) == 0`, hint: "every 60s"},
+		"the standard tier":      {expr: `rate(paid{job="shop"}[1m]) == 0`},
+		"another port":           {expr: `paid{job="shop",endpoint="admin"} == 0`, hint: `endpoint="http"`},
+		"without scraping":       {edit: "observability: {metrics: {enabled: false}}", expr: `up{job="shop"} == 0`, hint: "enabled is false"},
+		"without a port":         {edit: "workload: {ports: []}", expr: `up{job="shop"} == 0`, hint: "has a port"},
+		"a worker":               {edit: scrapedWorker, expr: `sent{job="shop-mail"} == 0`},
+		"a worker without ports": {edit: "workers: [{name: mail}]", expr: `sent{job="shop-mail"} == 0`, hint: "port named metrics"},
+		"a scheduled job":        {edit: "jobs: [{name: sync, schedule: '@daily'}]", expr: `done{job="shop-sync"} == 0`, hint: "scheduled jobs"},
+		"another Application":    {expr: `sent{job="shop-mail"} == 0`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := stewardtest.New(t, withTwoRules)
+			f.Edit(c.edit)
+			f.App.Spec.Observability.GetAlerts()[0].Expr = c.expr
+			f.Expect(f.Field(teamRules, "{..alert}")).To(Equal("NoPayments Backlog"))
+			if c.hint == "" {
+				f.Expect(warningsOfRules(f)).To(BeEmpty())
+				return
+			}
+			f.Expect(warningsOfRules(f)).To(ConsistOf(And(
+				HaveField("Severity", warning.SeverityHint), ContainSubstring("NoPayments probably cannot fire"), ContainSubstring(c.hint))))
+		})
+	}
+}
+
 func TestTeamAlertsOfTheGuideFire(t *testing.T) {
 	page, err := os.ReadFile("../../../../docs/services/paging.md")
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())

@@ -1,0 +1,222 @@
+package teamalert
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/prometheus/prometheus/model/labels"
+	"github.com/prometheus/prometheus/promql/parser"
+)
+
+// twoSampleFunctions return nothing for a range with fewer than two samples.
+var twoSampleFunctions = strings.Fields("delta deriv idelta increase irate predict_linear rate")
+
+var (
+	// clusterMetric matches the metrics of kube-state-metrics about objects that have no namespace.
+	clusterMetric = regexp.MustCompile(`^kube_(node|persistentvolume|storageclass)_`)
+	// nodeMetric matches the common metrics of the node exporter.
+	nodeMetric = regexp.MustCompile(`^node_(cpu_seconds|memory_|filesystem_|disk_|network_|load1|load5)`)
+	// exporterMetric matches metrics that describe an Application, but are not scraped from its processes.
+	exporterMetric = regexp.MustCompile(`^(kube_|kubelet_|cnpg_|container_(cpu|memory|fs|network|spec)_)`)
+	// discoveryLabel matches labels that other scrape configurations copy from a pod, and that programs do not expose.
+	discoveryLabel = regexp.MustCompile(`^(app_kubernetes_io_\w+|kubernetes_(name|pod_name))$`)
+)
+
+// Target describes how the operator's monitors scrape one process of an Application.
+type Target struct {
+	// Job is the name of the process, and the value of the labels job and service.
+	Job string
+	// Port is the name of the scraped port, and the value of the label endpoint.
+	Port     string
+	Interval time.Duration
+	// NotScraped explains why the process is not scraped, or is empty if it is.
+	NotScraped string
+}
+
+// Hint explains why an expression that passed [Check] almost certainly cannot fire, or returns "".
+//
+// A namespace also has series from exporters, other Applications and the team's own monitors. A selector is therefore
+// compared with a target only if it selects that target's job.
+func Hint(text string, targets []Target) string {
+	expr, _, err := parse(text)
+	if err != nil {
+		return ""
+	}
+	switch found := findGap(expr, targets); {
+	case found.reason == "":
+		return ""
+	case found.isPartial:
+		return `has an operand of "or" that is probably always empty: ` + found.reason
+	default:
+		return "probably cannot fire: " + found.reason
+	}
+}
+
+// gap explains why an expression returns no series. The zero value means that it may return some.
+type gap struct {
+	reason string
+	// isPartial is true if only one operand of "or" is empty.
+	isPartial bool
+}
+
+func (g gap) isTotal() bool { return g.reason != "" && !g.isPartial }
+
+func findGap(expr parser.Expr, targets []Target) gap {
+	switch n := expr.(type) {
+	case *parser.VectorSelector:
+		return gap{reason: whyNoSeries(n, targets)}
+	case *parser.MatrixSelector:
+		return findGap(n.VectorSelector, targets)
+	case *parser.SubqueryExpr:
+		return findGap(n.Expr, targets)
+	case *parser.ParenExpr:
+		return findGap(n.Expr, targets)
+	case *parser.UnaryExpr:
+		return findGap(n.Expr, targets)
+	case *parser.AggregateExpr:
+		return findGap(n.Expr, targets)
+	case *parser.Call:
+		return findGapInCall(n, targets)
+	case *parser.BinaryExpr:
+		return findGapInOperands(n, targets)
+	}
+	return gap{}
+}
+
+func findGapInCall(call *parser.Call, targets []Target) gap {
+	// These functions return a result for an empty argument.
+	if isAbsent(call) || call.Type() == parser.ValueTypeScalar {
+		return gap{}
+	}
+	for _, arg := range call.Args {
+		if found := findGap(arg, targets); found.reason != "" {
+			return found
+		}
+	}
+	if !slices.Contains(twoSampleFunctions, call.Func.Name) {
+		return gap{}
+	}
+	window, ok := withoutParentheses(call.Args[0]).(*parser.MatrixSelector)
+	if !ok {
+		return gap{}
+	}
+	target, found := targetOf(window.VectorSelector.(*parser.VectorSelector), targets)
+	if !found || window.Range > target.Interval {
+		return gap{}
+	}
+	return gap{reason: fmt.Sprintf("%s needs two samples in its range, but this tier scrapes %s only every %.0fs: "+
+		"use a range of %.0fm or more", call.Func.Name, target.Job, target.Interval.Seconds(), (4 * target.Interval).Minutes())}
+}
+
+func findGapInOperands(expr *parser.BinaryExpr, targets []Target) gap {
+	left := findGap(expr.LHS, targets)
+	if expr.Op == parser.LUNLESS {
+		return left
+	}
+	right := findGap(expr.RHS, targets)
+	if expr.Op == parser.LOR {
+		return gap{reason: cmp.Or(left.reason, right.reason), isPartial: !left.isTotal() || !right.isTotal()}
+	}
+	if right.isTotal() && !left.isTotal() {
+		return right
+	}
+	if left.reason != "" {
+		return left
+	}
+	return right
+}
+
+// whyNoSeries explains why a selector matches no series in the Application's namespace, or returns "".
+func whyNoSeries(selector *parser.VectorSelector, targets []Target) string {
+	if target, found := targetOf(selector, targets); found {
+		return whyNotOnTarget(selector, target)
+	}
+	metric := metricOf(selector)
+	// A job that is not ours may belong to one of the team's monitors, which can set any label.
+	hasJob := slices.ContainsFunc(selector.LabelMatchers, func(m *labels.Matcher) bool { return m.Name == "job" })
+	if clusterMetric.MatchString(metric) || (nodeMetric.MatchString(metric) && !hasJob) {
+		return "it reads metrics of nodes or of the cluster, which are not in this namespace: " +
+			"ask the platform team for this alert"
+	}
+	for _, m := range selector.LabelMatchers {
+		namesProcess := m.Type == labels.MatchEqual && slices.ContainsFunc(targets, func(t Target) bool { return t.Job == m.Value })
+		isPositive := m.Type == labels.MatchEqual || m.Type == labels.MatchRegexp
+		switch {
+		case (m.Name == "exported_namespace" || m.Name == "kubernetes_namespace") && excludes(m, ""):
+			return fmt.Sprintf("series with the label %s usually belong to another namespace, such as an ingress "+
+				"controller's, and an alert reads only its own: ask the platform team to make them readable here, "+
+				"or for this alert", m.Name)
+		case hasJob:
+			continue
+		case namesProcess && isMissingLabel(metric, m.Name):
+			return fmt.Sprintf("the operator's monitors do not set the label %s: select job=%q instead", m.Name, m.Value)
+		case m.Name == "endpoint" && isPositive && strings.HasPrefix(m.Value, "/"):
+			return "monitors set the label endpoint to the name of the scraped port: " +
+				"select your program's own label as exported_endpoint"
+		}
+	}
+	return ""
+}
+
+// whyNotOnTarget explains why a selector for the job of a target matches none of its series, or returns "".
+func whyNotOnTarget(selector *parser.VectorSelector, target Target) string {
+	metric := metricOf(selector)
+	if prefix := exporterMetric.FindString(metric); prefix != "" {
+		return fmt.Sprintf("%s* metrics come from an exporter, so their job is not %q: select them by another label, "+
+			"such as pod", prefix, target.Job)
+	}
+	if target.NotScraped != "" {
+		return fmt.Sprintf("it selects job=%q, which has no series unless you collect them yourself: %s",
+			target.Job, target.NotScraped)
+	}
+	overwritten := map[string]string{"service": target.Job, "endpoint": target.Port}
+	for _, m := range selector.LabelMatchers {
+		if value, found := overwritten[m.Name]; found && excludes(m, value) {
+			return fmt.Sprintf("the monitor of %s sets %s=%q: select your program's own label as exported_%[2]s",
+				target.Job, m.Name, value)
+		}
+		if isMissingLabel(metric, m.Name) && excludes(m, "") {
+			return fmt.Sprintf("the operator's monitors do not set the label %s: select by job or pod only", m.Name)
+		}
+	}
+	return ""
+}
+
+// isMissingLabel reports whether a metric lacks a label when our monitors scrape it. A program can put app on its own
+// metrics, but not on up, which Prometheus generates.
+func isMissingLabel(metric, name string) bool {
+	return discoveryLabel.MatchString(name) || (metric == "up" && (name == "app" || name == "application"))
+}
+
+// targetOf returns the target whose job a selector names.
+func targetOf(selector *parser.VectorSelector, targets []Target) (Target, bool) {
+	for _, m := range selector.LabelMatchers {
+		// The name of a process has no special characters, so a regular expression that equals it matches only it.
+		if m.Name != "job" || (m.Type != labels.MatchEqual && m.Type != labels.MatchRegexp) {
+			continue
+		}
+		if i := slices.IndexFunc(targets, func(t Target) bool { return t.Job == m.Value }); i >= 0 {
+			return targets[i], true
+		}
+	}
+	return Target{}, false
+}
+
+// plainRegexp matches the regular expressions that are cheap to compile: no classes, counts or escapes.
+var plainRegexp = regexp.MustCompile(`^[-\w/:.*+?|()^$]*$`)
+
+// excludes reports whether a matcher is known not to match a value.
+func excludes(m *labels.Matcher, value string) bool {
+	if m.Type == labels.MatchEqual || m.Type == labels.MatchNotEqual {
+		return (m.Value == value) == (m.Type == labels.MatchNotEqual)
+	}
+	if !plainRegexp.MatchString(m.Value) {
+		return false
+	}
+	matches, err := regexp.MatchString("^(?:"+m.Value+")$", value)
+	return err == nil && matches == (m.Type == labels.MatchNotRegexp)
+}
