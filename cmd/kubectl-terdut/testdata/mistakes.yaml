@@ -508,3 +508,28 @@ spec:
 #>   spec.extraCaps: must be a map such as {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}
 #>   spec.quotaOn: did you mean Requests? It must be one of Limits, Requests
 #> error: the manifest has 2 mistakes
+---
+# steward: two rules pasted from a Prometheus rule file.
+apiVersion: platform.steward.sh/v1alpha1
+kind: Application
+metadata: {name: a}
+spec:
+  team: payments
+  owner: payments@example.com
+  workload: {image: shop}
+  observability:
+    alerts:
+      - {alert: Down, expr: up == 0, keep_firing_for: 5m, labels: {severity: critical}, annotations: {summary: Down}}
+      - {alert: Backlog, expr: waiting > 9, severity: warning, summary: Backlog, runbook_url: "https://example.com"}
+#> a.yaml: Application default/a
+#>   spec.observability.alerts[0].alert: unknown field: write name in its place
+#>   spec.observability.alerts[0].annotations: unknown field: write summary and description directly in the alert, and put links into description
+#>   spec.observability.alerts[0].keep_firing_for: unknown field: remove it, or use a longer range in expr to keep the alert firing
+#>   spec.observability.alerts[0].labels: unknown field: the operator sets the labels, so remove them. For the severity critical, write urgent: true
+#>   spec.observability.alerts[0].name: is required: add text such as NoPayments (name of the alert)
+#>   spec.observability.alerts[0].summary: is required: add text (summary says in one line what is wrong)
+#>   spec.observability.alerts[1].alert: unknown field: write name in its place
+#>   spec.observability.alerts[1].name: is required: add text such as NoPayments (name of the alert)
+#>   spec.observability.alerts[1].runbook_url: unknown field: put the link into description
+#>   spec.observability.alerts[1].severity: unknown field: for critical, write urgent: true. Any other alert is a warning
+#> error: the manifest has 10 mistakes

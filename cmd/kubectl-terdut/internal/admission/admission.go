@@ -88,6 +88,7 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	defaulting.Default(o.Object, d.schema)
 	errs = slices.Concat(errs, validation.ValidateCustomResource(nil, o.Object, d.validator), listtype.ValidateListSetsAndMaps(nil, d.schema, o.Object))
 	errs = withoutContentOfWrongTypes(errs)
+	errs = slices.DeleteFunc(errs, written.isDuplicateWithoutKey)
 	for _, mistake := range errs {
 		mistake.Detail = advice(ctx, written, mistake)
 	}

@@ -145,3 +145,18 @@ func (l *location) duplicate() string {
 	}
 	return "an earlier entry is the same: remove one"
 }
+
+// isDuplicateWithoutKey reports whether an error calls a list entry a duplicate only because it lacks its key, like an
+// earlier entry. The missing key is reported separately. The receiver is the root of the manifest.
+func (l *location) isDuplicateWithoutKey(err *field.Error) bool {
+	if err.Type != field.ErrorTypeDuplicate {
+		return false
+	}
+	entry, _ := l.find(err.Field)
+	if entry.parent == nil {
+		return false
+	}
+	return slices.ContainsFunc(entry.parent.schema.XListMapKeys, func(key string) bool {
+		return entry.field(key).value == nil && slices.Contains(entry.limits().Required, key)
+	})
+}

@@ -29,6 +29,18 @@ var effects = []struct{ suffix, text string }{
 	{"metrics.enabled", "With false, that field turns off the metrics and their alerts."},
 }
 
+// prometheusKeys maps the keys of a pasted Prometheus rule to advice for an entry of spec.observability.alerts.
+var prometheusKeys = map[string]string{
+	"alert":           "write name in its place",
+	"annotations":     "write summary and description directly in the alert, and put links into description",
+	"labels":          "the operator sets the labels, so remove them. For the severity critical, write urgent: true",
+	"severity":        "for critical, write urgent: true. Any other alert is a warning",
+	"runbook_url":     "put the link into description",
+	"keep_firing_for": "remove it, or use a longer range in expr to keep the alert firing",
+	"record":          "recording rules are not supported: use the recorded expression in the alert's expr",
+	"rules":           "alerts has no groups: list each rule directly under alerts",
+}
+
 // unknownField says what to write in place of a field that a block does not have.
 func unknownField(block *location, name string) string {
 	fields := fieldsOf(block)
@@ -38,6 +50,9 @@ func unknownField(block *location, name string) string {
 	if name == "enabled" && slices.Contains(optionalBlocks, block.path) {
 		return fmt.Sprintf("unknown field: writing %s turns it on, so remove this line. "+
 			"To do without it, remove the block, and see with kubectl terdut plan what that deletes", block.path)
+	}
+	if text, found := prometheusKeys[name]; found && strings.Contains(block.path, ".observability.alerts[") {
+		return "unknown field: " + text
 	}
 	near := counterparts[name]
 	if !slices.Contains(fields, near) {
