@@ -26,7 +26,7 @@ receivers:
   - name: payments-slack
     slack_configs:
       - api_url_file: /etc/alertmanager/secrets/slack/url # the URL of an incoming webhook
-        text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}"
+        text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ .Annotations.description }}\n{{ end }}"
         send_resolved: true
   - name: platform-email
     email_configs:
