@@ -19,9 +19,11 @@ import (
 const (
 	restorePage       = "services/restore.md"
 	copyOnRestorePage = "shop-dec20-1401"
+	// noRowsDiffer is the output of "Compare the rows" if the shop has every row of the copy.
+	noRowsDiffer = "missing:\ndifferent:\n"
 )
 
-// TestRecipes of the plugin has all accidents on plain PostgreSQL. These two add the archive, the pods and the role edit.
+// TestRecipes of the plugin has all accidents on plain PostgreSQL. These three add the archive, the pods and the role edit.
 var _ = Describe("The recipes of the restore page", Label("restore", "accidents"), Ordered, ContinueOnFailure, func() {
 	const (
 		namespace = "accidents"
@@ -69,11 +71,43 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		shop.sql(ctx, fmt.Sprintf(laterWrites, "control"))
 		shop.sql(ctx, "INSERT INTO control SELECT * FROM orders WHERE id = "+shop.sql(ctx, newOrder))
 
-		recipe := "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count", copyOnRestorePage, restore(ctx, moment)) +
+		name := restore(ctx, moment)
+		// The accident changed 750 orders. The later writes changed 30, of which 7 were already cancelled.
+		Expect(alice.succeed(ctx, compareRows(name))).To(MatchRegexp(`(?s)different:\n.* 757 orders\n`))
+
+		recipe := "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count", copyOnRestorePage, name) +
 			cluster.CodeBlock(restorePage, "Undo an UPDATE", "UPDATE")
 		Expect(alice.succeed(ctx, recipe)).To(ContainSubstring(" 1000\n"))
-		Expect(alice.succeed(ctx, recipe)).To(ContainSubstring("UPDATE 0"))
+		Expect(alice.succeed(ctx, recipe)).To(And(ContainSubstring("UPDATE 0"), MatchRegexp(`(?m)^ +10 \|.*\| shipped$`)))
 		expectOrders(ctx, "undo-update", shop.sql(ctx, "SELECT c FROM control c"))
+		Expect(alice.succeed(ctx, compareRows(name))).To(MatchRegexp(`(?s) 10 orders\n.*different:\n.* 30 orders\n`))
+	})
+
+	It("follows a cascade through quoted names and a composite key", func(ctx SpecContext) {
+		const (
+			users    = `"User"`
+			votes    = `support."Vote $Log"`
+			rows     = `"userId" <= 10`
+			allVotes = "SELECT v FROM " + votes + " v ORDER BY 1"
+		)
+		before := shop.sql(ctx, allVotes)
+		moment := nextSecond(ctx)
+		shop.sql(ctx, "DELETE FROM "+users+" WHERE "+rows)
+
+		name := restore(ctx, moment)
+		selection := func(table string) string {
+			return "set -e\n" + cluster.CodeBlock(restorePage, "Select the rows", "count",
+				copyOnRestorePage, name, "orders", "'"+table+"'", "true", rows)
+		}
+		insertion := cluster.CodeBlock(restorePage, "Restore deleted rows", "INSERT")
+		Expect(alice.succeed(ctx, selection(users)+cluster.CodeBlock(restorePage, "Follow a cascade", "ROLLBACK")+insertion)).
+			To(And(MatchRegexp(`"Vote \$Log" +\| +30 \|`), ContainSubstring("INSERT 0 10\n")))
+		Expect(alice.succeed(ctx, compareRows(name))).To(ContainSubstring(" 30 " + votes))
+
+		Expect(alice.succeed(ctx, selection(votes)+insertion)).To(ContainSubstring("INSERT 0 30\n"))
+		Expect(alice.succeed(ctx, selection(votes)+insertion)).To(ContainSubstring("INSERT 0 0\n"))
+		Expect(alice.succeed(ctx, compareRows(name))).To(Equal(noRowsDiffer))
+		Expect(shop.sql(ctx, allVotes)).To(Equal(before))
 	})
 
 	It("brings a dropped table back with its views and keys, and uses no ID twice", func(ctx SpecContext) {
@@ -96,6 +130,14 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		restoreTables(ctx, alice, name)
 		expectOrders(ctx, "drop-cascade", orders)
 		Expect(shop.sql(ctx, dependents)).To(Equal(before))
+		Expect(alice.succeed(ctx, compareRows(name))).To(Equal(noRowsDiffer))
+
+		compareSchemas := "from=" + name + "\n" + cluster.CodeBlock(restorePage, "Compare the schemas", "diff")
+		Expect(alice.fail(ctx, 1, compareSchemas)).To(ContainSubstring("NOT VALID"))
+		shop.sql(ctx, "DELETE FROM order_items WHERE order_id = "+lastLost)
+		shop.sql(ctx, "ALTER TABLE order_items VALIDATE CONSTRAINT order_items_order_id_fkey; "+
+			"ALTER TABLE orders VALIDATE CONSTRAINT orders_customer_id_fkey")
+		Expect(alice.succeed(ctx, compareSchemas)).To(BeEmpty())
 		Expect(shop.sql(ctx, "SET ROLE app; "+newOrder+" > "+lastLost)).To(Equal("t"), "a new order has the ID of a lost order")
 	})
 })
@@ -111,6 +153,12 @@ func copyIn(output string) string {
 func restoreTables(ctx context.Context, l laptop, name string) {
 	GinkgoHelper()
 	l.succeed(ctx, cluster.CodeBlock(restorePage, "Move the sequences ahead", "setval", copyOnRestorePage, name))
-	l.succeed(ctx, "set -e\n"+cluster.CodeBlock(restorePage, "Restore a table", "pg_constraint", copyOnRestorePage, name))
-	l.succeed(ctx, cluster.CodeBlock(restorePage, "Restore a table", "terdut dump", copyOnRestorePage, name))
+	l.succeed(ctx, "set -e\n"+cluster.CodeBlock(restorePage, "Restore a table", "pg_constraint", copyOnRestorePage, name)+
+		cluster.CodeBlock(restorePage, "Restore a table", "terdut dump"))
+}
+
+// compareRows returns the page's commands that count the rows of a copy that the shop lacks or has changed.
+func compareRows(name string) string {
+	GinkgoHelper()
+	return "from=" + name + "\n" + cluster.CodeBlock(restorePage, "Compare the rows", "rows.sql")
 }

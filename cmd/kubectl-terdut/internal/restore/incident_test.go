@@ -43,6 +43,15 @@ var shopTables = []shopTable{
 	{"support.tickets", "customer_id", "150", 50, 150},
 }
 
+// Tables of testdata/shop.sql whose names need quotes.
+const (
+	users = `"User"`
+	votes = `support."Vote $Log"`
+)
+
+// tablesWithoutID are the tables that the simulated service does not write to.
+var tablesWithoutID = []string{users, votes, "tags", "page_views"}
+
 type rowKey struct {
 	table string
 	id    int
@@ -177,26 +186,33 @@ func (in *incident) damage(statement, dropped string) {
 	in.serve()
 }
 
-// wrongRows returns the rows in which the shop differs from the control database.
+// wrongRows returns the rows in which the shop differs from the control database. In a table without an ID, a hash of
+// the content identifies the row.
 func (in *incident) wrongRows() sets.Set[rowKey] {
 	type row struct {
 		ID      int
 		Content string
 	}
-	read := func(db *pgx.Conn, table string) sets.Set[row] {
+	read := func(db *pgx.Conn, table, id string) sets.Set[row] {
 		if db == in.live && table == in.dropped {
 			return sets.New[row]()
 		}
-		result, _ := db.Query(in.t.Context(), "SELECT id, t::text FROM "+table+" t") // CollectRows has the error
+		result, _ := db.Query(in.t.Context(), "SELECT "+id+", to_jsonb(t)::text FROM "+table+" t") // CollectRows has the error
 		rows, err := pgx.CollectRows(result, pgx.RowToStructByPos[row])
 		in.Expect(err).NotTo(HaveOccurred())
 		return sets.New(rows...)
 	}
 	wrong := sets.New[rowKey]()
-	for _, table := range shopTables {
-		for different := range read(in.live, table.name).SymmetricDifference(read(in.control, table.name)) {
-			wrong.Insert(rowKey{table.name, different.ID})
+	compare := func(table, id string) {
+		for different := range read(in.live, table, id).SymmetricDifference(read(in.control, table, id)) {
+			wrong.Insert(rowKey{table, different.ID})
 		}
+	}
+	for _, table := range shopTables {
+		compare(table.name, "id")
+	}
+	for _, table := range tablesWithoutID {
+		compare(table, "hashtext(to_jsonb(t)::text)")
 	}
 	return wrong
 }
@@ -232,8 +248,16 @@ func (in *incident) runTwice(script string) string {
 	return output
 }
 
-// expectRepaired expects the rows and the schema of the control database, except for the excused rows.
+// expectRepaired expects the rows and the schema of the control database. The checks of the guide must agree.
 func (in *incident) expectRepaired() {
+	in.expectRightRows()
+	in.expectRightSchema()
+	in.Expect(in.unexplained(copyName, differentRows)).To(BeEmpty())
+	in.Expect(in.schemaDifferences()).To(BeEmpty())
+}
+
+// expectRightRows expects the rows of the control database, except for the excused rows.
+func (in *incident) expectRightRows() {
 	in.serve()
 	wrong := in.wrongRows()
 	damaged := in.damaged.Difference(in.excused)
@@ -242,7 +266,10 @@ func (in *incident) expectRepaired() {
 		wrong.Difference(damaged).Difference(in.excused).Len(), wrong.Intersection(in.excused).Len())
 	in.Expect(damaged).NotTo(BeEmpty())
 	in.Expect(wrong.Difference(in.excused)).To(BeEmpty())
+}
 
+// expectRightSchema expects the schema of the control database.
+func (in *incident) expectRightSchema() {
 	ignored := regexp.MustCompile(` NOT VALID|\\(un)?restrict .*`)
 	schema := func(app string) string {
 		return ignored.ReplaceAllString(in.run("kubectl terdut dump "+app+" -- --schema-only"), "")

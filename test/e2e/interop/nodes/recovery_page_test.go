@@ -24,6 +24,7 @@ var (
 	moveSequences  = section{"services/restore.md", "Move the sequences ahead"}
 	selectRows     = section{"services/restore.md", "Select the rows"}
 	restoreRows    = section{"services/restore.md", "Restore deleted rows"}
+	compareRows    = section{"services/restore.md", "Compare the rows"}
 	goBackInTime   = section{"services/restore.md", "Take the whole database back in time"}
 	returnToOne    = section{"reference/backups.md", "Return to one Application"}
 	byManifest     = section{"reference/backups.md", "Restore by manifest"}

@@ -30,8 +30,7 @@ func dropTable(ctx context.Context, t *team) {
 
 	duplicate := t.restoreMoment(ctx, t.app, moment)
 	t.run(ctx, moveSequences.block("setval", copyOnPage, duplicate.name()))
-	t.run(ctx, restoreATable.block("pg_constraint", copyOnPage, duplicate.name()))
-	t.run(ctx, restoreATable.block("terdut dump", copyOnPage, duplicate.name()))
+	t.run(ctx, restoreATable.block("pg_constraint", copyOnPage, duplicate.name())+restoreATable.block("terdut dump"))
 	publish("recovery-table-back-seconds", seconds(time.Since(moment)), "s")
 	t.publishOutage("dropped-table", moment)
 	rows, err := t.app.sql(ctx, "SET ROLE app; SELECT id FROM orders")
@@ -91,6 +90,9 @@ func (t *team) switchToCopy(ctx context.Context, duplicate application, moment t
 	t.app.awaitClient(ctx, "shop-old")
 	later := onlyInOld[0].Row
 	Expect(t.run(ctx, `kubectl terdut psql shop-old -- -c "SELECT id FROM writes WHERE id = '`+later+`'"`)).To(ContainSubstring(later))
+	Eventually(ctx, t.run).WithTimeout(time.Minute).WithArguments(goBackInTime.block("pg_stat_activity")).
+		Should(ContainSubstring("(0 rows)"), "a client still uses the old database")
+	Expect(t.run(ctx, "from=shop-old\n"+compareRows.block("rows.sql"))).To(MatchRegexp(`missing:\n +\d+ writes\n`))
 }
 
 // manifestWith returns the Application with another database block.
@@ -143,6 +145,7 @@ func (t *team) deleteRows(ctx context.Context, production application) {
 	Expect(err).NotTo(HaveOccurred())
 	t.expectNoLoss(orders + added - len(rows) + len(t.logs.attempts(t.app, moment).missingIn(ctx, production)))
 	Expect(production.instanceUIDs(ctx)).To(Equal(instances))
+	Expect(t.run(ctx, "from="+second.name()+"\n"+compareRows.block("rows.sql"))).To(Equal("missing:\ndifferent:\n"))
 
 	t.run(ctx, "kubectl patch sapp "+second.name()+` --type=merge -p '{"spec": {"database": {"restore": {"time": null}}}}'`)
 	Expect(t.run(ctx, "kubectl terdut status --wait "+second.name())).To(HavePrefix("Application %s has not restored", second))

@@ -46,3 +46,39 @@ INSERT INTO order_items (order_id, created_at) SELECT (n + 1) / 2, '2026-11-01Z'
 INSERT INTO events (order_id, created_at) SELECT 700, '2026-12-20Z'::timestamptz - n * interval '1h' FROM generate_series(1, 2000) n;
 INSERT INTO events_sent (created_at) SELECT '2026-11-01Z' FROM generate_series(1, 300);
 INSERT INTO support.tickets (customer_id, created_at) SELECT n, '2026-11-01Z' FROM generate_series(1, 199) n;
+
+-- These tables have no column id. Their names need quotes, some columns round their values, and json has no equality operator.
+CREATE TABLE "User" (
+  "userId" serial PRIMARY KEY,
+  email text UNIQUE,
+  "$settings" json,
+  latitude int,
+  price numeric(6, 2),
+  "seenAt" timestamptz,
+  old_value text
+);
+CREATE TYPE support.direction AS ENUM ('up', 'down');
+CREATE TABLE support."Vote $Log" (
+  "userId" int REFERENCES "User" ON DELETE CASCADE,
+  "order" int,
+  "castAt" timestamptz,
+  direction support.direction,
+  PRIMARY KEY ("userId", "order", "castAt")
+);
+GRANT SELECT ON support."Vote $Log" TO PUBLIC;
+CREATE TABLE tags (name text, slug text GENERATED ALWAYS AS (lower(name)) STORED PRIMARY KEY, color text, updated_at timestamptz);
+CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  NEW.updated_at = now();
+  RETURN NEW;
+END $$;
+CREATE TRIGGER touch BEFORE UPDATE ON tags FOR EACH ROW EXECUTE FUNCTION touch();
+CREATE TABLE page_views (path text);
+
+INSERT INTO "User" (email, "$settings", latitude, price, "seenAt")
+  SELECT n || '@example.com', CASE WHEN n % 2 = 0 THEN json_build_object('n', n) END, n * 7, n + 0.99, '2026-11-01Z'
+  FROM generate_series(1, 100) n;
+INSERT INTO support."Vote $Log"
+  SELECT n % 100 + 1, n % 3, now() - n * interval '1h' + interval '30 min', 'up' FROM generate_series(1, 300) n;
+INSERT INTO tags SELECT 'Tag $' || n FROM generate_series(1, 20) n;
+INSERT INTO page_views SELECT '/' || n % 2 FROM generate_series(1, 20) n;

@@ -1,0 +1,53 @@
+package restore
+
+import (
+	"time"
+
+	. "github.com/onsi/gomega"
+)
+
+const (
+	cutoverHeading = "Take the whole database back in time"
+	oldDatabase    = "shop-old"
+	// signUp adds a user with a vote.
+	signUp = `WITH u AS (INSERT INTO "User" (email) VALUES ('new@example.com') RETURNING "userId")
+		INSERT INTO ` + votes + ` SELECT "userId", 7, '2026-12-20T14:02:00Z' FROM u`
+)
+
+func cutOverAndFetch(in *incident) {
+	in.damage("DELETE FROM customers WHERE id <= 100", "")
+	in.cutOver()
+	in.damaged = in.damaged.Union(in.inserted)
+	in.serve()
+	for _, table := range shopTables {
+		in.Expect(in.unexplained(oldDatabase, missingRows)).To(HaveKey(table.name))
+		in.runTwice(in.block("Fetch the later rows", "count", "orders", table.name) + in.insertion())
+	}
+	in.Expect(in.unexplained(oldDatabase, missingRows)).To(BeEmpty())
+	in.expectRepaired()
+}
+
+// restartedIdentity cuts over without fetching the later rows, so that the first user does not get the vote of a new user.
+func restartedIdentity(in *incident) {
+	in.damage(`TRUNCATE "User" RESTART IDENTITY CASCADE`, "")
+	in.exec(in.live, signUp)
+	in.cutOver()
+	in.Expect(in.unexplained(oldDatabase, differentRows)).To(And(HaveKeyWithValue(users, 1), HaveKeyWithValue(votes, 1)))
+	in.excused = in.excused.Union(in.inserted)
+	in.newestOrder = 1 // the newer orders have stayed in the old database
+	in.expectRepaired()
+	in.exec(in.live, signUp)
+}
+
+// cutOver moves the service to a copy. The guide's check must list the service until it has left the old database.
+func (in *incident) cutOver() {
+	restored := in.restore(cutoverHeading)
+	in.point(oldDatabase, in.live)
+	in.point("shop", restored)
+	clients := in.block(cutoverHeading, "pg_stat_activity")
+	in.Expect(in.run(clients)).To(MatchRegexp(databaseOwner + ` +\| 127\.0\.0\.1`))
+	in.Expect(in.live.Close(in.t.Context())).To(Succeed())
+	in.Eventually(in.run).WithArguments(clients).WithTimeout(time.Minute).Should(ContainSubstring("(0 rows)"))
+	in.live = restored
+	in.excused = in.changed.Clone()
+}
