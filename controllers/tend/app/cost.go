@@ -73,7 +73,7 @@ func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v
 	before, now := ptr.Deref(app.Status.CostStatus, v1alpha1.CostStatus{}), r.Status.Now().UTC()
 	ledger := budget.Ledger{Namespace: v1alpha1.NamespaceName(app.Name), Now: now, Days: budget.ValidDays(before.Days)}
 	for _, day := range ledger.Due(app.CreationTimestamp.Time) {
-		costs, err := r.Costs.Day(ctx, class.Spec.Cost.URL, day)
+		costs, err := r.readDay(ctx, class.Spec.Cost.URL, day, now)
 		if ledger.Record(day, costs, err); err != nil && ledger.Unknown != nil {
 			break // OpenCost is down
 		}
@@ -85,6 +85,16 @@ func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v
 		cost.State = v1alpha1.CostSuspended // the other reconciler acts on it
 	}
 	return []metav1.Condition{known}
+}
+
+// readDay returns the costs of all namespaces on a day. Shortly after midnight, a working OpenCost may not have any
+// costs for the new day yet. That is not an error as long as it has costs for the previous day.
+func (r *CostReconciler) readDay(ctx context.Context, server string, day, now time.Time) (map[string]float64, error) {
+	costs, err := r.Costs.Day(ctx, server, day)
+	if errors.Is(err, opencost.ErrNoCosts) && now.Sub(day) < budget.DataDelay {
+		_, err = r.Costs.Day(ctx, server, day.AddDate(0, 0, -1))
+	}
+	return costs, err
 }
 
 // warn records an Event if the cost has crossed a mark.

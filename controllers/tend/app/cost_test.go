@@ -23,6 +23,7 @@ type prices struct {
 	// surcharge is what wrong prices add to the cost of the other namespace.
 	surcharge float64
 	fault     string
+	now       func() time.Time
 }
 
 func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -33,12 +34,19 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "error parsing window", http.StatusBadRequest)
 		return
 	}
+	if p.fault == "no Prometheus" && to.Sub(from) < 12*time.Hour+30*time.Minute {
+		to = from.Add(time.Hour) // the hourly bucket is closer to the window than the daily one
+	}
+	if p.now().Before(to) {
+		to = p.now()
+	}
 	cost := func(amount any) map[string]any { return map[string]any{"totalCost": amount} }
 	sets := map[string]any{"kube-system": cost(7 + p.surcharge), "tend-app-bot": cost(p.perDay * to.Sub(from).Hours() / 24)}
 	answer := map[string]any{"code": 200, "data": []any{sets}}
 	// These faults concern only some windows.
 	whole := to.Sub(from) == 24*time.Hour
 	spared := map[string]bool{"late": to.Sub(from) >= time.Hour, "gap": from.Day() != 5, "only today": !whole, "yesterday": !whole}
+	spared["zero today"] = whole
 	fault := p.fault
 	if spared[fault] {
 		fault = ""
@@ -53,6 +61,8 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		clear(sets)
 	case "missing", "late", "only today":
 		delete(sets, "tend-app-bot")
+	case "zero", "zero today":
+		sets["kube-system"], sets["tend-app-bot"] = cost(0), cost(0)
 	case "null":
 		sets["tend-app-bot"] = cost(nil)
 	}
@@ -72,6 +82,7 @@ type bench struct {
 
 func newBench(t *testing.T) *bench {
 	b := &bench{t: t, prices: &prices{perDay: 8}, recorder: events.NewFakeRecorder(100)}
+	b.prices.now = func() time.Time { return b.now }
 	server := httptest.NewServer(b.prices)
 	t.Cleanup(server.Close)
 	b.costs = &opencost.Cache{HTTP: server.Client(), Now: func() time.Time { return b.now }}
@@ -174,6 +185,43 @@ func TestCost(t *testing.T) {
 				b.t.Errorf("yesterday was not read to its end: %+v", yesterday)
 			}
 		},
+		"a new day may cost nothing for an hour": func(b *bench) {
+			b.look("06-10 23:50", "warning-75 75%")
+			b.prices.fault = "zero today"
+			b.look("06-11 00:05", "warning-75")
+			b.look("06-11 01:05", "unknown TelemetryMissing")
+		},
+		"a cluster that costs nothing stays unknown through midnight": func(b *bench) {
+			b.prices.fault = "zero"
+			b.look("06-01 00:05", "unknown TelemetryMissing")
+			b.look("06-01 23:50", "unknown TelemetryMissing")
+			b.look("06-02 00:05", "unknown TelemetryMissing")
+			if days := b.app.Status.CostStatus.Days; len(days) > 0 {
+				b.t.Errorf("the ledger records zeros as costs: %+v", days)
+			}
+		},
+		"a cluster that costs nothing erases no recorded cost": func(b *bench) {
+			b.look("06-10 12:00", "warning-75 75%")
+			b.prices.fault = "zero"
+			b.look("06-10 13:00", "unknown TelemetryMissing")
+			if spent := b.app.Status.CostStatus.Spent; spent != "76.00" {
+				b.t.Errorf("got %s spent, want 76.00", spent)
+			}
+		},
+		"a stored day of zeros is read again": func(b *bench) {
+			zeros := v1alpha1.Day{Date: "2026-06-03", Amount: "0.00", Others: "0.00", Closed: true}
+			b.app.Status.CostStatus = &v1alpha1.CostStatus{Days: []v1alpha1.Day{zeros}}
+			b.look("06-10 12:00", "warning-75 75%")
+		},
+		"an idle sandbox may cost nothing": func(b *bench) {
+			b.prices.perDay = 0
+			b.look("06-10 12:00", "normal")
+			b.look("06-11 00:05", "normal")
+		},
+		"an OpenCost without Prometheus reports the whole morning": func(b *bench) {
+			b.prices.fault = "no Prometheus"
+			b.look("06-10 12:00", "warning-75 75%")
+		},
 		"yesterday is missing after midnight": func(b *bench) {
 			b.look("06-10 23:50", "warning-75 75%")
 			b.prices.fault = "missing"
@@ -262,7 +310,7 @@ func TestCost(t *testing.T) {
 			}
 		},
 	}
-	for _, fault := range []string{"down", "error", "empty", "missing", "null"} {
+	for _, fault := range []string{"down", "error", "empty", "missing", "null", "zero"} {
 		cases["OpenCost: "+fault] = func(b *bench) {
 			b.look("06-13 12:00", "exceeded 100%")
 			b.prices.fault = fault

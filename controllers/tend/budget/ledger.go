@@ -14,8 +14,8 @@ const (
 	oneDay = 24 * time.Hour
 	// readable is how far back OpenCost can be asked: Prometheus keeps 15 days by default.
 	readable = 14 * oneDay
-	// dataDelay is how long a new day may have no data.
-	dataDelay = time.Hour
+	// DataDelay is how long a new day may have no data.
+	DataDelay = time.Hour
 	// MaxDays is the length of a ledger.
 	MaxDays = 40
 	// maxAmount is more than a day costs in any currency. The status has no room for much longer numbers.
@@ -67,7 +67,7 @@ func (l *Ledger) Record(day time.Time, costs map[string]float64, err error) {
 		l.Gap = fmt.Errorf("%s: %w", date, err)
 	case err != nil:
 		l.Unknown = err
-	case !closed && age >= dataDelay:
+	case !closed && age >= DataDelay:
 		l.Unknown = fmt.Errorf("OpenCost has no costs of %s today: nothing runs there, or its data is missing", l.Namespace)
 	}
 }

@@ -25,6 +25,10 @@ const (
 	maxAnswer = 32 << 20
 )
 
+// ErrNoCosts means that OpenCost reported no namespace, or a cost of zero for all of them. A running cluster always
+// costs something, so OpenCost lacks either its metrics or its prices.
+var ErrNoCosts = errors.New("OpenCost reports no costs for the whole cluster: check its data source and its prices")
+
 // Cache reads the costs of all namespaces with one request, and remembers them for a while. It
 // is safe for concurrent use.
 type Cache struct {
@@ -47,7 +51,7 @@ type answer struct {
 }
 
 // Day returns what each namespace cost on a day in UTC, so far if it is today. A namespace
-// without costs is missing. An answer without any namespace is an error.
+// without costs is missing. If no namespace has costs, the error is [ErrNoCosts].
 func (c *Cache) Day(ctx context.Context, server string, day time.Time) (map[string]float64, error) {
 	entry, _ := c.servers.LoadOrStore(server, &answers{known: map[string]*answer{}})
 	s := entry.(*answers)
@@ -59,11 +63,13 @@ func (c *Cache) Day(ctx context.Context, server string, day time.Time) (map[stri
 	if a := s.known[key]; a != nil {
 		return a.costs, a.err
 	}
+	// The window covers the whole day, even if that has not ended. An OpenCost without Prometheus responds from the
+	// single bucket whose length is closest to the window, so a shorter window could return only the first hour.
 	a, end := &answer{until: now.Add(closed)}, begin.Add(24*time.Hour)
 	if now.Before(end) {
-		a.until, end = now.Add(fresh), now
-		if next := begin.Add(24 * time.Hour); next.Before(a.until) {
-			a.until = next // from then on, the day is complete
+		a.until = now.Add(fresh)
+		if end.Before(a.until) {
+			a.until = end // from then on, the day is complete
 		}
 	}
 	if a.costs, a.err = c.read(ctx, server, begin, end); a.err != nil {
@@ -111,8 +117,10 @@ func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (
 			}
 		}
 	}
-	if len(costs) == 0 {
-		return nil, errors.New("OpenCost knows no costs")
+	for _, cost := range costs {
+		if cost != 0 {
+			return costs, nil
+		}
 	}
-	return costs, nil
+	return nil, ErrNoCosts
 }

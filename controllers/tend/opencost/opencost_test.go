@@ -32,8 +32,9 @@ func TestAnswers(t *testing.T) {
 	for name, c := range map[string]struct{ answer, want string }{
 		"costs":              {`{"code":200,"data":[{"a":{"totalCost":1.5},"b":{"totalCost":0}}]}`, "map[a:1.5 b:0]"},
 		"not computed":       {`{"code":200,"data":[{"a":{"totalCost":null},"b":{"totalCost":1}}]}`, "map[b:1]"},
-		"empty":              {`{"code":200,"data":[]}`, "OpenCost knows no costs"},
-		"null":               {`{"code":200,"data":[null]}`, "OpenCost knows no costs"},
+		"empty":              {`{"code":200,"data":[]}`, ErrNoCosts.Error()},
+		"null":               {`{"code":200,"data":[null]}`, ErrNoCosts.Error()},
+		"only zeros":         {`{"code":200,"data":[{"a":{"totalCost":0},"b":{"totalCost":0}}]}`, ErrNoCosts.Error()},
 		"an error inside":    {`{"code":500,"message":"no Prometheus"}`, "OpenCost answers with code 500: no Prometheus"},
 		"an error":           {`500 {"code":500,"message":"no Prometheus"}`, "OpenCost answers 500 Internal Server Error: no Prometheus"},
 		"an error as text":   {`400 bad window`, "OpenCost answers 400 Bad Request: "},
@@ -60,16 +61,17 @@ func TestCache(t *testing.T) {
 	address, windows := server(t, `500 {}`, `{"code":200,"data":[{"a":{"totalCost":1}}]}`)
 	now := time.Date(2026, 12, 17, 23, 50, 0, 0, time.UTC)
 	today := now
+	const wholeDay = "2026-12-17T00:00:00Z,2026-12-18T00:00:00Z"
 	cache := &Cache{HTTP: http.DefaultClient, Now: func() time.Time { return now }}
 	for _, step := range []struct {
 		later time.Duration
 		want  string // the window of a new request
 	}{
-		{0, "2026-12-17T00:00:00Z,2026-12-17T23:50:00Z"}, // fails
+		{0, wholeDay}, // fails
 		{30 * time.Second, ""},
-		{30 * time.Second, "2026-12-17T00:00:00Z,2026-12-17T23:51:00Z"},
+		{30 * time.Second, wholeDay},
 		{8 * time.Minute, ""},
-		{time.Minute, "2026-12-17T00:00:00Z,2026-12-18T00:00:00Z"}, // midnight
+		{time.Minute, wholeDay}, // midnight
 		{23 * time.Hour, ""},
 	} {
 		now = now.Add(step.later)
