@@ -173,6 +173,31 @@ var references = map[string]*regexp.Regexp{
 	"IngressClass":  regexp.MustCompile(`^route\.ingressClass$`),
 	"ClusterIssuer": regexp.MustCompile(`^route\.certificateIssuer$`),
 	"Route filter":  regexp.MustCompile(`^route\.filters\[.*\]\.name$`),
+	"PriorityClass": regexp.MustCompile(processField + `priorityClassName$`),
+}
+
+// processField matches the beginning of a field of the workload, the migration, a worker or a job.
+const processField = `^(?:workload|migration|(?:workers|jobs)\[[^]]*\])\.`
+
+var (
+	nodeLabel         = regexp.MustCompile(processField + `nodeSelector\.(.+)$`)
+	toleration        = regexp.MustCompile(processField + `tolerations\[\d+\]\.`)
+	accountAnnotation = regexp.MustCompile(`^workload\.serviceAccountAnnotations\.(.+)$`)
+)
+
+// podRequirement returns the row for a field that chooses the nodes or the cloud identity of pods. Those of production
+// often differ from the sandbox's. The second result is false for any other field.
+func (v values) podRequirement(field string) ([2]string, bool) {
+	if m := nodeLabel.FindStringSubmatch(field); m != nil {
+		return [2]string{"Nodes with the label", m[1] + "=" + v[field]}, true
+	}
+	if prefix := toleration.FindString(field); prefix != "" {
+		return [2]string{"Permission to tolerate", cmp.Or(v[prefix+"key"], "all taints")}, true
+	}
+	if m := accountAnnotation.FindStringSubmatch(field); m != nil {
+		return [2]string{"Cloud identity", m[1] + "=" + v[field]}, true
+	}
+	return [2]string{}, false
 }
 
 // ownSecret returns a row for the Secret with the name of the Application, if that Secret has keys in the sandbox. No field
@@ -198,6 +223,9 @@ func requirements(application *unstructured.Unstructured) (rows [][2]string) {
 			if pattern.MatchString(field) {
 				rows = append(rows, [2]string{kind, value})
 			}
+		}
+		if row, found := production.podRequirement(field); found {
+			rows = append(rows, row)
 		}
 		if field == "workload.image" {
 			rows = append(rows, [2]string{"Pull access to", imageName(value)})

@@ -111,6 +111,26 @@ func TestRouteInProduction(t *testing.T) {
 	f.Expect(needs()).NotTo(ContainElement(ContainElement("ClusterIssuer")))
 }
 
+func TestPodSettingsAreListed(t *testing.T) {
+	f := newFixture(t)
+	f.set("workers", "[{name: mail}]")
+	before := requirements(forProduction(f.source, &f.class))
+	f.set("workload.priorityClassName", "low")
+	f.set("workload.nodeSelector", "{example.com/pool: sandbox}")
+	f.set("workload.serviceAccountAnnotations", "{iam.gke.io/gcp-service-account: shop@trial.example.com}")
+	f.set("workload.podLabels", "{priorityClassName: only-a-label}")
+	f.set("migration", "{priorityClassName: high}")
+	f.set("workers", "[{name: mail, priorityClassName: low, tolerations: [{key: spot, operator: Exists}]}]")
+	f.set("jobs", "[{name: report, priorityClassName: batch, tolerations: [{operator: Exists}]}]")
+	f.Expect(requirements(forProduction(f.source, &f.class))).To(ConsistOf(append(before, [][2]string{
+		{"PriorityClass", "low"}, {"PriorityClass", "high"}, {"PriorityClass", "batch"},
+		{"Nodes with the label", "example.com/pool=sandbox"},
+		{"Permission to tolerate", "spot"}, {"Permission to tolerate", "all taints"},
+		{"Cloud identity", "iam.gke.io/gcp-service-account=shop@trial.example.com"},
+	}...)))
+	f.Expect(f.propose()).To(HaveField("Body", MatchRegexp(`Production must have:\n\n(    .*\n)* +PriorityClass +low\n`)))
+}
+
 func TestExistingFolders(t *testing.T) {
 	const other = "spec: {workload: {image: 'registry.example.com/ledger:1'}}\n"
 	f := newFixture(t)
