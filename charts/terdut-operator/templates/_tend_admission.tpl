@@ -14,8 +14,14 @@ metadata:
     {{- include "terdut.labels" . | nindent 4 }}
 spec:
   matchConstraints:
+    {{- if $writes }}
+    {{- /* These are the API server's defaults. Without them, Argo CD reports a MutatingAdmissionPolicy as OutOfSync. */}}
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    {{- end }}
     resourceRules:
-      - {apiGroups: [tendtech.io], apiVersions: ["*"], resources: [apps], operations: [CREATE, UPDATE]}
+      - {apiGroups: [tendtech.io], apiVersions: ["*"], resources: [apps], operations: [CREATE, UPDATE]{{ if $writes }}, scope: "*"{{ end }}}
   variables:
     - name: creator
       expression: >-

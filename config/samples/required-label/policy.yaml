@@ -5,10 +5,13 @@ kind: MutatingAdmissionPolicy
 metadata: {name: cost-center}
 spec:
   matchConstraints:
+    # matchPolicy, objectSelector and scope have their default values. Without them, Argo CD reports the policy as OutOfSync.
+    matchPolicy: Equivalent
+    objectSelector: {}
     namespaceSelector:
       matchExpressions: [{key: cost-center, operator: Exists}]
     resourceRules:
-      - {apiGroups: ["", apps], apiVersions: [v1], resources: [pods, deployments], operations: [CREATE, UPDATE]}
+      - {apiGroups: ["", apps], apiVersions: [v1], resources: [pods, deployments], operations: [CREATE, UPDATE], scope: "*"}
   reinvocationPolicy: Never
   mutations:
     - patchType: JSONPatch
