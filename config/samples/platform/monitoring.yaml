@@ -8,6 +8,7 @@ kind: Prometheus
 metadata: {name: main, namespace: monitoring}
 spec:
   version: v3.16.0
+  retention: 15d # the default is 24 hours, but the budgets of sandboxes read up to 14 days of costs
   serviceAccountName: prometheus
   # Without its namespace selector, a selector looks only at this namespace.
   ruleSelector: {matchLabels: {release: prometheus}}
@@ -49,7 +50,7 @@ stringData:
       - name: slack
         slack_configs:
           - api_url_file: /etc/alertmanager/secrets/slack/url
-            text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ end }}"
+            text: "{{ range .Alerts }}{{ .Annotations.summary }}\n{{ .Annotations.description }}\n{{ end }}"
             send_resolved: true
 ---
 # For the alerts on pods, jobs and nodes.
