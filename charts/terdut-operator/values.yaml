@@ -98,8 +98,8 @@ modules:
     enabled: false
     # -- Group whose members may create Apps. Default: administrators only.
     users: ""
-    # -- Spec of an AppClass `sandbox`, such as `{caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}`. Unless it has
-    # `policies`, they are generated from `perimeter`. Default: no AppClass.
+    # -- Spec of an AppClass `sandbox`, such as `{caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}, domain:
+    # __APP__.sandbox.example.com}`. Unless it has `policies`, they are generated from `perimeter`. Default: no AppClass.
     class: {}
     perimeter:
       # -- Namespaces that sandbox pods may connect to, such as the data gateway's. kube-dns is always allowed.

@@ -56,6 +56,8 @@ spec:
                 protocol: TCP
               - port: 6443
                 protocol: TCP
+  # Each sandbox routes only under its own name. Without a domain, it could claim production's hostnames.
+  domain: __APP__.sandbox.example.com
   # The limits of each sandbox.
   caps:
     cpu: "4"

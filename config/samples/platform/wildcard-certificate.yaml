@@ -23,3 +23,4 @@ spec:
   dnsNames:
     - "*.example.com"
     - "*.payments.example.com"
+    - "*.sandbox.example.com" # only for sandboxes: see docs/start/sandbox.md

@@ -25,6 +25,7 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 		production = "app-shop"
 	)
 	theNamespace := And(HaveField("Kind", "Namespace"), HaveField("Name", production))
+	ownerBinding := And(HaveField("Kind", "RoleBinding"), HaveField("Name", "owner"))
 	var ops *gitOps
 	var images map[string]string
 	get := func(ctx context.Context, namespace, object, path string) string {
@@ -43,7 +44,7 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 		Expect(ops.git.Merge(ctx, "carol", ops.repository, pull)).To(Succeed())
 
 		Expect(ops.sync(ctx, "apps", "Healthy").Resources).
-			To(ConsistOf(theNamespace, And(HaveField("Name", "shop"), HaveField("Health.Status", "Healthy"))))
+			To(ConsistOf(theNamespace, ownerBinding, And(HaveField("Name", "shop"), HaveField("Health.Status", "Healthy"))))
 		Expect(strings.Fields(get(ctx, production, "deployments", "..containers[*].image"))).To(ConsistOf(images[version], images[version]), "workload and worker")
 		Eventually(ctx, servedVersion).WithArguments(production).Should(Equal(version))
 
@@ -90,7 +91,7 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 		ops.pushFile(ctx, "apps/shop-namespace.yaml",
 			cluster.CodeBlock("operate/gitops.md", "Deploy promotions", "kind: Namespace", "hello", "shop"))
 		deployProduction(ctx, "{recurse: true}")
-		Expect(ops.sync(ctx, "apps", "Healthy").Resources).To(ConsistOf(theNamespace))
+		Expect(ops.sync(ctx, "apps", "Healthy").Resources).To(ConsistOf(theNamespace, ownerBinding))
 		promote(ctx, "1", "first")
 		Eventually(ctx, storeNumber).WithArguments(production, 1).Should(Equal([]int{1}))
 	})
@@ -104,7 +105,7 @@ var _ = Describe("Argo CD with an App", Label("gitops"), Ordered, func() {
 
 	It("prunes the promoted Application, and not its database", func(ctx SpecContext) {
 		deployProduction(ctx, `{recurse: true, exclude: "shop/*"}`)
-		Expect(ops.sync(ctx, "apps", "Healthy").Resources).To(ConsistOf(theNamespace))
+		Expect(ops.sync(ctx, "apps", "Healthy").Resources).To(ConsistOf(theNamespace, ownerBinding))
 		Expect(get(ctx, production, "sapp,deployments", ".items[*].metadata.name")).To(BeEmpty())
 		deployProduction(ctx, "{recurse: true}")
 		ops.sync(ctx, "apps", "Healthy")

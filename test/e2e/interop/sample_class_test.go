@@ -18,8 +18,9 @@ var _ = Describe("The sample class under kube-router", Label("isolation", "sampl
 		installGateway(ctx)
 
 		// The sample asks for the address. Its name is taken by the chart's class in other specs.
+		// The certificate of this Gateway covers only *.example.com.
 		cluster.Apply(ctx, "", cluster.Read("config/samples/app/appclass.yaml",
-			"10.0.0.1/32", node.Address+"/32", "name: sandbox", "name: sample"))
+			"10.0.0.1/32", node.Address+"/32", "name: sandbox", "name: sample", ".sandbox.example.com", ".example.com"))
 		cluster.Apply(ctx, "", cluster.Read("test/e2e/testdata/app.yaml",
 			"name: idea", "name: sample", "name: sandbox", "name: sample", "requestedBy: bob", "owner: {user: bob}"))
 		DeferCleanup(func(ctx SpecContext) { cluster.Kubectl(ctx, "delete tapp sample --timeout=6m") })

@@ -23,7 +23,6 @@ import (
 
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
-	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
@@ -101,21 +100,14 @@ func TestLocalOnCall(t *testing.T) {
 
 func TestTend(t *testing.T) {
 	t.Parallel()
-	g := NewWithT(t)
-	server, err := gitea.Start(t.Context())
-	g.Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() { g.Expect(server.Stop()).To(Succeed()) })
-	token, err := server.User(t.Context(), "terdut-operator")
-	g.Expect(err).NotTo(HaveOccurred())
-	repository, err := server.Repository(t.Context(), "apps", map[string]string{"README.md": "Production"})
-	g.Expect(err).NotTo(HaveOccurred())
 	c := startCluster(t)
-	r := newReader(t, c, "docs/start/sandbox.md",
-		"GIT_URL="+server.URL, "GIT_REPOSITORY="+repository, "GIT_TOKEN="+token, "DIGEST=sha256:"+strings.Repeat("0", 64))
-	cleanUp := slices.IndexFunc(r.steps, func(s page.Step) bool { return strings.Contains(s.Script, "delete tapp") })
-	g.Expect(cleanUp).To(BeNumerically(">", 0))
+	r := newSandboxReader(t, c)
+	// The optional route needs the production guide's Gateway. TestProductionWithSandboxes runs that step.
+	route := r.indexOf(t, "route:")
+	r.steps = slices.Delete(r.steps, route, route+1)
+	cleanUp := r.indexOf(t, "delete tapp")
 	r.run(t, c, r.steps[:cleanUp])
-	deployPromotion(t, r.shells[page.Administrator], server, repository)
+	r.deployPromotion(t)
 	r.run(t, c, r.steps[cleanUp:])
 }
 
@@ -146,7 +138,10 @@ type reader struct {
 func newReader(t *testing.T, c *cluster, name string, variables ...string) *reader {
 	g, text := NewWithT(t), readPage(t, name)
 	if !c.hasLoadedImage.Load() {
-		variables = append(variables, "REGISTRY="+registry, "TEAM_GROUP=developers")
+		variables = append(variables, "REGISTRY="+registry)
+	}
+	if strings.Contains(text, "$TEAM_GROUP") {
+		variables = append(variables, "TEAM_GROUP=developers")
 	}
 	for _, variable := range variables {
 		key, _, _ := strings.Cut(variable, "=")
@@ -161,6 +156,14 @@ func newReader(t *testing.T, c *cluster, name string, variables ...string) *read
 	// The API server cannot reach the pods of the local node, so make interop runs the blocks that use it as a proxy.
 	steps = slices.DeleteFunc(steps, func(s page.Step) bool { return s.IsUntested() || strings.Contains(s.Script, "/proxy/") })
 	return &reader{name, steps, shells}
+}
+
+// indexOf returns the position of the first step whose commands contain a text.
+func (r *reader) indexOf(t *testing.T, text string) int {
+	t.Helper()
+	index := slices.IndexFunc(r.steps, func(s page.Step) bool { return strings.Contains(s.Script, text) })
+	NewWithT(t).Expect(index).NotTo(Equal(-1), "%s has no block with %q", r.name, text)
+	return index
 }
 
 // run runs some of the steps, and compares their output.
@@ -200,6 +203,22 @@ func newShell(t *testing.T, kubeconfig []byte, variables ...string) *shell {
 	path := filepath.Join(home, "kubeconfig")
 	g.Expect(os.WriteFile(path, kubeconfig, 0o600)).To(Succeed())
 	return &shell{home, append([]string{"HOME=" + home, "KUBECONFIG=" + path, "PATH=" + bin + ":" + os.Getenv("PATH")}, variables...)}
+}
+
+// mustRun runs a script that must succeed, and returns its output.
+func (s *shell) mustRun(t *testing.T, script string) string {
+	t.Helper()
+	output, err := s.run(t.Context(), script)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), "%s\n%s", script, output)
+	return output
+}
+
+// mustFail runs a script that must fail, and returns its output.
+func (s *shell) mustFail(t *testing.T, script string) string {
+	t.Helper()
+	output, err := s.run(t.Context(), script)
+	NewWithT(t).Expect(err).To(HaveOccurred(), "%s\n%s", script, output)
+	return output
 }
 
 // run runs a script until a command fails, and returns its output.
