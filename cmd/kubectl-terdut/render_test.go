@@ -129,8 +129,16 @@ func TestRenderRecipes(t *testing.T) {
 		ContainSubstring("deletion-policy: Delete")))
 	g.Expect(preview).NotTo(Or(ContainSubstring("severity: critical"), ContainSubstring("kind: ScheduledBackup")))
 
+	// Production has no manifests until release.sh has promoted some.
+	deploy := t.TempDir()
+	for _, directory := range []string{"/base", "/kustomize", "/staging", "/production"} {
+		g.Expect(os.CopyFS(deploy+directory, os.DirFS("../../config/samples/stages"+directory))).To(Succeed())
+	}
+	for _, shared := range []string{"/base", "/kustomize"} {
+		g.Expect(os.CopyFS(deploy+"/production/promoted"+shared, os.DirFS(deploy+shared))).To(Succeed())
+	}
 	for stage, namespace := range map[string]string{"staging": "payments-staging", "production": "payments"} {
-		rendered, remarks, failure := execute(render + "-k ../../config/samples/stages/" + stage)
+		rendered, remarks, failure := execute(render + "-k " + deploy + "/" + stage)
 		g.Expect(rendered, failure).To(ContainSubstring("- shop."+namespace+".example.com"), remarks)
 		g.Expect(strings.Contains(rendered, "severity: critical")).To(Equal(stage == "production"), "only production pages")
 	}

@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
+	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
@@ -27,6 +28,8 @@ type pipeline struct {
 	*workplace
 	origin     string
 	namespaces map[string]string
+	// names is a sed script that replaces the sample's namespaces with those of the test.
+	names string
 }
 
 // newPipeline sets the sample up as its guide says, with the credentials of some stages.
@@ -44,9 +47,9 @@ func newPipeline(t *testing.T, stages ...string) *pipeline {
 			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: teamMember}},
 		})
 	}
+	p.names = names
 	p.as(teamMember, p.recipe(stagesGuide, "Set it up", "cp -R"))
-	// This cluster has no Gateway. TestRenderRecipes checks the routes.
-	p.as(teamMember, `find . -type f -exec sed -i '`+names+`; \|/spec/route|d' {} +`)
+	p.adapt(".")
 	identities := page.Code(t, "services/"+stagesGuide, "Set it up", "identity.yaml")
 	p.as(platformTeam, "sed '"+names+"' <<'EOF' | sh -e\n"+identities+"EOF")
 	for _, name := range stages {
@@ -66,55 +69,89 @@ func newPipeline(t *testing.T, stages ...string) *pipeline {
 	return p
 }
 
+// adapt replaces the namespaces in files that were copied from the sample. It also removes the routes, because this
+// cluster has no Gateway. TestRenderRecipes checks them.
+func (p *pipeline) adapt(paths string) {
+	p.t.Helper()
+	p.as(teamMember, `find `+paths+` -type f -exec sed -i '`+p.names+`; \|/spec/route|d' {} +`)
+}
+
 // push commits an edit, and returns the commit, which is also the tag of its image.
 func (p *pipeline) push(edit string) string {
 	p.t.Helper()
-	p.as(teamMember, "git pull\n"+edit+"\ngit commit --allow-empty -am Change\ngit push")
+	p.as(teamMember, "git pull\n"+edit+"\ngit add .\ngit commit --allow-empty -m Change\ngit push")
 	return strings.TrimSpace(p.as(teamMember, "git rev-parse HEAD"))
 }
 
-// job runs the commands of a workflow's job in a new clone at ref, as the identity of the job's environment. It builds no image.
-// It returns the job's output "commit".
-func (p *pipeline) job(file, name, ref string, variables ...string) (string, error) {
+// expression matches a reference to a context of GitHub Actions, such as ${{ inputs.tag }}.
+var expression = regexp.MustCompile(`\$\{\{ (.+?) \}\}`)
+
+// job runs the commands of a workflow's job in a shallow clone at ref, as the identity of the job's environment.
+// contexts supplies the values of expressions, such as github.sha. It builds no image.
+func (p *pipeline) job(file, name, ref string, contexts map[string]string) error {
 	p.t.Helper()
 	var workflow struct {
 		Env  map[string]string
 		Jobs map[string]struct {
 			Environment string
-			Steps       []struct{ Run string }
+			Steps       []struct {
+				Run string
+				Env map[string]string
+			}
 		}
 	}
 	content, err := os.ReadFile(filepath.Join(p.directory, ".github", "workflows", file))
 	p.Expect(err).NotTo(HaveOccurred())
 	p.Expect(yaml.Unmarshal(content, &workflow)).To(Succeed())
+	p.Expect(workflow.Jobs).To(HaveKey(name))
 
-	outputs := write(p.t)
-	script := []string{"docker() { cat >/dev/null; }", "cd " + p.t.TempDir(), "git clone " + p.origin + " .", "git checkout " + ref}
-	for variable, value := range workflow.Env {
-		script = append(script, "export "+variable+"='"+value+"'")
+	script := []string{
+		"docker() { cat >/dev/null; }",
+		"cd " + p.t.TempDir(),
+		"git init --quiet -b main",
+		"git remote add origin file://" + p.origin,
+		"git fetch --quiet --depth=1 origin " + ref,
+		"git checkout --quiet -B main FETCH_HEAD",
 	}
-	script = append(script, "export REGISTRY_PASSWORD=a GITHUB_OUTPUT="+outputs+" "+strings.Join(variables, " "))
+	export := func(variables map[string]string) {
+		for variable, value := range variables {
+			value = expression.ReplaceAllStringFunc(value, func(match string) string {
+				return contexts[expression.FindStringSubmatch(match)[1]]
+			})
+			script = append(script, "export "+variable+"='"+strings.ReplaceAll(value, "'", `'\''`)+"'")
+		}
+	}
+	export(map[string]string{"GITHUB_SHA": "${{ github.sha }}"})
+	export(workflow.Env)
 	for _, step := range workflow.Jobs[name].Steps {
+		p.Expect(step.Run).NotTo(MatchRegexp(expression.String()), "GitHub would insert the value as code")
+		export(step.Env)
 		script = append(script, step.Run)
 	}
-	if _, err = p.attempt(workflow.Jobs[name].Environment, strings.Join(script, "\n")); err != nil {
-		return "", err
-	}
-	content, err = os.ReadFile(outputs)
-	_, commit, _ := strings.Cut(string(content), "commit=")
-	return strings.TrimSpace(commit), err
+	_, err = p.attempt(workflow.Jobs[name].Environment, strings.Join(script, "\n"))
+	return err
 }
 
-// toStaging releases an image to staging, and returns the job that promotes it.
-func (p *pipeline) toStaging(tag string) (promote func() error) {
+// release runs the workflow that a push of the commit starts.
+func (p *pipeline) release(commit string) error {
 	p.t.Helper()
-	commit, err := p.job("release.yaml", "staging", "main", "GITHUB_SHA="+tag)
-	p.Expect(err).NotTo(HaveOccurred())
-	p.Expect(p.tag("staging", "shop")).To(Equal(tag))
-	return func() error {
-		_, failure := p.job("release.yaml", "production", commit, "GITHUB_SHA="+tag)
-		return failure
+	return p.job("release.yaml", "staging", commit, map[string]string{"github.sha": commit})
+}
+
+// promote runs the promotion workflow. options are the names of the boolean inputs that are set.
+func (p *pipeline) promote(tag string, options ...string) error {
+	p.t.Helper()
+	inputs := map[string]string{"inputs.tag": tag}
+	for _, option := range options {
+		inputs["inputs."+option] = "true"
 	}
+	return p.job("promote.yaml", "production", "main", inputs)
+}
+
+// head returns the commit of main on the Git server.
+func (p *pipeline) head() string {
+	p.t.Helper()
+	return strings.Fields(p.as(teamMember, "git ls-remote origin main"))[0]
 }
 
 func (p *pipeline) deployment(stage, name, path string) string {
@@ -147,8 +184,8 @@ func TestPipelineReleases(t *testing.T) {
 	p.Expect(answer).To(Equal("no\n"))
 
 	first := p.push("")
-	promoteFirst := p.toStaging(first)
-	p.Expect(promoteFirst()).To(Succeed())
+	p.Expect(p.release(first)).To(Succeed())
+	p.Expect(p.promote(first)).To(Succeed())
 	p.Expect(p.settings("staging", "shop")).To(Equal("debug https://shop." + p.namespaces["staging"] + ".example.com"))
 
 	t.Log("the guide's patch keeps the rest of each list")
@@ -159,56 +196,94 @@ func TestPipelineReleases(t *testing.T) {
 	p.Expect(strings.Fields(p.deployment("production", "shop-mail", "{.spec.replicas} {..args[*]} {..env[*].name}"))).
 		To(ContainElements("2", "send-mail", "CURRENCY", "PAYMENTS"))
 
-	t.Log("a second release waits for its promotion")
+	t.Log("a second release waits for its promotion, even if production is applied by hand")
 	second := p.push("sed -i s/=info/=warning/ deploy/base/kustomization.yaml")
-	promoteSecond := p.toStaging(second)
-	p.Expect(p.tag("production", "shop")).To(Equal(first))
-	p.Expect(promoteSecond()).To(Succeed())
-	p.Expect(p.settings("production", "shop")).To(Equal("warning https://shop." + p.Tenant + ".example.com"))
-
-	t.Log("neither an old run nor an apply by hand takes it back")
-	p.Expect(promoteFirst()).To(MatchError(ContainSubstring("[rejected]")))
+	p.Expect(p.release(second)).To(Succeed())
+	p.Expect(p.tag("staging", "shop")).To(Equal(second))
 	p.applyByHand()
+	p.Expect(p.tag("production", "shop")).To(Equal(first))
+	p.Expect(p.settings("production", "shop")).To(HavePrefix("info "))
+
+	t.Log("a promotion and the next commit's release do not block each other")
+	third := p.push("sed -i s/=warning/=error/ deploy/base/kustomization.yaml")
+	p.Expect(p.promote(second)).To(Succeed())
+	p.Expect(p.settings("production", "shop")).To(Equal("warning https://shop." + p.Tenant + ".example.com"))
+	p.Expect(p.release(third)).To(Succeed())
+
+	t.Log("an outdated run or clone replaces nothing, and leaves no commit behind")
+	p.Expect(p.release(second)).To(MatchError(ContainSubstring("[rejected]")))
+	p.Expect(p.tag("staging", "shop")).To(Equal(third))
+	_, err := p.attempt(teamMember, "deploy/release.sh production old --keep-manifests")
+	p.Expect(err).To(MatchError(ContainSubstring("[rejected]")))
+	p.Expect(p.as(teamMember, "git status --porcelain; git rev-parse HEAD")).To(Equal(third + "\n"))
 	p.Expect(p.tag("production", "shop")).To(Equal(second))
 
-	t.Log("a rollback ends in Git")
-	p.Expect(p.as(teamMember, strings.Replace(p.recipe(stagesGuide, "Release", "rollback"), "4f2a9c1", first, 1))).
-		To(MatchRegexp("revision 1, .*:" + first))
-	p.applyByHand()
-	p.Expect(p.tag("production", "shop")).To(Equal(first))
-	p.Expect(p.as(teamMember, "git show origin/main:deploy/production/kustomization.yaml")).To(ContainSubstring(first))
+	t.Log("only a tag that staging has received can be promoted")
+	head := p.head()
+	for tag, want := range map[string]string{
+		head:          "never released to staging",
+		third[:7]:     "never released to staging",
+		"it's $HOME/": "'it's $HOME/' is not an image tag",
+	} {
+		p.Expect(p.promote(tag)).To(MatchError(ContainSubstring(want)))
+	}
+	p.Expect(p.head()).To(Equal(head))
 
 	t.Log("an edit that is not committed, or that destroys data, is not released")
-	p.as(teamMember, "sed -i /database:/d deploy/base/application.yaml")
-	_, err := p.attempt(teamMember, "deploy/release.sh staging 3")
+	p.as(teamMember, "git pull; sed -i /database:/d deploy/base/application.yaml")
+	_, err = p.attempt(teamMember, "deploy/release.sh staging 3")
 	p.Expect(err).To(MatchError(ContainSubstring("commit your manifests")))
-	third := p.push("")
-	_, err = p.job("release.yaml", "staging", "main", "GITHUB_SHA="+third)
-	p.Expect(err).To(MatchError(ContainSubstring("DATA IS DESTROYED")))
-	p.Expect(p.as(teamMember, "git ls-remote origin main")).To(HavePrefix(third))
+	fourth := p.push("")
+	p.Expect(p.release(fourth)).To(MatchError(ContainSubstring("DATA IS DESTROYED")))
+	p.Expect(p.head()).To(Equal(fourth))
 }
 
 func TestPipelinePreviews(t *testing.T) {
 	p := newPipeline(t, "preview")
 	namespace := p.namespaces["preview"]
-	run := func(job string, variables ...string) {
+	run := func(job, number, tag string) {
 		t.Helper()
-		p.Expect(p.job("preview.yaml", job, "main", variables...)).Error().NotTo(HaveOccurred())
+		contexts := map[string]string{"github.event.number": number, "github.sha": tag}
+		p.Expect(p.job("preview.yaml", job, "main", contexts)).To(Succeed())
 	}
-	run("deploy", "NUMBER=13", "GITHUB_SHA=a")
+	run("deploy", "13", "a")
 	p.as(teamMember, "kubectl create secret generic shop -n "+namespace)
 	others := p.data(namespace)
 
 	for _, tag := range []string{"b", "c"} {
-		run("deploy", "NUMBER=1", "GITHUB_SHA="+tag)
+		run("deploy", "1", tag)
 		p.Expect(p.tag("preview", "shop-pr-1")).To(Equal(tag))
 	}
 	p.Expect(p.settings("preview", "shop-pr-1")).To(Equal("info https://shop-pr-1." + namespace + ".example.com"))
 	p.Expect(strings.Fields(p.deployment("preview", "shop-pr-1", "{..secretRef.name}"))).To(ContainElement("shop"))
 
 	for range 2 {
-		run("delete", "NUMBER=1")
+		run("delete", "1", "")
 	}
 	p.Eventually(p.data).WithArguments(namespace).Should(Equal(others))
 	p.Expect(p.tag("preview", "shop-pr-13")).To(Equal("a"))
+}
+
+// This cluster has no kubelet and therefore no log lines, so a wrapper around kubectl reports the request for them.
+func TestPipelinePrintsLogsOfFailures(t *testing.T) {
+	p := newPipeline(t, "staging", "preview")
+	directory := t.TempDir()
+	wrapper := "#!/bin/sh\n[ \"$2\" != logs ] || echo \"ran: $*\"\nexec " + filepath.Join(bin, "kubectl") + " \"$@\"\n"
+	p.Expect(os.WriteFile(filepath.Join(directory, "kubectl"), []byte(wrapper), 0o700)).To(Succeed())
+	contexts := map[string]string{"github.event.number": "7", "github.sha": workload.Fails}
+
+	for _, c := range []struct{ stage, file, job, application string }{
+		{"staging", "release.yaml", "staging", "shop"},
+		{"preview", "preview.yaml", "deploy", "shop-pr-7"},
+	} {
+		namespace := p.namespaces[c.stage]
+		withLogs.Store(namespace, true)
+		p.variables[c.stage] = append(p.variables[c.stage], "PATH="+directory+":"+bin+":"+os.Getenv("PATH"))
+		p.awaitRight(c.stage, "get pods --subresource=log")
+		p.Expect(p.job(c.file, c.job, "main", contexts)).To(MatchError(And(
+			HavePrefix("exit code 1:"),
+			ContainSubstring("MigrationFailed"),
+			ContainSubstring("ran: terdut logs -n %s %s --tail 20", namespace, c.application),
+		)))
+	}
 }

@@ -1,7 +1,7 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: payments
-resources: [../base]
+resources: [promoted/base] # release.sh copies the base here at each promotion; do not edit the copy
 images:
   - name: registry.example.com/shop
     newTag: "unreleased" # set by release.sh

@@ -31,10 +31,13 @@ jobs:
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
       - uses: ./deploy/ci
         with:
-          kubeconfig: ${{ secrets.KUBECONFIG }}
+          kubeconfig: ${{ secrets.KUBECONFIG || secrets.KUBECONFIG_PREVIEW }}
       - run: |
           kubectl kustomize deploy/preview | sed "s/pr-0/pr-$NUMBER/g; s/:unreleased/:$GITHUB_SHA/" | kubectl apply -f -
-          kubectl terdut status -n payments-preview "shop-pr-$NUMBER" --wait
+          if ! kubectl terdut status -n payments-preview "shop-pr-$NUMBER" --wait; then
+            kubectl terdut logs -n payments-preview "shop-pr-$NUMBER" --tail 20
+            exit 1
+          fi
 
   delete:
     if: github.event.action == 'closed' && github.event.pull_request.head.repo.full_name == github.repository
@@ -44,7 +47,7 @@ jobs:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: ./deploy/ci
         with:
-          kubeconfig: ${{ secrets.KUBECONFIG }}
+          kubeconfig: ${{ secrets.KUBECONFIG || secrets.KUBECONFIG_PREVIEW }}
       - run: |
           kubectl -n payments-preview delete sapp,configmap -l "preview=shop-pr-$NUMBER"
           kubectl -n payments-preview delete secret -l "platform.steward.sh/application=shop-pr-$NUMBER" --wait=false

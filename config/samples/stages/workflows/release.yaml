@@ -1,5 +1,5 @@
-# Builds each commit of main, releases it to staging, and promotes it to production.
-# If main is protected, give both checkouts a token that may push to it.
+# Builds each commit of main, and releases it to staging. promote.yaml releases it to production.
+# If main is protected, give the checkout a token that may push to it.
 name: release
 
 on:
@@ -20,8 +20,6 @@ jobs:
     runs-on: ubuntu-24.04
     environment: staging
     concurrency: staging
-    outputs:
-      commit: ${{ steps.release.outputs.commit }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - run: |
@@ -31,24 +29,11 @@ jobs:
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD }}
       - uses: ./deploy/ci
         with:
-          kubeconfig: ${{ secrets.KUBECONFIG }}
-      - id: release
-        run: |
-          deploy/release.sh staging "$GITHUB_SHA"
-          echo "commit=$(git rev-parse HEAD)" >>"$GITHUB_OUTPUT"
-
-  production:
-    needs: staging
-    runs-on: ubuntu-24.04
-    environment: production
-    concurrency: {group: production, cancel-in-progress: true} # a newer run replaces a run that waits for approval
-    steps:
-      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
-        with:
-          ref: ${{ needs.staging.outputs.commit }} # the manifests that staging has run
-      - uses: ./deploy/ci
-        with:
-          kubeconfig: ${{ secrets.KUBECONFIG }}
+          kubeconfig: ${{ secrets.KUBECONFIG || secrets.KUBECONFIG_STAGING }}
       - run: |
-          git switch -C main
-          deploy/release.sh production "$GITHUB_SHA"
+          # A promotion during the build has moved main. After any other commit, release.sh rejects this run as outdated.
+          git fetch origin main
+          if git diff --quiet HEAD FETCH_HEAD -- ':!deploy/production'; then
+            git merge --ff-only FETCH_HEAD
+          fi
+          deploy/release.sh staging "$GITHUB_SHA"

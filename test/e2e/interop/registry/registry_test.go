@@ -32,6 +32,13 @@ var _ = It("has workflows that actionlint accepts", func(ctx SpecContext) {
 	Expect(err).NotTo(HaveOccurred(), output)
 })
 
+var _ = It("has sample workflows that actionlint accepts", func(ctx SpecContext) {
+	workflows, err := filepath.Glob(filepath.Join(cluster.Root, "config/samples/stages/workflows/*.yaml"))
+	Expect(workflows, err).NotTo(BeEmpty())
+	output, err := cluster.Run(exec.CommandContext(ctx, cluster.Program("actionlint"), workflows...))
+	Expect(err).NotTo(HaveOccurred(), output)
+})
+
 var _ = It("installs from the registry that it was pushed to", func(ctx SpecContext) {
 	registry := startRegistry(ctx) + "/team"
 	output, err := cluster.Run(exec.CommandContext(ctx, "make", "publish", "REGISTRY="+registry, "IMAGE_ARCH="+runtime.GOARCH))

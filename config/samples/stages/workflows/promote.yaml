@@ -1,0 +1,48 @@
+# Releases a commit that staging has run to production. Promoting an earlier commit is a rollback.
+# If main is protected, give the checkout a token that may push to it.
+name: promote
+run-name: Promote ${{ inputs.tag }}
+
+on:
+  workflow_dispatch:
+    inputs:
+      tag:
+        description: The image's tag, which is the full hash of its commit
+        required: true
+      keep-manifests:
+        description: Change only the image, and keep the manifests that production has now
+        type: boolean
+      accept-warnings:
+        description: Accept warnings, such as the removal of a data service (--strict)
+        type: boolean
+
+permissions:
+  contents: write
+
+env:
+  GIT_AUTHOR_NAME: CI
+  GIT_COMMITTER_NAME: CI
+  EMAIL: payments@example.com
+
+jobs:
+  production:
+    runs-on: ubuntu-24.04
+    environment: production
+    concurrency: production
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          ref: main
+      - uses: ./deploy/ci
+        with:
+          kubeconfig: ${{ secrets.KUBECONFIG || secrets.KUBECONFIG_PRODUCTION }}
+      - run: |
+          options=()
+          if [ "$KEEP_MANIFESTS" = true ]; then options+=(--keep-manifests); fi
+          if [ "$ACCEPT_WARNINGS" = true ]; then options+=(--strict); fi
+          git pull --ff-only origin main
+          deploy/release.sh production "$TAG" "${options[@]}"
+        env: # in variables, the inputs cannot become part of the script
+          TAG: ${{ inputs.tag }}
+          KEEP_MANIFESTS: ${{ inputs.keep-manifests }}
+          ACCEPT_WARNINGS: ${{ inputs.accept-warnings }}
