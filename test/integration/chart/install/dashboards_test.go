@@ -17,6 +17,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"github.com/prometheus/prometheus/promql/parser"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -169,7 +170,8 @@ func (p prometheus) variables(w *world, d *dashboard) *strings.Replacer {
 	known := []string{"$__rate_interval", "5s"}
 	for _, variable := range d.Templating.List {
 		query, ok := variable.Query.(map[string]any)
-		if !ok { // the data source
+		if !ok { // the data source, or a text box with its default
+			known = append(known, "$"+variable.Name, variable.Query.(string))
 			continue
 		}
 		call := labelValues.FindStringSubmatch(strings.NewReplacer(known...).Replace(query["query"].(string)))
@@ -184,21 +186,28 @@ func (p prometheus) variables(w *world, d *dashboard) *strings.Replacer {
 	return strings.NewReplacer(known...)
 }
 
-// words are names, and the bracket behind those of functions.
-var words = regexp.MustCompile(`"[^"]*"|__name__|[a-z][a-z0-9:]*_[a-z0-9_:]+ *\(?`)
+// namedMetrics returns the metrics that a query selects by a plain name. Alternatives that may be missing use __name__.
+func namedMetrics(t *testing.T, query string) (names []string) {
+	expr, err := parser.NewParser(parser.Options{}).ParseExpr(query)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred(), query)
+	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {
+		if selector, ok := node.(*parser.VectorSelector); ok && selector.Name != "" {
+			names = append(names, selector.Name)
+		}
+		return nil
+	})
+	return names
+}
 
 // answers fails the test if a query has no result, or one of its metrics does not exist.
 func (p prometheus) answers(t *testing.T, query string) {
+	names := namedMetrics(t, query)
 	NewWithT(t).Eventually(func(g Gomega) {
 		var data struct{ Result []any }
 		g.Expect(p.get("query", url.Values{"query": {query}}, &data)).To(Succeed())
 		g.Expect(data.Result).NotTo(BeEmpty(), query)
 		var metrics []string
 		g.Expect(p.get("label/__name__/values", nil, &metrics)).To(Succeed())
-		for _, word := range words.FindAllString(query, -1) {
-			if !strings.HasPrefix(word, `"`) && word != "__name__" && !strings.HasSuffix(word, "(") {
-				g.Expect(metrics).To(ContainElement(strings.TrimSpace(word)), query)
-			}
-		}
+		g.Expect(metrics).To(ContainElements(names), query)
 	}).Should(Succeed())
 }
