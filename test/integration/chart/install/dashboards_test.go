@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -196,7 +197,8 @@ func namedMetrics(t *testing.T, query string) (names []string) {
 		}
 		return nil
 	})
-	return names
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // answers fails the test if a query has no result, or one of its metrics does not exist.
