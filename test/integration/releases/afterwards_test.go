@@ -23,14 +23,10 @@ func (u upgrade) pullRequestsAreFollowed() {
 	}
 	u.Expect(u.forge.dump(u.t.Context())).To(Equal(u.stored.Git))
 	u.Expect(u.forge.Merge(u.t.Context(), "alice", repositoryName, 1)).To(Succeed())
-	for _, app := range u.stored.Cluster.ofKind("App") {
-		u.annotate(app, "reconcile", "after-the-merge")
-	}
+	u.annotate(u.stored.Cluster[inReview], "reconcile", "after-the-merge")
 	u.eventually(func(now *fixture, problem report) {
-		for key, app := range now.Cluster.ofKind("App") {
-			if state := field(app, "status", "state"); state != "Promoted" {
-				problem("%s is %s", key, state)
-			}
+		if state := field(now.Cluster[inReview], "status", "state"); state != "Promoted" {
+			problem("%s is %s", inReview, state)
 		}
 	})
 }

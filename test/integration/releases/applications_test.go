@@ -35,9 +35,16 @@ func (u upgrade) application(o *unstructured.Unstructured) *steward.Application 
 	return app
 }
 
-// readiness returns status and reason of an Application's condition Ready, such as "False DataLost", or "" if that is outdated.
+// condition returns a condition of a resource of any kind, or nil.
+func (u upgrade) condition(o *unstructured.Unstructured, conditionType string) *metav1.Condition {
+	var conditions []metav1.Condition
+	u.Expect(convert(field(o, "status", "conditions"), &conditions)).To(Succeed())
+	return meta.FindStatusCondition(conditions, conditionType)
+}
+
+// readiness returns the status and reason of the Ready condition, such as "False DataLost", or "" if it is outdated.
 func (u upgrade) readiness(o *unstructured.Unstructured) string {
-	ready := meta.FindStatusCondition(u.application(o).Status.Conditions, steward.ConditionReady)
+	ready := u.condition(o, steward.ConditionReady)
 	if ready == nil || ready.ObservedGeneration != o.GetGeneration() {
 		return ""
 	}

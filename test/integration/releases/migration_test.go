@@ -44,3 +44,12 @@ func (u upgrade) migrationsKeepTheirResults() {
 		u.Expect(u.readiness(now[applications+"books/"+name])).To(Equal(isReady), name)
 	}
 }
+
+// interruptedMigrationStaysUnknown checks that a complete Job without a pod does not become a success. reconcileHeld has
+// checked that it still holds the release.
+func (u upgrade) interruptedMigrationStaysUnknown() {
+	const key = applications + "books/interrupted"
+	u.Expect(u.heldApplications()).To(HaveKey(key))
+	u.Expect(field(u.stored.Cluster["/registry/jobs/books/interrupted-migration"], "status", "succeeded")).To(BeEquivalentTo(1))
+	u.Expect(readyMessage(u.current().Cluster[key])).To(ContainSubstring("unknown result"))
+}

@@ -54,6 +54,9 @@ var steps = []struct {
 	{"edits with kubectl are named, until a rollback corrects them", "0.7", upgrade.editsAreNamed},
 	{"migrations that have ended keep their results", "0.8", upgrade.migrationsKeepTheirResults},
 	{"moved backups and a restored copy keep their folders", "0.8", upgrade.foldersAreKept},
+	{"an interrupted migration still has an unknown result", "0.9", upgrade.interruptedMigrationStaysUnknown},
+	{"team alerts stay in force", "0.9", upgrade.teamAlertsStayInForce},
+	{"servers on Zalando clusters keep their connections", "0.9", upgrade.zalandoConnectionsAreKept},
 	{"a rollback stays until it is cancelled", "0.4", upgrade.rollbackStays},
 	{"a switch of databases ends", "0.5", upgrade.switchEnds},
 	{"rollbacks across a switch stay until they are ended", "0.5", upgrade.rollbacksAcrossASwitchStay},
@@ -71,6 +74,7 @@ var steps = []struct {
 	{"a failed migration can be tried again", "0.1", upgrade.failedMigrationCanBeRetried},
 	{"a used restore is not used again", "0.1", upgrade.usedRestoreIsSpent},
 	{"databases can be made safe", "0.1", upgrade.databasesCanBeMadeSafe},
+	{"a promotion that was rejected as expired needs a new request", "0.9", upgrade.expiredPromotionStaysRejected},
 	{"everything can be deleted", "0.1", upgrade.everythingCanBeDeleted},
 }
 
@@ -127,6 +131,7 @@ func load(t *testing.T, name string) upgrade {
 	u.unfinished = objects{}
 	for _, key := range []string{
 		rolledBack, restoring, switching, rolledBackByPolicy, rolledBackByRequest, takingOver, editedInRollback, refusedRule,
+		expired,
 	} {
 		u.unfinished[key] = stored.Cluster[key]
 	}

@@ -26,6 +26,8 @@ var capabilities = map[string]refserver.Capabilities{
 	"mirrored": {Me: true, CreatedAt: true},
 	"external": {Me: true},
 	"database": refserver.AllCapabilities(),
+	"dsn":      refserver.AllCapabilities(),
+	"pguser":   refserver.AllCapabilities(),
 }
 
 // world is everything in which an operator stores something.

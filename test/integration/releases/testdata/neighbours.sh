@@ -63,10 +63,19 @@ await_unstarted() {
 	return 1
 }
 
-# await_migration NAMESPACE APPLICATION
-await_migration() { await_unstarted "$1" "job/$2-migration"; }
+# await_migration NAMESPACE APPLICATION waits for a new Job, and deletes the previous Job's pod in place of the garbage collector.
+await_migration() {
+	await_unstarted "$1" "job/$2-migration"
+	kubectl -n "$1" delete "pod/$2-migration" --ignore-not-found
+}
 
-# complete_migration NAMESPACE APPLICATION
+# succeed_migration NAMESPACE APPLICATION runs a migration whose pod exits with 0.
+succeed_migration() {
+	await_migration "$1" "$2"
+	complete_job "$1" "$2-migration" "$2-migration="
+}
+
+# complete_migration NAMESPACE APPLICATION completes a Job without a pod. Since 0.9, that counts as an interrupted migration.
 complete_migration() {
 	await_migration "$1" "$2"
 	set_status "$1" "job/$2-migration" "{startTime: '$(now)', completionTime: '$(now)', succeeded: 1,

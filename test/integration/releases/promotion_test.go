@@ -1,0 +1,43 @@
+//go:build integration
+
+package releases_test
+
+import (
+	. "github.com/onsi/gomega"
+
+	tend "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+)
+
+const (
+	// inReview is the App with an open pull request.
+	inReview = "/registry/" + tend.Domain + "/apps/invoice-bot"
+	// expired is the App whose promotion was rejected because it had expired, in the fixtures since 0.9.
+	expired = "/registry/" + tend.Domain + "/apps/late-bot"
+)
+
+// expiredPromotionStaysRejected extends the expired App. The stored rejection must outlast the extension, so that only a new
+// request opens a pull request.
+func (u upgrade) expiredPromotionStaysRejected() {
+	app := u.stored.Cluster[expired]
+	u.Expect(u.condition(app, tend.ConditionPromotion).Reason).To(Equal(tend.ReasonExpired))
+	before, err := u.forge.dump(u.t.Context())
+	u.Expect(err).NotTo(HaveOccurred())
+
+	u.patch(app, `{"spec": {"expiry": "2100-01-01T00:00:00Z"}}`)
+	u.awaitPromotion(expired, tend.ReasonExpired)
+	u.Expect(u.forge.dump(u.t.Context())).To(Equal(before))
+
+	u.patch(app, `{"spec": {"promotion": {"request": "2"}}}`)
+	u.awaitPromotion(expired, tend.ReasonInReview)
+}
+
+// awaitPromotion waits until the Promotion condition of an App has a reason for the current generation.
+func (u upgrade) awaitPromotion(key, reason string) {
+	u.t.Helper()
+	u.eventually(func(now *fixture, problem report) {
+		app := now.Cluster[key]
+		if c := u.condition(app, tend.ConditionPromotion); c.ObservedGeneration != app.GetGeneration() || c.Reason != reason {
+			problem("%s has generation %d and the condition %+v", key, app.GetGeneration(), c)
+		}
+	})
+}
