@@ -38,6 +38,7 @@ const (
 	VersionOnly          Difference = "a version without capabilities"
 	OtherVersion         Difference = "another key for the version"
 	OtherUserKey         Difference = "another key for the user of a target"
+	FewerProperties      Difference = "no properties that the operator works without"
 )
 
 // All has the middleware of each difference.
@@ -67,6 +68,7 @@ var All = map[Difference]func(*refserver.Server) refserver.FaultFunc{
 	VersionOnly:          versionOnly,
 	OtherVersion:         otherVersion,
 	OtherUserKey:         otherUserKey,
+	FewerProperties:      fewerProperties,
 }
 
 // Install puts the difference in front of a server, until its next SetFault. The teams that exist by then are other people's.

@@ -39,6 +39,12 @@ func property(names ...string) string {
 	return `"(` + strings.Join(names, "|") + `)":("[^"]*"|[\d.]+)`
 }
 
+// without removes the JSON properties with these names, each with one adjacent comma. Their values must be scalars.
+func without(names ...string) edit {
+	scalar := `"(?:` + strings.Join(names, "|") + `)":(?:"[^"]*"|[\w.]+)`
+	return replace(`(?:`+scalar+`,)+|,`+scalar+`(\})`, "$1")
+}
+
 // rewrite changes the bodies of a request and of its answer.
 func rewrite(request, answer edit) refserver.Fault {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {

@@ -216,3 +216,29 @@ func inOtherUnit(body []byte) []byte {
 		return fmt.Appendf(nil, `"%s_seconds":%d`, parts[1], timeout/time.Second)
 	})
 }
+
+// fewerProperties omits the properties that the description requires, but that the operator works without.
+func fewerProperties(*refserver.Server) refserver.FaultFunc {
+	user := without("email", "created_at", "has_password")
+	accountKey := replace(`("`+wire.CreatedServiceAccountKey+`":\{[^}]*),`+property(wire.CreatedServiceAccountKeyName), "$1")
+	account := without(wire.CreatedServiceAccountCreatedAt)
+	edits := map[string]edit{
+		wire.GetMe:                   user,
+		wire.ListUsers:               user,
+		wire.CreateUser:              user,
+		wire.ListDeadmanSwitches:     without(wire.DeadmanSwitchTeamID),
+		wire.CreateDeadmanSwitch:     without(wire.DeadmanSwitchTeamID),
+		wire.ListIntegrations:        without(wire.IntegrationTeamID),
+		wire.RenameIntegration:       without(wire.IntegrationTeamID),
+		wire.CreateIntegration:       without(wire.CreatedIntegrationTeamID),
+		wire.ListServiceAccounts:     without(wire.ServiceAccountCreatedAt),
+		wire.CreateServiceAccount:    func(body []byte) []byte { return accountKey(account(body)) },
+		wire.CreateServiceAccountKey: without(wire.CreatedServiceAccountKeyName),
+	}
+	return func(_ *http.Request, route string) refserver.Fault {
+		if change := edits[route]; change != nil {
+			return rewrite(unchanged, change)
+		}
+		return nil
+	}
+}

@@ -68,6 +68,7 @@ var outcomes = map[differences.Difference]struct {
 	differences.AccountDeletion404:   {},
 	differences.VersionOnly:          {},
 	differences.OtherVersion:         {},
+	differences.FewerProperties:      {},
 
 	differences.SwitchPath:         {created: causes{theSwitch: routeMissing}, adopted: causes{theSwitch: routeMissing}},
 	differences.MembersOnly:        {created: causes{theRule: noMember}, adopted: causes{theRule: noMember}, addsMember: true},

@@ -59,7 +59,7 @@ func (c *Check) wantIdentity(made, listed answer) {
 		c.mismatch(made.field("ID"), "the list has another one")
 	}
 	if createdAt := listed.field("CreatedAt"); createdAt.value == nil {
-		c.tolerate(createdAt, "missing; the operator cannot see that a restored server uses an ID again")
+		c.tolerate(createdAt, "missing; "+noCreationTime)
 	}
 }
 

@@ -95,6 +95,27 @@ func (c *caller) reportFailure(a answer) {
 	}
 }
 
+const (
+	neverRead      = "the operator does not read it"
+	noCreationTime = "the operator cannot see that a restored server uses an ID again"
+)
+
+// dispensable lists the properties that the description requires but the operator works without, with the effect of their
+// absence. A value in another format still differs, because the operator cannot decode the response.
+var dispensable = map[string]string{
+	"Me.has_password": neverRead,
+	"User.email":      neverRead,
+	"User.created_at": neverRead,
+
+	"CreatedIntegration." + wire.CreatedIntegrationTeamID:           neverRead,
+	"CreatedServiceAccountKey." + wire.CreatedServiceAccountKeyName: neverRead,
+	"DeadmanSwitch." + wire.DeadmanSwitchTeamID:                     neverRead,
+	"Integration." + wire.IntegrationTeamID:                         neverRead,
+
+	"CreatedServiceAccount." + wire.CreatedServiceAccountCreatedAt: noCreationTime,
+	"ServiceAccount." + wire.ServiceAccountCreatedAt:               noCreationTime,
+}
+
 // reportInvalid reports the errors of a validation, without the values.
 func (c *caller) reportInvalid(a answer, err error) {
 	switch e := err.(type) { //nolint:errorlint // errors.As would find only the first one
@@ -117,6 +138,10 @@ func (c *caller) reportInvalid(a answer, err error) {
 			return
 		}
 		c.invalid[d], d.Problem = true, e.Reason
+		if effect, isDispensable := dispensable[a.element]; isDispensable && e.SchemaField == "required" {
+			c.tolerate(a, "missing; "+effect)
+			return
+		}
 		switch e.SchemaField {
 		case "required":
 			d.Problem = "missing"

@@ -45,6 +45,7 @@ var findings = map[servers.Difference][]string{
 	servers.AccountDeletion404:   nil,
 	servers.VersionOnly:          nil,
 	servers.OtherVersion:         nil,
+	servers.FewerProperties:      nil,
 
 	// A check does not bootstrap.
 	servers.BootstrapAPIKey: nil,
@@ -59,6 +60,17 @@ var remarks = map[servers.Difference][]string{
 	servers.NoAccountDeletion:  {wire.DeleteServiceAccount + ".*OperatorOnly"},
 	servers.AccountDeletion404: {wire.DeleteServiceAccount + ".*OperatorOnly"},
 	servers.OtherVersion:       {wire.GetVersion + ".*another form"},
+}
+
+func TestDispensablePropertiesAreReported(t *testing.T) {
+	s := newServer(t, refserver.Options{SkipValidation: true})
+	servers.FewerProperties.Install(s.Server)
+	report, err := s.run(t.Context())
+	s.Expect(differences(report), err).To(BeEmpty())
+	for element, effect := range dispensable {
+		remark := And(HaveField("Edit", inDescription(element)), HaveField("Problem", "missing; "+effect))
+		s.Expect(report.Results).To(ContainElement(HaveField("Differences", ContainElement(remark))), element)
+	}
 }
 
 func TestPlausibleDifferences(t *testing.T) {
