@@ -15,7 +15,7 @@ import (
 
 var cnpg = clusterKind{
 	GroupVersionKind: schema.GroupVersionKind{Group: "postgresql.cnpg.io", Version: "v1", Kind: "Cluster"},
-	field:            "spec.database.cnpgClusterRef", operator: "CloudNativePG", login: cnpgLogin,
+	field:            "spec.database.cnpgClusterRef", operator: "CloudNativePG",
 }
 
 // The default Secrets of a Cluster have its name with these suffixes.

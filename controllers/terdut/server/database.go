@@ -27,7 +27,6 @@ type clusterKind struct {
 	schema.GroupVersionKind
 	// field of the spec that refers to it, and the operator that installs it, for messages.
 	field, operator string
-	login           func(*unstructured.Unstructured, *v1alpha1.DatabaseClusterRef) (login, error)
 }
 
 // login is what a cluster object says about the connection to one of its databases.
@@ -69,7 +68,11 @@ func (r reader) database(ctx context.Context, server *v1alpha1.TerdutServer) (Da
 	case err != nil:
 		return Database{}, fmt.Errorf("read %s %s: %w", kind.Kind, name, err)
 	}
-	return clusterDatabase(cluster, spec)
+	inUse, err := r.zalandoDatabaseInUse(ctx, server)
+	if err != nil {
+		return Database{}, err
+	}
+	return clusterDatabase(cluster, spec, inUse)
 }
 
 // databaseProblem returns an error that is polled: a kind that was installed after the start
@@ -85,10 +88,17 @@ func dsnDatabase(spec *v1alpha1.ServerDatabase) Database {
 	return Database{DSN: spec.DSN, Password: secretKey(spec.PasswordSecretRef, "password"), CA: secretKey(spec.CASecretRef, caFile)}
 }
 
-// clusterDatabase returns the connection to a database in a cluster.
-func clusterDatabase(cluster *unstructured.Unstructured, spec *v1alpha1.ServerDatabase) (Database, error) {
-	kind, ref := clusterOf(spec)
-	l, err := kind.login(cluster, ref)
+// clusterLogin returns how to connect to the cluster that the spec refers to.
+func clusterLogin(cluster *unstructured.Unstructured, spec *v1alpha1.ServerDatabase, inUse string) (login, error) {
+	if spec.CNPGClusterRef != nil {
+		return cnpgLogin(cluster, spec.CNPGClusterRef)
+	}
+	return zalandoLogin(cluster, spec.PostgresClusterRef, inUse)
+}
+
+// clusterDatabase returns the connection to a database in a cluster. inUse is the result of zalandoDatabaseInUse.
+func clusterDatabase(cluster *unstructured.Unstructured, spec *v1alpha1.ServerDatabase, inUse string) (Database, error) {
+	l, err := clusterLogin(cluster, spec, inUse)
 	if err != nil {
 		return Database{}, err
 	}

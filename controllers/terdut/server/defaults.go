@@ -23,7 +23,7 @@ func keepsOldDefaults(live *appsv1.Deployment, in *Inputs) bool {
 	if restartsAnyway(live, in) {
 		return false
 	}
-	if in.Database.RotatedUser && (in.Spec.Database.RestartsOnRotation() || live.Status.ReadyReplicas == 0) {
+	if needsRotatedUser(live, in) {
 		return false
 	}
 	return live.Spec.Template.Annotations[v1alpha1.AnnotationDefaults] == ""

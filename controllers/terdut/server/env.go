@@ -1,11 +1,12 @@
 package server
 
 import (
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
@@ -13,6 +14,9 @@ import (
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
+
+// envUser is the variable from which PostgreSQL clients read the user if the DSN has none.
+const envUser = "PGUSER"
 
 // setting is one environment variable of the container and the field that it comes from.
 // Either text or secret returns its value; "" and nil mean that the field is not set.
@@ -27,7 +31,7 @@ type setting struct {
 var settings = []setting{
 	{variable: wire.EnvDatabaseURL, field: "spec.database", text: databaseURL},
 	{variable: "PGPASSWORD", field: "spec.database", secret: func(in *Inputs) *SecretKey { return in.Database.Password }},
-	{variable: "PGUSER", field: "spec.database", secret: databaseUser},
+	{variable: envUser, field: "spec.database", secret: databaseUser},
 	{variable: wire.EnvListenAddr, field: "spec.networking.servicePort", text: listenAddress},
 	{variable: wire.EnvBaseURL, field: "spec.networking.hostname", text: baseURL},
 
@@ -71,7 +75,7 @@ var settings = []setting{
 func environment(in *Inputs) []*corev1ac.EnvVarApplyConfiguration {
 	var out []*corev1ac.EnvVarApplyConfiguration
 	for _, s := range settings {
-		if slices.ContainsFunc(in.Spec.ExtraEnv, func(v v1alpha1.ServerEnvVar) bool { return v.Name == s.variable }) {
+		if hasExtraEnv(&in.Spec, s.variable) {
 			continue
 		}
 		if s.secret != nil {
@@ -88,6 +92,22 @@ func environment(in *Inputs) []*corev1ac.EnvVarApplyConfiguration {
 	return out
 }
 
+// hasExtraEnv reports whether spec.extraEnv sets a variable.
+func hasExtraEnv(spec *v1alpha1.TerdutServerSpec, name string) bool {
+	return slices.ContainsFunc(spec.ExtraEnv, func(v v1alpha1.ServerEnvVar) bool { return v.Name == name })
+}
+
+// liveVariable returns a variable of the server's container in a Deployment, or the zero value if it is not set.
+func liveVariable(live *appsv1.Deployment, name string) corev1.EnvVar {
+	for _, c := range live.Spec.Template.Spec.Containers {
+		i := slices.IndexFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == name })
+		if c.Name == containerName && i >= 0 {
+			return c.Env[i]
+		}
+	}
+	return corev1.EnvVar{}
+}
+
 // literal escapes $(NAME), which the kubelet would replace.
 func literal(text string) string { return strings.ReplaceAll(text, "$(", "$$(") }
 
@@ -95,9 +115,8 @@ func literal(text string) string { return strings.ReplaceAll(text, "$(", "$$(") 
 // DSN always has a query: validation requires its sslmode.
 func databaseURL(in *Inputs) string {
 	dsn := in.Database.DSN
-	if parsed, err := url.Parse(dsn); err == nil && databaseUser(in) != nil {
-		parsed.User = nil // it would take precedence over PGUSER
-		dsn = parsed.String()
+	if databaseUser(in) != nil {
+		_, dsn = cutUser(dsn) // the user of the DSN would take precedence over PGUSER
 	}
 	if in.Database.CA == nil {
 		return dsn

@@ -48,7 +48,7 @@ func TestClusterDatabase(t *testing.T) {
 		if err := yaml.Unmarshal([]byte("apiVersion: acid.zalan.do/v1\nkind: postgresql\nmetadata: {namespace: oncall, name: pg}\n"+c.cluster), cluster); err != nil {
 			t.Fatal(err)
 		}
-		found, err := clusterDatabase(cluster, &v1alpha1.ServerDatabase{PostgresClusterRef: &c.ref})
+		found, err := clusterDatabase(cluster, &v1alpha1.ServerDatabase{PostgresClusterRef: &c.ref}, "")
 		var known *status.Error
 		if errors.As(err, &known) {
 			if known.Reason != c.want {

@@ -146,7 +146,8 @@ func (p previewer) assumeDatabase(ctx context.Context, server *v1alpha1.TerdutSe
 	if !p.cluster.Hidden(ctx, kind.GroupVersionKind, key) {
 		return
 	}
-	database := cmp.Or(ref.Database, "app")
+	inUse, _ := p.zalandoDatabaseInUse(ctx, server) // read reports the error
+	database := cmp.Or(ref.Database, inUse, "app")
 	user := cmp.Or(ref.User, database)
 	cluster := &unstructured.Unstructured{Object: map[string]any{ // with the fields of both operators
 		"metadata": metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},

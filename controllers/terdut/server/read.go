@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/distribution/reference"
 	appsv1 "k8s.io/api/apps/v1"
@@ -53,6 +54,9 @@ func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs
 		in.Selector = live.Spec.Selector
 	}
 	err = r.hashSecrets(ctx, server, &in)
+	if keepsUserOfDSN(live, &in) {
+		in.Database.User = nil
+	}
 	in.OldDefaults = keepsOldDefaults(live, &in)
 	in.WrittenMatchers = keepsWrittenMatchers(live, &in)
 	if in.Spec.Database.CNPGClusterRef != nil {
@@ -127,6 +131,11 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 	switch {
 	case u.optional:
 		return nil
+	case !exists && strings.HasSuffix(u.Secret, clusterSecrets): // creating this Secret would create no role
+		return status.Waiting(u.condition, v1alpha1.ReasonSecretNotFound,
+			"%s: Secret %q does not exist: add the user to spec.users of the postgresql object, and Zalando creates it. "+
+				"If Zalando names or places its Secrets differently, use dsn, and name a Secret of this namespace in passwordSecretRef",
+			u.field, u.Secret)
 	case !exists:
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretNotFound,
 			"%s: Secret %q does not exist: create it with the key %q", u.field, u.Secret, u.Key)

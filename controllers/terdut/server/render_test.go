@@ -33,7 +33,7 @@ func inputs(t *testing.T, path string) Inputs {
 	if _, ref := clusterOf(&server.Spec.Database); ref != nil {
 		cluster := &unstructured.Unstructured{}
 		if err = yaml.Unmarshal(second, cluster); err == nil {
-			in.Database, err = clusterDatabase(cluster, &server.Spec.Database)
+			in.Database, err = clusterDatabase(cluster, &server.Spec.Database, "")
 		}
 		if err != nil {
 			t.Fatalf("%s: %v", path, err)

@@ -57,6 +57,8 @@ var steps = []struct {
 	{"an interrupted migration still has an unknown result", "0.9", upgrade.interruptedMigrationStaysUnknown},
 	{"team alerts stay in force", "0.9", upgrade.teamAlertsStayInForce},
 	{"servers on Zalando clusters keep their connections", "0.9", upgrade.zalandoConnectionsAreKept},
+	{"a second database on a Zalando cluster changes nothing", "0.3", upgrade.zalandoDatabaseIsKept},
+	{"a DSN follows a rotation that renames the user", "0.9", upgrade.dsnFollowsARenamedUser},
 	{"a rollback stays until it is cancelled", "0.4", upgrade.rollbackStays},
 	{"a switch of databases ends", "0.5", upgrade.switchEnds},
 	{"rollbacks across a switch stay until they are ended", "0.5", upgrade.rollbacksAcrossASwitchStay},

@@ -34,3 +34,27 @@ func (u upgrade) serverEnv(cluster objects, name string) []corev1.EnvVar {
 	u.Expect(convert(cluster["/registry/deployments/"+serverNamespace+"/"+name], deployment)).To(Succeed())
 	return deployment.Spec.Template.Spec.Containers[0].Env
 }
+
+// zalandoDatabaseIsKept adds a second database to the cluster of a server whose reference names none.
+func (u upgrade) zalandoDatabaseIsKept() {
+	const key, token = servers + "database", "after-a-second-database"
+	cluster := u.stored.Cluster["/registry/acid.zalan.do/postgresqls/"+serverNamespace+"/postgres"]
+	u.patch(cluster, `{"spec": {"databases": {"grafana": "grafana"}}}`)
+	u.annotate(u.stored.Cluster[key], "reconcile", token)
+	u.eventually(func(now *fixture, problem report) {
+		if server := now.Cluster[key]; field(server, "status", "reconciled") != token || u.readiness(server) != isReady {
+			problem("%s is not reconciled and Ready: %s", key, readyMessage(server))
+		}
+	})
+	u.Expect(u.serverEnv(u.current().Cluster, "database")).To(Equal(u.serverEnv(u.stored.Cluster, "database")))
+}
+
+// dsnFollowsARenamedUser rotates the Secret of the server whose DSN names the user, as Zalando does.
+func (u upgrade) dsnFollowsARenamedUser() {
+	secret := u.stored.Cluster["/registry/secrets/"+serverNamespace+"/pager.shared.credentials.postgresql.acid.zalan.do"]
+	u.patch(secret, `{"stringData": {"username": "pager270103", "password": "rotated-password-of-pager"}}`)
+	u.Eventually(func() []corev1.EnvVar { return u.serverEnv(u.current().Cluster, "dsn") }).Should(ContainElements(
+		corev1.EnvVar{Name: wire.EnvDatabaseURL, Value: "postgres://shared.oncall.svc:5432/pager?sslmode=require"},
+		HaveField("Name", "PGUSER"),
+	))
+}

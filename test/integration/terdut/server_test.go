@@ -259,15 +259,55 @@ func TestPostgresCluster(t *testing.T) {
 	state("Running")
 	x.Is(x.Server, "DatabaseReady", "False DatabaseNotFound")
 	x.Change(x.Server, func() { x.Server.Spec.Database.PostgresClusterRef.Database = "app" })
-	x.Is(x.Server, "DatabaseReady", "False SecretNotFound")
-	x.Create(testenv.NewSecret(x.Platform, "app-owner.pg.credentials.postgresql.acid.zalan.do", "password", "opens nothing"))
+	const secretName = "app-owner.pg.credentials.postgresql.acid.zalan.do"
+	x.Is(x.Server, "DatabaseReady",
+		`False SecretNotFound: spec.database: Secret "`+secretName+`" does not exist: add the user to spec.users`)
+	secret := testenv.NewSecret(x.Platform, secretName, "password", "opens nothing")
+	x.Create(secret)
 	x.Ready(x.Server)
 	deployment := &appsv1.Deployment{ObjectMeta: about(x, "terdut")}
 	x.Expect(x.Read(deployment)).To(Succeed())
 	x.Expect(deployment.Spec.Template.Spec.Containers[0].Env).To(ContainElement(
 		corev1.EnvVar{Name: wire.EnvDatabaseURL, Value: "postgres://app_owner@pg." + x.Platform + ".svc:5432/app?sslmode=require"}))
+	generation := deployment.Generation
+
+	// Without an explicit database, the server keeps the one that it uses, even if another is the only one left.
+	x.Change(x.Server, func() { x.Server.Spec.Database.PostgresClusterRef.Database = "" })
+	x.Ready(x.Server)
+	declare := func(databases map[string]string) {
+		x.Change(cluster, func() {
+			x.Expect(unstructured.SetNestedStringMap(cluster.Object, databases, "spec", "databases")).To(Succeed())
+		})
+	}
+	declare(map[string]string{"other": "app_owner"})
+	x.Is(x.Server, "DatabaseReady", `False DatabaseNotFound: postgresql "pg" does not declare the database "app"`)
+	declare(map[string]string{"app": "app_owner", "other": "other"})
+	x.Ready(x.Server)
+
+	const connected = "True Connected: the pods that use the database are ready"
 	state("SyncFailed") // it still serves
-	x.Reconcile(x.Server)
+	x.Is(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
+	x.Ready(x.Server)
+	x.Expect(x.Read(deployment)).To(Succeed())
+	x.Expect(deployment.Generation).To(Equal(generation), "nothing has restarted the pod")
+
+	// With a DSN and Zalando's Secret, the pod follows a rotation that renames the user.
+	x.Change(x.Server, func() {
+		x.Server.Spec.Database = v1alpha1.ServerDatabase{
+			DSN: "postgres://app_owner@pg/app", PasswordSecretRef: &v1alpha1.SecretKeyRef{Name: secretName},
+		}
+	})
+	x.Ready(x.Server)
+	x.Is(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
+	state("Running")
+	x.Eventually(func() string { return x.Condition(x.Server, "DatabaseReady") }).Should(Equal(connected))
+	x.Change(secret, func() {
+		secret.StringData = map[string]string{"username": "app_owner270103", "password": "opens no more"}
+	})
+	x.Eventually(func() ([]corev1.EnvVar, error) {
+		err := x.Read(deployment)
+		return deployment.Spec.Template.Spec.Containers[0].Env, err
+	}).Should(ContainElements(corev1.EnvVar{Name: wire.EnvDatabaseURL, Value: "postgres://pg/app"}, HaveField("Name", "PGUSER")))
 	x.Ready(x.Server)
 }
 
