@@ -96,6 +96,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 // reconcileManaged runs the server: read, render, apply, observe, and then talk to it.
 func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
 	found.Add(r.watches.EnsureAll(ctx, optionalKindsOf(server)...))
+	found.Add(r.warnOfFailedSync(ctx, w, server))
 	in, err := reader{cached: r.Client, live: r.Live, defaultGateway: r.DefaultGateway}.read(ctx, server)
 	if err == nil {
 		r.warnUnwatched(w, server)
