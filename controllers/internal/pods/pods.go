@@ -175,7 +175,7 @@ func LacksDeadline(d *appsv1.Deployment) bool {
 
 func isTakenForComplete(d *appsv1.Deployment) bool {
 	completed := slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
-		return c.Type == appsv1.DeploymentProgressing && c.Reason == "NewReplicaSetAvailable"
+		return c.Type == appsv1.DeploymentProgressing && c.Reason == rolloutComplete
 	})
 	return completed && d.Status.ObservedGeneration >= d.Generation
 }

@@ -1,6 +1,7 @@
 package pods
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 	"time"
@@ -62,6 +63,59 @@ func TestReleaseIsJudgedByItsOwnPods(t *testing.T) {
 		d.Spec.Template.Spec = starting.Spec
 		if got := unavailable(d, []corev1.Pod{c.other, c.own}); got.Reason != c.reason || !strings.Contains(got.Message, c.says) {
 			t.Errorf("%s: got %v, want %s with %q", name, got, c.reason, c.says)
+		}
+	}
+}
+
+func TestReleaseHash(t *testing.T) {
+	applied := metav1.Date(2026, 1, 1, 10, 0, 0, 0, time.UTC)
+	progress := func(reason, message string, secondsAfterApply int) []appsv1.DeploymentCondition {
+		updated := metav1.NewTime(applied.Add(time.Duration(secondsAfterApply) * time.Second))
+		return []appsv1.DeploymentCondition{
+			{Type: appsv1.DeploymentProgressing, Reason: reason, Message: message, LastUpdateTime: updated},
+		}
+	}
+	const (
+		namesNew = `ReplicaSet "shop-new" is progressing.`
+		namesOld = `ReplicaSet "shop-old" has timed out progressing.`
+	)
+	paused := progress("DeploymentPaused", "Deployment is paused", 5)
+	// The release has one unready pod, and all old pods are younger than that pod.
+	for name, c := range map[string]struct {
+		conditions []appsv1.DeploymentCondition
+		// image is the image of the template. It matches no pod if it is empty, as after admission has rewritten them.
+		image       string
+		oldPods     int
+		oldAreReady bool
+	}{
+		"named":                        {conditions: progress("ReplicaSetUpdated", namesNew, 5), oldPods: 1},
+		"named, and old pods match":    {conditions: progress("ReplicaSetUpdated", namesNew, 5), oldPods: 1, image: "old"},
+		"named before another edit":    {conditions: progress("ReplicaSetUpdated", namesNew, -5), oldPods: 1},
+		"outdated by a rollback":       {conditions: progress("ProgressDeadlineExceeded", namesOld, -5), oldPods: 2},
+		"outdated in the same second":  {conditions: progress("ProgressDeadlineExceeded", namesOld, 0), oldPods: 1, image: "new"},
+		"an earlier completed rollout": {conditions: progress(rolloutComplete, namesOld, 5), oldPods: 1, oldAreReady: true},
+		"paused, with more old pods":   {conditions: paused, oldPods: 2},
+		"paused, with a ready old pod": {conditions: paused, oldPods: 1, oldAreReady: true},
+		"paused, without admission":    {conditions: paused, oldPods: 1, image: "new"},
+		"without a progress deadline":  {oldPods: 2},
+	} {
+		d := deployment2(1, down)
+		d.Status.Conditions = c.conditions
+		d.ManagedFields = []metav1.ManagedFieldsEntry{
+			{Time: &applied},
+			{Time: &metav1.Time{Time: applied.Add(time.Hour)}, Subresource: "scale"},
+		}
+		d.Spec.Template.Spec.Containers = []corev1.Container{{Image: cmp.Or(c.image, "before-admission")}}
+		pods := []corev1.Pod{podOf(t, "new", 0, killedForMemory)}
+		for range c.oldPods {
+			old := podOf(t, "old", 9, runningSince("10:09"))
+			if c.oldAreReady {
+				old.Status.Conditions[0].Status = corev1.ConditionTrue
+			}
+			pods = append(pods, old)
+		}
+		if got := releaseHash(d, pods); got != "new" {
+			t.Errorf("%s: got hash %q, want new", name, got)
 		}
 	}
 }
