@@ -164,7 +164,7 @@ func (d *deployment) stayPaused() {
 		}
 		d.resize(s, d.replicas())
 	}
-	if d.progress.Status == corev1.ConditionTrue {
+	if d.isProgressing() {
 		d.setProgress(corev1.ConditionUnknown, "DeploymentPaused")
 	}
 }
@@ -258,6 +258,13 @@ func (c *cluster) syncReplicaSet(owner *unstructured.Unstructured, s *replicaSet
 	return ""
 }
 
+// isProgressing reports whether the Progressing condition exists, and is neither paused nor past its deadline.
+func (d *deployment) isProgressing() bool {
+	return d.progress.Status == corev1.ConditionTrue || d.progress.Reason == "DeploymentResumed"
+}
+
+// setProgress updates the Progressing condition. Until the next update, its message keeps naming the same ReplicaSet,
+// even if the template changes.
 func (d *deployment) setProgress(is corev1.ConditionStatus, reason string) {
 	if d.progress.Status != is {
 		d.progress.LastTransitionTime = metav1.Now()
@@ -265,8 +272,29 @@ func (d *deployment) setProgress(is corev1.ConditionStatus, reason string) {
 	d.progress.Type = appsv1.DeploymentProgressing
 	d.progress.Status = is
 	d.progress.Reason = reason
-	d.progress.Message = reason
+	d.progress.Message = d.progressMessage(reason)
 	d.progress.LastUpdateTime = metav1.Now()
+}
+
+// progressMessage returns the message that the Deployment controller writes for a reason.
+func (d *deployment) progressMessage(reason string) string {
+	kind, name := "Deployment", d.Name
+	if d.current != nil {
+		kind, name = "ReplicaSet", d.Name+"-"+d.current.hash
+	}
+	switch reason {
+	case "DeploymentPaused":
+		return "Deployment is paused"
+	case "DeploymentResumed":
+		return "Deployment is resumed"
+	case "NewReplicaSetCreated":
+		return fmt.Sprintf("Created new replica set %q", name)
+	case "NewReplicaSetAvailable":
+		return fmt.Sprintf("%s %q has successfully progressed.", kind, name)
+	case "ProgressDeadlineExceeded":
+		return fmt.Sprintf("%s %q has timed out progressing.", kind, name)
+	}
+	return fmt.Sprintf("%s %q is progressing.", kind, name)
 }
 
 // reportDeployment writes the status. Progress is judged neither while it scales, nor after a rollout has completed.
@@ -289,7 +317,7 @@ func (c *cluster) reportDeployment(d *deployment, refusal string, scales bool) {
 	switch {
 	case d.Spec.Paused:
 	case d.progress.Reason == "DeploymentPaused":
-		d.setProgress(corev1.ConditionTrue, "DeploymentResumed")
+		d.setProgress(corev1.ConditionUnknown, "DeploymentResumed")
 	case scales, allUpdated && d.progress.Reason == "NewReplicaSetAvailable":
 	case allUpdated && status.Replicas == d.replicas() && status.AvailableReplicas == d.replicas():
 		d.setProgress(corev1.ConditionTrue, "NewReplicaSetAvailable")
@@ -297,7 +325,7 @@ func (c *cluster) reportDeployment(d *deployment, refusal string, scales bool) {
 		status.AvailableReplicas > old.AvailableReplicas,
 		status.Replicas-status.UpdatedReplicas < old.Replicas-old.UpdatedReplicas:
 		d.setProgress(corev1.ConditionTrue, "ReplicaSetUpdated")
-	case d.progress.Status == corev1.ConditionTrue && d.progress.Reason != "NewReplicaSetAvailable" &&
+	case d.isProgressing() && d.progress.Reason != "NewReplicaSetAvailable" &&
 		c.elapsed(deadline, d.progress.LastUpdateTime.Time):
 		d.setProgress(corev1.ConditionFalse, "ProgressDeadlineExceeded")
 	}
