@@ -120,6 +120,10 @@ func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.
 		if provider := spec.Provider(m.to); provider != app.Name && facts.unready.Annotations[cnpg.AnnotationHibernation] == "on" {
 			problem.Message += ". It is hibernated: resume Application " + provider
 		}
+		if !facts.marked { // the service is still up, and this wait can last for hours
+			problem.After = live.PollInterval
+			return problem
+		}
 	case facts.isBlocked():
 		problem = spec.Progressing("%s", facts.blocker(app))
 		problem.After = live.PollInterval
