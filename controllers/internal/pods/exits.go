@@ -6,11 +6,15 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 )
 
 // Failure says how the pod of a Job has failed, and what to do. It continues a sentence about the Job, and leaves out the
 // output, which may contain secrets.
 func Failure(pod *corev1.Pod) string {
+	if cause := InitFailure(pod); cause != "" {
+		return "has failed, because " + cause
+	}
 	ending, logs := "", pod.Name
 	for i := range pod.Status.ContainerStatuses {
 		s := &pod.Status.ContainerStatuses[i]
@@ -27,6 +31,29 @@ func Failure(pod *corev1.Pod) string {
 		logs = logSource(pod, s.Name)
 	}
 	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, pod.Namespace, logs)
+}
+
+// InitFailure describes the init container that has failed in the pod of a Job, or returns "" if there is none.
+// Sidecars are ignored, because the kubelet terminates them after the other containers, often with a non-zero code.
+func InitFailure(pod *corev1.Pod) string {
+	for i := range pod.Status.InitContainerStatuses {
+		s := &pod.Status.InitContainerStatuses[i]
+		ended := s.State.Terminated
+		isSidecar := ptr.Deref(containerNamed(pod, s.Name).RestartPolicy, "") == corev1.ContainerRestartPolicyAlways
+		if ended == nil || ended.ExitCode == 0 || isSidecar {
+			continue
+		}
+		subject := "init container " + s.Name
+		switch {
+		case ranOutOfMemory(ended):
+			return subject + " " + memoryAdvice(pod, s.Name)
+		case couldNotStart(ended):
+			return subject + " " + startAdvice(pod)
+		}
+		return fmt.Sprintf("%s exited with code %d: see kubectl -n %s logs %s",
+			subject, ended.ExitCode, pod.Namespace, logSource(pod, s.Name))
+	}
+	return ""
 }
 
 // exitProblem returns why the kubelet has to restart a container, or nil. An exit no longer counts once the container has

@@ -42,6 +42,31 @@ func TestFailure(t *testing.T) {
 	}
 }
 
+func TestFailureOfAnInitContainer(t *testing.T) {
+	g := NewWithT(t)
+	const because = "has failed, because init container setup "
+	failedPod := func(main, init string) *corev1.Pod {
+		pod := shopPod(t, "", "state: "+main)
+		pod.Spec.InitContainers = []corev1.Container{{Name: "setup", Resources: pod.Spec.Containers[0].Resources}}
+		pod.Status.InitContainerStatuses = podWith(t,
+			"initContainerStatuses: [{name: setup, state: {terminated: "+init+"}}]").Status.InitContainerStatuses
+		return &pod
+	}
+	for ended, want := range map[string]string{
+		"{exitCode: 3}":                       because + "exited with code 3: see kubectl -n oncall logs terdut-0 -c setup",
+		"{exitCode: 137, reason: OOMKilled}":  because + outOfMemory,
+		"{exitCode: 128, reason: StartError}": because + notStarted,
+	} {
+		g.Expect(Failure(failedPod("{waiting: {reason: PodInitializing}}", ended))).To(Equal(want))
+	}
+
+	const ownFailure = "has failed with exit code 3"
+	g.Expect(Failure(failedPod("{terminated: {exitCode: 3}}", "{exitCode: 0}"))).To(HavePrefix(ownFailure))
+	withSidecar := failedPod("{terminated: {exitCode: 3}}", "{exitCode: 137}")
+	withSidecar.Spec.InitContainers[0].RestartPolicy = new(corev1.ContainerRestartPolicyAlways)
+	g.Expect(Failure(withSidecar)).To(HavePrefix(ownFailure))
+}
+
 func TestRestartsNameTheirCause(t *testing.T) {
 	const (
 		startup    = "startupProbe: {httpGet: {path: /live, port: http}, periodSeconds: 5, failureThreshold: 120}"

@@ -130,7 +130,9 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	attempts := RestoreAttempts(app, snap)
 	cause := ""
 	if len(attempts) > 0 {
-		if exit := restic.ExitOf(&attempts[len(attempts)-1]); exit != nil && exit.ExitCode != 0 {
+		last := &attempts[len(attempts)-1]
+		cause = pods.InitFailure(last)
+		if exit := restic.ExitOf(last); cause == "" && exit != nil && exit.ExitCode != 0 {
 			cause = restic.ExplainExit(snap.VolumeSite(), exit)
 		}
 	}

@@ -164,6 +164,9 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		if exit := restic.ExitOf(&runs[i]); exit != nil && exit.ExitCode != 0 && isAfterLastSnapshot(app, snap, &exit.FinishedAt) {
 			cause = restic.ExplainExit(snap.VolumeSite(), exit)
 		}
+		if isAfterLastSnapshot(app, snap, &runs[i].CreationTimestamp) {
+			cause = cmp.Or(pods.InitFailure(&runs[i]), cause)
+		}
 	}
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs --tail=-1 -l %s=%s. "+
 		"It is tried again every %.0f minutes, or at once with %s",
