@@ -64,7 +64,6 @@ func (p *plugin) printNotes(manifests []manifest.Manifest) {
 	for _, m := range manifests {
 		for _, note := range warning.Sort(m.Notes()) {
 			p.note(m.Key(), note.Text)
-			p.recordSevere(m.Key(), note)
 		}
 	}
 }

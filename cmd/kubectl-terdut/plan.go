@@ -128,6 +128,7 @@ func (p *plugin) planOne(
 		return plan.Skip(m.Unstructured), nil
 	}
 	change := plan.Compare(stored, m.Unstructured)
+	p.recordSevere(m.Key(), m.NewNotes(stored)...)
 	p.recordSevere(m.Key(), change.Warnings()...)
 	if !hasChildren(m) || change.IsEmpty() && !hasRemarks(resource.New(stored)) {
 		return change, nil

@@ -64,6 +64,9 @@ func (p *plugin) render() *cobra.Command {
 				return err
 			}
 			p.printNotes(manifests)
+			for _, m := range manifests {
+				p.recordSevere(m.Key(), m.NewNotes(nil)...)
+			}
 			if err = p.checkStrict(in); err != nil {
 				return err
 			}

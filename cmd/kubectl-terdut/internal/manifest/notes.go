@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 	stewardprocess "git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
@@ -74,6 +76,16 @@ func (m Manifest) Notes() []warning.Warning {
 		notes = append(notes, timeZoneNotes(app.Spec.GetJobs())...)
 	}
 	return notes
+}
+
+// NewNotes returns the sorted notes of the manifest, without those that the stored object has too. stored may be nil.
+func (m Manifest) NewNotes(stored *unstructured.Unstructured) []warning.Warning {
+	notes := warning.Sort(m.Notes())
+	if stored == nil {
+		return notes
+	}
+	existing := Manifest{Unstructured: stored}.Notes()
+	return slices.DeleteFunc(notes, func(note warning.Warning) bool { return slices.Contains(existing, note) })
 }
 
 // evictionNotes returns a note if Sidekiq runs beside a cache without storage. Other job queues may use another broker.
