@@ -1,4 +1,5 @@
 // Package postgres runs a real PostgreSQL for tests, from the programs of this machine, with TLS and passwords.
+// Its databases have the privileges that CloudNativePG 1.31 gives new ones.
 package postgres
 
 import (
@@ -100,7 +101,10 @@ func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 	if output, initErr := initdb.CombinedOutput(); initErr != nil {
 		return nil, fmt.Errorf("initdb: %w: %s", initErr, output)
 	}
-	return p, p.Up(ctx)
+	if err = p.Up(ctx); err != nil {
+		return nil, err
+	}
+	return p, p.run(ctx, initialPrivileges()...)
 }
 
 // giveAway gives the directory to the user that runs the server.
@@ -207,7 +211,8 @@ func (p *Postgres) Connect(ctx context.Context, database string) (*pgx.Conn, err
 // CreateDatabase creates a user with a password, unless it exists, and a database that belongs to it.
 func (p *Postgres) CreateDatabase(ctx context.Context, database, owner, password string) error {
 	return p.run(ctx, "DO $do$ BEGIN CREATE ROLE "+name(owner)+" LOGIN; EXCEPTION WHEN duplicate_object THEN END $do$",
-		"ALTER ROLE "+name(owner)+" PASSWORD "+text(password), "CREATE DATABASE "+name(database)+" OWNER "+name(owner))
+		"ALTER ROLE "+name(owner)+" PASSWORD "+text(password), "CREATE DATABASE "+name(database)+" OWNER "+name(owner),
+		restrictConnect(database))
 }
 
 // SetPassword changes the password of a user. It does not end connections.

@@ -1,6 +1,7 @@
 package postgres_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -50,5 +51,29 @@ func TestPassword(t *testing.T) {
 	}
 	if err = login("new"); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestOnlyTheOwnerCanConnect(t *testing.T) {
+	postgres.Need(t)
+	p, err := postgres.Start(t.Context(), "127.0.0.1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() {
+		if stopErr := p.Stop(); stopErr != nil {
+			t.Error(stopErr)
+		}
+	}()
+	for _, owner := range []string{"app", "other"} {
+		if err = p.CreateDatabase(t.Context(), owner, owner, "secret"); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, database := range []string{"other", "postgres", "template1"} {
+		_, err = pgx.Connect(t.Context(), p.URL(database, "app", "password", "secret"))
+		if err == nil || !strings.Contains(err.Error(), "permission denied for database") {
+			t.Errorf("connect to %s as app: got %v, want permission denied", database, err)
+		}
 	}
 }
