@@ -3,9 +3,7 @@
 package plugin_test
 
 import (
-	"context"
 	"fmt"
-	"net"
 	"strings"
 	"testing"
 
@@ -16,118 +14,99 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/postgres"
 )
 
-// localPsql stands in for the pod of kubectl terdut psql, with its options and variables. Other commands go to the real kubectl.
-const localPsql = `kubectl() {
-  if [ "$1 $2 $3" = "terdut psql shop" ]; then
-    "$PSQL" --no-psqlrc --no-password --set=ON_ERROR_STOP=1 "${@:5}"
-  else
-    command kubectl "$@"
-  fi
-}
-`
-
-// shopDatabase is a real PostgreSQL for the Application shop.
-type shopDatabase struct {
-	*workplace
-	server    *postgres.Postgres
-	superuser *pgx.Conn
-}
+const (
+	readerHeading = "A read-only login"
+	locksHeading  = "Slow queries and locks"
+)
 
 func TestRecipesForSQL(t *testing.T) {
 	postgres.Need(t)
-	d := &shopDatabase{workplace: newWorkplace(t)}
-	d.deployShop("tier: development, database: {}")
-	d.start()
-	d.execute(d.connect("app", "app"), "CREATE TABLE orders AS SELECT 1 AS id")
-	d.findSlowQuery()
-	d.endLock()
-	d.addReader()
+	w := newWorkplace(t)
+	w.deployShop("tier: development, database: {}")
+	d := w.startPostgres("shop")
+	d.executeAsService("CREATE TABLE orders AS SELECT 1 AS id")
+	d.runScript()
+	password := d.addReader()
+	d.checkReader(d.connect("reader", password))
+	for range 2 {
+		d.findSlowQuery(d.connect("reader", password))
+		d.endLock("app", "app")
+		d.endLock("reader", password)
+	}
 }
 
-// start starts the server with pg_stat_statements, as CloudNativePG does for that extension.
-func (d *shopDatabase) start() {
-	ctx := d.t.Context()
-	programs, err := postgres.Programs()
-	d.Expect(err).NotTo(HaveOccurred())
-	d.server, err = postgres.Start(ctx, "127.0.0.1")
-	d.Expect(err).NotTo(HaveOccurred())
-	d.t.Cleanup(func() { d.Expect(d.server.Stop()).To(Succeed()) })
-	d.Expect(d.server.CreateDatabase(ctx, "app", "app", "app")).To(Succeed())
-	d.execute(d.closedAtEnd(d.server.Connect(ctx, "app")), "ALTER SYSTEM SET shared_preload_libraries = pg_stat_statements")
-	d.server.Down()
-	d.Expect(d.server.Up(ctx)).To(Succeed())
-	d.superuser = d.closedAtEnd(d.server.Connect(ctx, "app"))
-	d.execute(d.superuser, "CREATE EXTENSION pg_stat_statements")
-
-	host, port, err := net.SplitHostPort(d.server.Address)
-	d.Expect(err).NotTo(HaveOccurred())
-	d.variables[teamMember] = append(d.variables[teamMember],
-		"PSQL="+programs+"/psql", "PGHOST="+host, "PGPORT="+port, "PGDATABASE=app", "PGUSER=app", "PGPASSWORD=app")
+func (d *localDatabase) runScript() {
+	script := localClients + d.recipe("day-two.md", "Run SQL", "fix.sql")
+	d.save("fix.sql", "UPDATE orders SET id = id + 1;")
+	for range 2 {
+		d.Expect(d.as(teamMember, script)).To(ContainSubstring("UPDATE 1"))
+		d.as(teamMember, localClients+d.inlineCode("database.md", "Major upgrades", "ANALYZE"))
+	}
+	d.save("fix.sql", "DELETE FROM orders;\nSELECT FROM missing;")
+	d.expectFailure(teamMember, script, `"missing" does not exist`)
+	d.Expect(d.value(d.superuser, "SELECT id::text FROM orders")).To(Equal("3"))
 }
 
-func (d *shopDatabase) closedAtEnd(connection *pgx.Conn, err error) *pgx.Conn {
-	d.t.Helper()
-	d.Expect(err).NotTo(HaveOccurred())
-	d.t.Cleanup(func() { _ = connection.Close(context.Background()) }) // the server may have ended it
-	return connection
+// findSlowQuery checks that the statements of other roles, whose text app cannot read, do not displace its own.
+func (d *localDatabase) findSlowQuery(reader *pgx.Conn) {
+	d.execute(d.superuser, "SELECT pg_stat_statements_reset()")
+	d.execute(d.superuser, "SET ROLE "+postgres.MetricsExporter+"; SELECT pg_database_size('app'); RESET ROLE")
+	d.execute(reader, "SELECT count(*) FROM orders")
+	d.executeAsService("SELECT max(id) FROM orders")
+	listed := d.as(teamMember, localClients+d.recipe("day-two.md", locksHeading, "total_exec_time"))
+	d.Expect(listed).To(ContainSubstring("SELECT max(id) FROM orders"))
+	d.Expect(listed).NotTo(ContainSubstring("insufficient privilege"))
 }
 
-func (d *shopDatabase) connect(user, password string) *pgx.Conn {
-	d.t.Helper()
-	return d.closedAtEnd(pgx.Connect(d.t.Context(), d.server.URL("app", user, "password", password)))
-}
-
-func (d *shopDatabase) execute(connection *pgx.Conn, statements string) {
-	d.t.Helper()
-	d.Expect(connection.Exec(d.t.Context(), statements)).Error().NotTo(HaveOccurred(), statements)
-}
-
-func (d *shopDatabase) findSlowQuery() {
-	listed := d.as(teamMember, localPsql+d.recipe("day-two.md", "Slow queries and locks", "total_exec_time"))
-	d.Expect(listed).To(ContainSubstring("CREATE TABLE orders"))
-}
-
-func (d *shopDatabase) endLock() {
-	const heading = "Slow queries and locks"
-	holder := d.connect("app", "app")
+// endLock lets a session of a user block a migration, and then finds and ends that session.
+func (d *localDatabase) endLock(user, password string) {
+	holder := d.connect(user, password)
 	migration := d.connect("app", "app")
 	d.execute(holder, "BEGIN; SELECT FROM orders")
 	migrated := make(chan error, 1)
 	go func() {
-		_, err := migration.Exec(d.t.Context(), "ALTER TABLE orders ADD note text")
+		_, err := migration.Exec(d.t.Context(), "ALTER TABLE orders ALTER id SET DEFAULT 0")
 		migrated <- err
 	}()
 	pid := fmt.Sprint(holder.PgConn().PID())
-	d.Eventually(d.attempt).WithArguments(teamMember, localPsql+d.recipe("day-two.md", heading, "pg_blocking_pids")).
-		Should(MatchRegexp(`\{%s\}.*ALTER TABLE orders`, pid))
-	d.execute(d.connect("app", "app"), strings.Replace(d.inlineCode("day-two.md", heading, "terminate"), "PID", pid, 1))
+	d.Eventually(d.attempt).WithArguments(teamMember, localClients+d.recipe("day-two.md", locksHeading, "pg_blocking_pids")).
+		Should(And(MatchRegexp(`\{%s\}.*ALTER TABLE orders`, pid), MatchRegexp(`(?m)^ *%s \| %s `, pid, user)))
+
+	terminator := d.connect(user, password)
+	d.execute(terminator, strings.Replace(d.inlineCode("day-two.md", locksHeading, "terminate"), "PID", pid, 1))
 	d.Eventually(migrated).Should(Receive(BeNil()))
+	d.Expect(terminator.Close(d.t.Context())).To(Succeed()) // the reader has a connection limit
 }
 
-func (d *shopDatabase) addReader() {
-	const heading = "A read-only login"
-	d.as(teamMember, d.recipe("database.md", heading, "create secret"))
-	d.as(platformTeam, d.recipe("database.md", heading, "managed"))
-	d.change("{database: {storage: 20Gi}}", "Ready") // the operator writes the Cluster again
-
-	// CloudNativePG would create the role from the Cluster and the Secret.
+// addReader runs the whole recipe twice, and returns the password, which the second run must not change.
+func (d *localDatabase) addReader() (password string) {
 	cluster := objects.New("postgresql.cnpg.io/v1", "Cluster", d.Tenant, "shop-db")
-	login := d.Secret(d.Tenant, d.Field(cluster, "{.spec.managed.roles[0].passwordSecret.name}"))
-	create := d.Field(cluster, "{range .spec.managed.roles[?(@.login==true)]}CREATE ROLE {.name} CONNECTION LIMIT {.connectionLimit}{end}")
-	d.execute(d.superuser, create+" LOGIN PASSWORD '"+login["password"]+"'")
-	for range 2 {
-		d.Expect(d.as(teamMember, localPsql+d.recipe("database.md", heading, "GRANT"))).NotTo(ContainSubstring(login["password"]))
-	}
+	for _, storage := range []string{"20Gi", "30Gi"} {
+		d.as(teamMember, d.recipe("database.md", readerHeading, "create secret"))
+		d.as(platformTeam, d.recipe("database.md", readerHeading, "managed"))
+		d.change("{database: {storage: "+storage+"}}", "Ready") // the operator writes the Cluster again
 
-	d.execute(d.connect("app", "app"), "CREATE TABLE later (id int)")
-	reader := d.connect(login["username"], login["password"])
+		login := d.Secret(d.Tenant, d.Field(cluster, "{.spec.managed.roles[0].passwordSecret.name}"))
+		if password == "" { // CloudNativePG would create the role from the Cluster and the Secret
+			password = login["password"]
+			create := d.Field(cluster,
+				"{range .spec.managed.roles[?(@.login==true)]}CREATE ROLE {.name} CONNECTION LIMIT {.connectionLimit}{end}")
+			d.execute(d.superuser, create+" LOGIN PASSWORD '"+password+"'")
+		}
+		d.Expect(login).To(Equal(map[string]string{"username": "reader", "password": password}))
+		d.Expect(d.as(teamMember, localClients+d.recipe("database.md", readerHeading, "GRANT"))).NotTo(ContainSubstring(password))
+	}
+	return password
+}
+
+func (d *localDatabase) checkReader(reader *pgx.Conn) {
+	d.executeAsService("CREATE TABLE later (id int)")
 	d.execute(reader, "SELECT * FROM orders, later")
 	for _, statement := range []string{"DELETE FROM orders", "INSERT INTO later VALUES (1)", "SELECT rolpassword FROM pg_authid"} {
 		d.Expect(reader.Exec(d.t.Context(), statement)).Error().To(MatchError(ContainSubstring("permission denied")), statement)
 	}
 	for _, setting := range []string{"statement_timeout", "idle_in_transaction_session_timeout"} {
-		var value string
-		d.Expect(reader.QueryRow(d.t.Context(), "SHOW "+setting).Scan(&value)).To(Succeed())
-		d.Expect(value).To(Equal("1min"), setting)
+		d.Expect(d.value(reader, "SHOW "+setting)).To(Equal("1min"), setting)
 	}
+	d.Expect(reader.Close(d.t.Context())).To(Succeed()) // the reader has a connection limit
 }

@@ -67,6 +67,13 @@ func (w *workplace) as(user, script string) string {
 	return output
 }
 
+// expectFailure is attempt for a script that must fail with a message.
+func (w *workplace) expectFailure(user, script, message string) {
+	w.t.Helper()
+	_, err := w.attempt(user, script)
+	w.Expect(err).To(MatchError(ContainSubstring(message)), "as %s:\n%s", user, script)
+}
+
 // recipe returns the code block with a text, under a heading of a guide for services.
 func (w *workplace) recipe(guide, heading, text string) string {
 	w.t.Helper()
@@ -104,8 +111,8 @@ func (w *workplace) data(namespace string) []string {
 func TestRecipesForSecrets(t *testing.T) {
 	const heading = "Your own secrets"
 	w := newWorkplace(t)
-	w.as(teamMember, "kubectl create secret generic shop")
 	for _, file := range []string{"FIRST=a\nOLD_KEY=b\nSECOND=c\n", "SECOND=d=e\n"} {
+		w.as(teamMember, w.inlineCode("secrets.md", heading, "create secret"))
 		w.save(".env", file)
 		w.as(teamMember, w.recipe("secrets.md", heading, "--from-env-file"))
 	}
@@ -125,7 +132,7 @@ func TestRecipesForServingPods(t *testing.T) {
 
 	t.Log("a request for a container gets as far as the missing kubelet")
 	w.Create(objects.New("metrics.k8s.io/v1beta1", "PodMetrics", w.Tenant, "shop"))
-	for line := range strings.Lines(w.recipe("day-two.md", "Inspect a serving pod", "kubectl exec")) {
+	for line := range strings.Lines(strings.Repeat(w.recipe("day-two.md", "Inspect a serving pod", "kubectl exec"), 2)) {
 		want := Succeed()
 		if strings.Contains(line, " exec ") || strings.Contains(line, " port-forward ") {
 			want = MatchError(ContainSubstring("does not have a host assigned"))
@@ -135,11 +142,13 @@ func TestRecipesForServingPods(t *testing.T) {
 	}
 
 	t.Log("the pods are replaced for an IAM role")
-	old := w.pods()
 	_, annotations, _ := strings.Cut(w.recipe("secrets.md", "IAM roles", "role-arn"), "workload:")
 	w.saveShop(fmt.Sprintf(spec, annotations))
-	w.as(teamMember, w.recipe("secrets.md", "IAM roles", "restart"))
-	w.Eventually(w.pods).Should(ConsistOf(Not(BeElementOf(old))))
+	for range 2 {
+		old := w.pods()
+		w.as(teamMember, w.recipe("secrets.md", "IAM roles", "restart"))
+		w.Eventually(w.pods).Should(ConsistOf(Not(BeElementOf(old))))
+	}
 	name := w.workload("{..serviceAccountName}")
 	w.Expect(w.inlineCode("secrets.md", "IAM roles", "system:")).To(Equal("system:serviceaccount:" + w.Tenant + ":" + name))
 	account := &corev1.ServiceAccount{}
