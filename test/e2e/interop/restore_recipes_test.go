@@ -19,7 +19,6 @@ import (
 var _ = Describe("Recipes for data", Label("restore", "data-recipes"), Ordered, ContinueOnFailure, func() {
 	const (
 		namespace    = "data-recipes"
-		databasePage = "services/database.md"
 		deletionPage = "services/deletion.md"
 	)
 	shop := application{namespace, "shop"}
@@ -42,9 +41,9 @@ var _ = Describe("Recipes for data", Label("restore", "data-recipes"), Ordered, 
 		newNamespaceOfAlice(ctx, namespace)
 		newNamespaceOfAlice(ctx, moved.namespace)
 		applyShop(ctx, namespace, databaseWithExtension)
-		for _, empty := range []application{staging, moved} {
+		for empty, extensions := range map[application]string{staging: "[pg_trgm, pg_stat_statements]", moved: "[pg_trgm]"} {
 			cluster.Apply(ctx, empty.namespace,
-				cluster.Read(testdata+"copy.yaml", "name: copy", "name: "+empty.name, "restore: RESTORE", "extensions: [pg_trgm]"))
+				cluster.Read(testdata+"copy.yaml", "name: copy", "name: "+empty.name, "restore: RESTORE", "extensions: "+extensions))
 		}
 		alice = newLaptop(ctx, namespace)
 		staging.await(ctx, "Ready", "Ready")
@@ -60,7 +59,7 @@ var _ = Describe("Recipes for data", Label("restore", "data-recipes"), Ordered, 
 	It("imports a dump", func(ctx SpecContext) {
 		programs, err := postgres.Programs()
 		Expect(err).NotTo(HaveOccurred())
-		address := cluster.Kubectl(ctx, "get service shop-db-rw -o jsonpath={.spec.clusterIP} -n", namespace)
+		address := databaseAddress(ctx, shop)
 		const password = "export PGPASSWORD=$(kubectl get secret shop-db-app -o jsonpath={.data.password} | base64 -d)\n"
 
 		acknowledged := stopWriters(ctx, startPayments(ctx, shop))
@@ -69,16 +68,63 @@ var _ = Describe("Recipes for data", Label("restore", "data-recipes"), Ordered, 
 		expectTables(ctx, "import", staging, orders, acknowledged)
 	})
 
-	It("fills staging and refreshes it, while the shop writes", func(ctx SpecContext) {
-		command := cluster.CodeBlock(databasePage, "Copy a database", "terdut dump")
-		staging.sql(ctx, "DROP TABLE IF EXISTS orders, payments")
+	It("refreshes staging while it is a migration ahead and the shop writes", func(ctx SpecContext) {
+		const heading = "Copy a database"
+		addConsoleWorkload(ctx, staging)
 		payments := startPayments(ctx, shop)
-		alice.succeed(ctx, command)
-		writeRows(ctx, staging)
-		earlier := strings.Fields(shop.sql(ctx, "SELECT id FROM payments"))
-		alice.succeed(ctx, command)
+		var earlier []string
+		for range 3 { // the first round puts staging ahead
+			writeRows(ctx, staging)
+			earlier = strings.Fields(shop.sql(ctx, "SELECT id FROM payments"))
+			alice.succeed(ctx, cluster.CodeBlock(databasePage, heading, "terdut dump"))
+			alice.succeed(ctx, cluster.CodeBlock(databasePage, heading, "terdut run"))
+		}
 		payments.finish(ctx)
+
+		By("leaving staging unchanged if the dump stops after the schema, or cannot start")
+		shop.sql(ctx, "ALTER TABLE orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY")
+		Expect(alice.fail(ctx, 1, cluster.CodeBlock(databasePage, heading, "terdut dump"))).To(ContainSubstring("row-level security"))
+		alice.fail(ctx, 1, cluster.CodeBlock(databasePage, heading, "terdut dump", "shop", "missing"))
+		Expect(staging.sql(ctx, "SELECT count(*) FROM refunds")).To(Equal("0"))
 		expectTables(ctx, "refresh", staging, orders, earlier)
+	})
+
+	It("runs one-off commands, and finds slow queries and locks", func(ctx SpecContext) {
+		const heading = "Slow queries and locks"
+		addConsoleWorkload(ctx, staging)
+		for range 2 {
+			runOneOffCommands(ctx, alice, staging)
+			Expect(alice.succeed(ctx, cluster.CodeBlock(dayTwoPage, heading, "pg_blocking_pids"))).To(MatchRegexp(`app .* active`))
+			Expect(alice.succeed(ctx, cluster.CodeBlock(dayTwoPage, heading, "total_exec_time", "shop", "staging"))).
+				To(And(Not(ContainSubstring("(0 rows)")), Not(ContainSubstring("insufficient privilege"))))
+		}
+	})
+
+	It("adds a read-only login", func(ctx SpecContext) {
+		reader := addReadOnlyLogin(ctx, alice, shop)
+		Expect(addReadOnlyLogin(ctx, alice, shop)).To(Equal(reader))
+		shop.sql(ctx, "SET ROLE app; CREATE TABLE later AS SELECT 'readable' AS note")
+		Expect(queryOnce(ctx, reader, "SELECT note FROM later, orders LIMIT 1")).To(Equal("readable"))
+		Expect(queryOnce(ctx, reader, "SHOW statement_timeout")).To(Equal("1min"))
+		for _, statement := range []string{"DELETE FROM orders", "SELECT rolpassword FROM pg_authid"} {
+			Expect(queryOnce(ctx, reader, statement)).Error().To(MatchError(ContainSubstring("permission denied")), statement)
+		}
+	})
+
+	It("keeps a forwarded port open for a desktop client", func(ctx SpecContext) {
+		for range 2 {
+			useDesktopClient(ctx, alice)
+		}
+	})
+
+	It("changes the password while the shop writes", func(ctx SpecContext) {
+		payments := startPayments(ctx, shop)
+		for range 2 {
+			changePassword(ctx, alice, shop, payments)
+		}
+		acknowledged, outage := payments.finish(ctx)
+		cluster.Say("      the longest time without a payment was %s", outage.Round(time.Second))
+		expectTables(ctx, "password-change", shop, orders, acknowledged)
 	})
 
 	It("moves a service to another namespace", func(ctx SpecContext) {
