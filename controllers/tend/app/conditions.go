@@ -20,7 +20,7 @@ func ready(conditionType, message string) metav1.Condition {
 // notInstalled is the error for an API or a role that the cluster lacks.
 func notInstalled(condition, what string) error {
 	return status.RetryAfter(status.Waiting(condition, v1alpha1.ReasonDependencyNotInstalled,
-		"the AppClass needs %s, which is not installed: ask the platform team", what), pollInterval)
+		"the AppClass needs %s, which is not installed: ask the platform team", what), status.PollInterval)
 }
 
 // warnOwner records a warning on the App for the platform team, and one in the sandbox for the owner.

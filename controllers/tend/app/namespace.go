@@ -24,7 +24,7 @@ func (r *Reconciler) readNamespace(ctx context.Context, box sandbox.Sandbox) (*c
 	case err != nil:
 		return nil, fmt.Errorf("read Namespace %s: %w", name, err)
 	case live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(box.App):
-		return nil, status.Stalled(v1alpha1.ConditionNamespaceReady, v1alpha1.ReasonNamespaceTaken,
+		return nil, status.Conflict(v1alpha1.ConditionNamespaceReady, v1alpha1.ReasonNamespaceTaken,
 			"Namespace %s exists and does not belong to this App: choose another name for the App, "+
 				"or have the platform team delete it, or hand it over with the annotation %s=%s",
 			name, v1alpha1.AnnotationApp, sandbox.Reference(box.App))
@@ -60,5 +60,5 @@ func terminating(live *corev1.Namespace) error {
 		}
 	}
 	return status.RetryAfter(status.Waiting(v1alpha1.ConditionNamespaceReady, v1alpha1.ReasonProgressing,
-		"Namespace %s is being deleted. %s", live.Name, status.Shorten(strings.Join(waits, " "))), pollInterval)
+		"Namespace %s is being deleted. %s", live.Name, status.Shorten(strings.Join(waits, " "))), status.PollInterval)
 }

@@ -28,7 +28,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, app *v1alpha1.
 		}
 		change, err := batch.Apply(ctx, object, seen)
 		if errors.Is(err, apply.ErrNotOwned) {
-			return status.Stalled(condition, v1alpha1.ReasonNameConflict, "%s: delete that object", status.Shorten(err.Error()))
+			return status.Conflict(condition, v1alpha1.ReasonNameConflict, "%s: delete that object", status.Shorten(err.Error()))
 		} else if err != nil {
 			return status.Refused(err, condition, "an object of the sandbox")
 		}

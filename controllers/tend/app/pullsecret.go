@@ -38,7 +38,7 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 	case apierrors.IsNotFound(err):
 		_, err = apply.Secret(ctx, r.Client, nil, want)
 	case err == nil && replica.Labels[v1alpha1.LabelGeneratedBy] != v1alpha1.GeneratedBy:
-		return status.Stalled(v1alpha1.ConditionAccessReady, v1alpha1.ReasonNameConflict,
+		return status.Conflict(v1alpha1.ConditionAccessReady, v1alpha1.ReasonNameConflict,
 			"Secret %s in the sandbox has the name of the pull secret of AppClass %s: rename it", from.Name, box.Class.Name)
 	case err == nil:
 		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type)) // a type cannot change

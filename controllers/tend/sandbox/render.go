@@ -94,7 +94,7 @@ func (s Sandbox) CheckRoute(name string, hosts []string) error {
 	if s.domain() == "" || len(hosts) > 0 && !slices.ContainsFunc(hosts, outside) {
 		return nil
 	}
-	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname,
+	return status.Conflict(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname,
 		"%s may take the traffic of others: give it only host names under %s", name, s.domain())
 }
 
@@ -103,7 +103,7 @@ func (s Sandbox) CheckPolicies(foreign []string) error {
 	if len(foreign) == 0 {
 		return nil
 	}
-	return status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignPolicy,
+	return status.Conflict(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignPolicy,
 		"%s in the sandbox was not made by the operator and may open the perimeter: "+
 			"have the platform team delete it, or add it to AppClass %s", strings.Join(foreign, ", "), s.Class.Name)
 }

@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/terduttest"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
@@ -27,6 +28,11 @@ func TestKeyFollowsTheSpec(t *testing.T) {
 		f.Create(&corev1.Secret{ObjectMeta: terduttest.Meta("tenant", f.source.WebhookSecret())}, f.source)
 		f.Expect(f.sync()).To(Equal("False NameConflict"))
 		f.Expect(f.Remote.Writes()).To(BeEmpty())
+
+		f.Remote.ResetRequests()
+		f.Sleep(status.PollInterval)
+		f.Expect(f.sync()).To(Equal("False NameConflict"))
+		f.Expect(f.Remote.Calls("GET")).To(BeEmpty(), "polling the conflict must not query the server")
 	})
 	terduttest.Run(t, "a deleted Secret gets a new key", func(base *terduttest.Fixture) {
 		f := withSource(base)

@@ -41,7 +41,7 @@ func (m *member) secret(ctx context.Context, name string, live bool) (*corev1.Se
 	case m.w.Deleting():
 		return nil, nil
 	}
-	return nil, status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
+	return nil, status.Conflict(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
 		"Secret %q exists and does not belong to this resource: delete it, or name another one in spec.webhookSecretName", name)
 }
 

@@ -189,7 +189,7 @@ func (r *Reconciler) prune(
 // refused turns what the API server refuses, and objects of others, into a condition.
 func refused(err error) error {
 	if errors.Is(err, apply.ErrNotOwned) {
-		return status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,
+		return status.Conflict(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,
 			"%s: delete or rename that object, or choose another name for this TerdutServer", status.Shorten(err.Error())).Because(err)
 	}
 	return status.Refused(err, v1alpha1.ConditionAvailable, "an object of the server")

@@ -127,7 +127,7 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 		}
 	}
 	if secret != nil && !isTeamSecret(secret, team) {
-		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonNameConflict,
+		return status.Conflict(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonNameConflict,
 			"Secret %q exists and does not belong to this resource: rename or delete it, so that the key can be written there", secret.Name)
 	}
 	w.OutOfSync()

@@ -61,7 +61,7 @@ func cannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old adoptee) *s
 }
 
 func notAdopted(ref kinds.Ref, obstacle string) *status.Error {
-	return status.Stalled("", v1alpha1.ReasonNameConflict, "%s is not adopted, because %s", ref, obstacle)
+	return status.Conflict("", v1alpha1.ReasonNameConflict, "%s is not adopted, because %s", ref, obstacle)
 }
 
 // otherManager says who would fight for an object or delete it, or returns "".

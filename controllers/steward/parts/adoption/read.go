@@ -33,7 +33,7 @@ func readAdoptee(
 	}
 	for _, ref := range workloadNeeds(app, snap) {
 		if taken, readErr := foreignObject(ctx, reader, app, ref); taken != nil || readErr != nil {
-			return old, status.Stalled("", v1alpha1.ReasonNameConflict,
+			return old, status.Conflict("", v1alpha1.ReasonNameConflict,
 				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it",
 				ref), readErr
 		}

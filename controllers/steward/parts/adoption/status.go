@@ -9,7 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// NameConflict returns the problem of a child whose name is taken. It is polled, because objects of others are not watched.
+// NameConflict returns the problem of a child whose name is taken.
 func NameConflict(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref,
 ) error {
@@ -20,8 +20,7 @@ func NameConflict(
 		}
 		advice += ". If it serves, adopt it instead: see docs/services/adopt.md"
 	}
-	conflict := status.Stalled("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner: %s", ref, advice)
-	return status.RetryAfter(conflict, live.PollInterval)
+	return status.Conflict("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner: %s", ref, advice)
 }
 
 // progress returns the problem of a Deployment or Service that is not adopted yet.
