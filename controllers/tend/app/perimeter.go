@@ -5,13 +5,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	networkingv1 "k8s.io/api/networking/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
@@ -102,15 +100,6 @@ func reachOutside(peers []networkingv1.NetworkPolicyPeer) bool {
 	return len(peers) == 0 || slices.ContainsFunc(peers, func(peer networkingv1.NetworkPolicyPeer) bool {
 		return peer.NamespaceSelector != nil || peer.IPBlock != nil
 	})
-}
-
-// appOfPolicy returns the App in whose sandbox a policy with a controller is. Those of the App itself have none.
-func appOfPolicy(_ context.Context, policy client.Object) []reconcile.Request {
-	name, found := strings.CutPrefix(policy.GetNamespace(), v1alpha1.NamespaceName(""))
-	if !found || metav1.GetControllerOf(policy) == nil {
-		return nil
-	}
-	return []reconcile.Request{{NamespacedName: client.ObjectKey{Name: name}}}
 }
 
 // observeRoutes sets status.url to the first host name that is routed into the sandbox. It returns an error for

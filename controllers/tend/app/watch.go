@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	networkingv1 "k8s.io/api/networking/v1"
@@ -36,11 +37,13 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
 	owner := apply.EnqueueOwner("App", true)
 	for _, o := range []client.Object{
-		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ConfigMap{}, &networkingv1.NetworkPolicy{}, &rbacv1.RoleBinding{},
+		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ConfigMap{}, &rbacv1.RoleBinding{},
 	} {
 		b.Watches(o, owner)
 	}
-	b.Watches(&networkingv1.NetworkPolicy{}, handler.EnqueueRequestsFromMapFunc(appOfPolicy))
+	// Policies of other owners affect the perimeter too, and the copy of a pull secret has no owner annotation.
+	inSandbox := handler.EnqueueRequestsFromMapFunc(appOfNamespace)
+	b.Watches(&networkingv1.NetworkPolicy{}, inSandbox).Watches(&corev1.Secret{}, inSandbox)
 	b.WatchesRawSource(watchSecrets(r.Client, secrets, func(class *v1alpha1.AppClass) *v1alpha1.NamespacedRef {
 		return class.Spec.PullSecretRef
 	}))
@@ -56,9 +59,20 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		}
 		o := &unstructured.Unstructured{}
 		o.SetGroupVersionKind(kind)
+		if kind == ciliumPolicyKind {
+			return c.Watch(source.Kind[client.Object](mgr.GetCache(), o, inSandbox))
+		}
 		return c.Watch(source.Kind[client.Object](mgr.GetCache(), o, owner))
 	})
 	return r.watches.EnsureAll(ctx, runKind, sandbox.ProjectKind, ciliumPolicyKind)
+}
+
+// appOfNamespace returns the App whose sandbox contains an object, if any.
+func appOfNamespace(_ context.Context, o client.Object) []reconcile.Request {
+	if name, found := strings.CutPrefix(o.GetNamespace(), v1alpha1.NamespaceName("")); found {
+		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: name}}}
+	}
+	return nil
 }
 
 // builtApp returns the App that a PipelineRun builds, if any.
