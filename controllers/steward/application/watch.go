@@ -31,6 +31,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/drill"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/isolation"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/monitoring"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/process"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
@@ -112,6 +113,11 @@ func (r *Reconciler) watch(
 	o := live.NewObject(kind)
 	if kind == kinds.Cluster || kind == kinds.Job {
 		if err := watchCached(drill.Owner); err != nil {
+			return err
+		}
+	}
+	if kind == kinds.PodMonitor || kind == kinds.PrometheusRule {
+		if err := watchCached(monitoring.OwnerOfRetained); err != nil {
 			return err
 		}
 	}

@@ -54,7 +54,10 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		wayBack = fmt.Sprintf("No backup of it was seen. The last repository with a backup is older: "+
 			"spec.volume.restore: {repository: %s}. %s. %s", last.PreviousRepository, spec.EarlierFolderAdvice, wayBack)
 	}
-	return dataLost(app, s, uid, wayBack)
+	problem := dataLost(app, s, uid, wayBack)
+	// A claim that the user creates lacks the operator's label, so it is not watched.
+	problem.After = live.PollInterval
+	return problem
 }
 
 // LostDatabase returns a problem if the database is lost and no restore answers that, or nil.

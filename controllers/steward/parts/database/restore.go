@@ -95,8 +95,11 @@ func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *st
 	target, _ := time.Parse(time.RFC3339, restore.Time) // zero without a time
 	switch needed := restoreMajor(app, snap); {
 	case !snap.BackupStoreExists:
-		return status.Waiting("", v1alpha1.ReasonNoBackupStore,
+		problem := status.Waiting("", v1alpha1.ReasonNoBackupStore,
 			"spec.database.restore needs a backup store: ask the platform team to set backupStore to an ObjectStore of the namespace")
+		// ObjectStores are not watched until a reconcile finds their CRD installed.
+		problem.After = live.PollInterval
+		return problem
 	case needed != 0 && needed != major:
 		return status.Stalled("", v1alpha1.ReasonInvalid,
 			"spec.database.version: the archive is of PostgreSQL %d: set it to \"%[1]d\", and upgrade after the restore", needed)

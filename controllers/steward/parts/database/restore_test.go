@@ -123,3 +123,10 @@ func TestFailsToStart(t *testing.T) {
 		NewWithT(t).Expect(database.FailsToStart(cluster, attempts)).To(Equal(c.want), name)
 	}
 }
+
+// No watch reports the first ObjectStore if the backup plugin is installed after the operator has started.
+func TestRestorePollsForItsStore(t *testing.T) {
+	f := stewardtest.New(t, "database: {restore: {archive: a}}")
+	f.Given("backupStoreExists: false")
+	f.Expect(f.Child(stewardtest.Cluster).SkipApply).To(HaveField("After", live.PollInterval))
+}
