@@ -50,10 +50,17 @@ func (t *Target) Place() record.Place {
 
 // Resolve returns where the object of a resource belongs: the server of a team, or the team of a rule, a switch or a source.
 func (r *Resolver) Resolve(ctx context.Context, resource record.Resource) (*Target, error) {
-	if team, isTeam := resource.(*v1alpha1.TerdutTeam); isTeam {
-		return r.resolveServer(ctx, team)
+	team, isTeam := resource.(*v1alpha1.TerdutTeam)
+	if !isTeam {
+		return r.resolveTeam(ctx, resource)
 	}
-	return r.resolveTeam(ctx, resource)
+	at, err := r.resolveServer(ctx, team)
+	// An operator that is limited to some namespaces cannot watch their labels. Only the team is polled, because a
+	// change of its status triggers a reconcile of its members.
+	if len(r.Scope) > 0 && status.HasReason(err, v1alpha1.ReasonRefNotPermitted) {
+		err = status.RetryAfter(err, status.PollInterval)
+	}
+	return at, err
 }
 
 // resolveServer returns the server of a team if it exists and admits the team's namespace.

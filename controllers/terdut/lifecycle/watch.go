@@ -56,7 +56,7 @@ func (w *Watches) ForTeams(mgr ctrl.Manager) *builder.Builder {
 		Watches(&v1alpha1.TerdutServer{}, handler.EnqueueRequestsFromMapFunc(ofServer), onChange(serverState)).
 		Watches(&v1alpha1.TerdutEscalationRule{}, handler.EnqueueRequestsFromMapFunc(ofMember), onChange(ruleState)).
 		Watches(&v1alpha1.TerdutAlertSource{}, handler.EnqueueRequestsFromMapFunc(ofMember), onChange(sourceState))
-	if len(w.Scope) > 0 { // Namespaces cannot be watched, so a change of labels waits for the resync
+	if len(w.Scope) > 0 { // Namespaces cannot be watched, so the loss of a label is noticed at the next resync
 		return b
 	}
 	labelsChanged := builder.WithPredicates(predicate.LabelChangedPredicate{})
