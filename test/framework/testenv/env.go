@@ -40,15 +40,17 @@ import (
 const (
 	// parallel is how many tests of a package run at the same time: they wait most of the time.
 	parallel = "16"
-	// patience is how long a test waits for something that takes a second on an idle machine. It outlasts a resync.
+	// patience is how long a test waits for something that takes a second on an idle machine. It outlasts every poll.
 	patience = 90 * time.Second
 	// poll is long enough that waiting tests do not keep the API server busy.
 	poll = 200 * time.Millisecond
-	// resync is long, so that a missing watch shows as a slow test, and a slow machine gets no more reconciles than a fast one.
-	resync = time.Minute
 	// shutdown is how long an operator may take to end.
 	shutdown = 3 * time.Second
 )
+
+// Resync is the default of the operator's --resync flag. It is far longer than any test waits, so a change that is
+// neither watched nor polled fails the test. Only tests of the resync itself use a shorter one.
+const Resync = 10 * time.Minute
 
 // Env is a control plane, and what the operator needs around it.
 type Env struct {
@@ -179,7 +181,7 @@ func (e *Env) StartOperator(options controllers.Options, wrap ...func(http.Round
 	if options.Transport == nil {
 		options.Transport = e.Network
 	}
-	options.Resync = cmp.Or(options.Resync, resync)
+	options.Resync = cmp.Or(options.Resync, Resync)
 	options.DiscoveryInterval = cmp.Or(options.DiscoveryInterval, time.Second)
 	config := rest.CopyConfig(e.operator)
 	for _, w := range wrap {

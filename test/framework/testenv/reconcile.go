@@ -45,7 +45,8 @@ func (x *Install) Wake(o client.Object) {
 	x.Expect(client.IgnoreNotFound(err)).To(gomega.Succeed())
 }
 
-// WhileWaking wakes an object repeatedly while a test waits for something that the operator polls and does not watch.
+// WhileWaking wakes an object repeatedly while a test waits. It replaces a timer of the operator that takes a minute or
+// more. Because it would also hide a missing watch or poll, do not use it for shorter waits.
 func (x *Install) WhileWaking(o client.Object, wait func()) {
 	x.t.Helper()
 	x.WhileAnnotating(o, wakeAnnotation, wait)

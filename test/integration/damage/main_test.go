@@ -10,7 +10,6 @@ import (
 	"slices"
 	"sync"
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
@@ -53,7 +52,7 @@ type world struct {
 func newWorld(t *testing.T, modules ...string) *world {
 	t.Helper()
 	w := &world{Install: env.Alone(t, refserver.Options{}), t: t}
-	w.options = controllers.Options{Modules: modules, Resync: 2 * time.Second, Transport: env.Network}
+	w.options = controllers.Options{Modules: modules, Resync: testenv.Resync, Transport: env.Network}
 	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: w.Platform}}
 	for _, module := range modules {
 		if module == "terdut" {

@@ -40,7 +40,15 @@ func bind(t *testing.T, x *testenv.Install) {
 // which returns an error if it had to be killed. Its requests to both servers go through wrap.
 func start(t *testing.T, x *testenv.Install, wrap ...func(http.RoundTripper) http.RoundTripper) (stop func() error) {
 	t.Helper()
-	options := controllers.Options{Namespaces: []string{x.Platform, x.Tenant}, Resync: time.Second}
+	return startWithResync(t, x, testenv.Resync, wrap...)
+}
+
+// startWithResync is start for the tests that check what a resync does.
+func startWithResync(
+	t *testing.T, x *testenv.Install, resync time.Duration, wrap ...func(http.RoundTripper) http.RoundTripper,
+) (stop func() error) {
+	t.Helper()
+	options := controllers.Options{Namespaces: []string{x.Platform, x.Tenant}, Resync: resync}
 	if len(wrap) > 0 {
 		options.Transport = wrap[0](env.Network)
 	}

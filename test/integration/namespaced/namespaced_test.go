@@ -4,6 +4,7 @@ package namespaced_test
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -29,6 +30,7 @@ func TestWatchedNamespaces(t *testing.T) {
 
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: x.Tenant}}
 	x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
+	x.Wake(f.Team) // in place of the resync: this operator cannot watch Namespaces, and does not poll a settled team
 	x.Is(f.Team, "Ready", "False RefNotPermitted")
 	x.Change(namespace, func() { namespace.Labels[testenv.Admitted] = "true" })
 	x.Ready(f.Objects()...)
@@ -44,8 +46,8 @@ func TestWatchedNamespaces(t *testing.T) {
 func TestTwoOperators(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
 	bind(t, x)
-	start(t, x)
-	stop := start(t, x)
+	startWithResync(t, x, time.Second)
+	stop := startWithResync(t, x, time.Second)
 	f := x.Full()
 	x.Ready(x.Server)
 	once(x, f)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
@@ -40,7 +41,7 @@ func TestRestore(t *testing.T) {
 			before := state()
 			x.Expect(stop()).To(Succeed())
 			restore(t, x, f)
-			start(t, x)
+			startWithResync(t, x, time.Second)
 			x.Ready(append(f.Objects(), x.Server)...)
 			x.Expect(x.WritesInResyncs()).To(BeEmpty())
 			x.Expect(state()).To(Equal(before))

@@ -4,7 +4,6 @@ package namespaced_test
 
 import (
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -22,7 +21,7 @@ func TestUnreadableNamespaceIsNotEmpty(t *testing.T) {
 	x.Ready(hidden)
 	x.Expect(stop()).To(Succeed())
 
-	options := controllers.Options{Namespaces: []string{x.Platform}, Unreadable: []string{x.Tenant}, Resync: time.Second}
+	options := controllers.Options{Namespaces: []string{x.Platform}, Unreadable: []string{x.Tenant}}
 	stop, err := env.StartOperator(options)
 	x.Expect(err).NotTo(HaveOccurred())
 	defer func() { x.Expect(stop()).To(Succeed()) }()

@@ -13,7 +13,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -53,7 +52,7 @@ func setUp(e *testenv.Env) error {
 	if err != nil {
 		return err
 	}
-	options := controllers.Options{Resync: 8 * time.Second}
+	options := controllers.Options{}
 	if _, err := e.StartOperator(options); err != nil {
 		return err
 	}

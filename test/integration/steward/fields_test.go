@@ -64,7 +64,7 @@ func TestGatewayAPIArrivesLater(t *testing.T) {
 	w.Is(w.app, "Ready", "False DependencyNotInstalled: HTTPRoute shop needs the Gateway API, which is not installed: ask the platform team")
 	w.Is(w.app, "WorkloadReady", "True Ready")
 	w.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
-	w.WhileWaking(w.app, func() { w.Is(w.app, "Ready", "False RouteNotAccepted") })
+	w.Is(w.app, "Ready", "False RouteNotAccepted")
 	w.Change(w.app, func() { w.app.Spec.Route.Gateway = nil })
 	w.Is(w.app, "RouteReady", "False RouteNotAccepted: the operator has no default Gateway")
 	w.Expect(w.get("gateway.networking.k8s.io/v1", "HTTPRoute", "shop", "{.kind}")).To(Equal("HTTPRoute"), "people may still use it")

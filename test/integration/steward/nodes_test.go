@@ -134,9 +134,7 @@ func TestMigrationOnALostNode(t *testing.T) {
 		return list.Items, err
 	}).Should(ConsistOf(HaveField("Status.Phase", corev1.PodRunning)))
 	w.patchStatus(&list.Items[0], onLostNode)
-	w.WhileWaking(w.app, func() {
-		w.Is(w.app, "Ready", "False NodeLost: the migration may still run on its node: node stand-in does not answer")
-	})
+	w.Is(w.app, "Ready", "False NodeLost: the migration may still run on its node: node stand-in does not answer")
 }
 
 // The scheduler does not notice when the pods have gone that a pod was to join.

@@ -118,12 +118,8 @@ func TestSandbox(t *testing.T) {
 	w.Expect(writes).To(BeEmpty())
 
 	w.Create(manifest(w, w.box, "{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: web}, spec: {hostnames: [idea.example.com]}}"))
-	w.WhileWaking(w.app, func() {
-		w.Eventually(func() string {
-			w.Expect(w.Read(w.app)).To(Succeed())
-			return w.app.Status.URL
-		}).Should(Equal("https://idea.example.com"))
-	})
+	w.Reconcile(w.app) // tend has no permission to watch routes
+	w.Expect(w.app.Status.URL).To(Equal("https://idea.example.com"))
 
 	source := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: w.Platform, Name: "registry"}}
 	w.Change(source, func() { source.Data["password"] = []byte("a-new-one-" + w.Platform) })

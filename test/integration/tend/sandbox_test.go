@@ -99,7 +99,7 @@ func TestNamespaceTaken(t *testing.T) {
 		words := handover.FindStringSubmatch(w.Condition(w.app, "Ready"))
 		w.Expect(words).To(HaveLen(3))
 		w.Annotate(now, words[1], words[2])
-		w.WhileWaking(w.app, func() { w.Ready(w.app) })
+		w.Ready(w.app)
 	}
 	t.Run("foreign", func(t *testing.T) {
 		w := newWorld(t, alice)

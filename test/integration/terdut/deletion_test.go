@@ -101,7 +101,7 @@ func TestDeletion(t *testing.T) {
 			d.arrange(x, f)
 			d.delete(t, x, f)
 			if d.held() {
-				x.WhileWaking(f.Team, func() { x.Is(f.Team, "Degraded", "True ") })
+				x.Is(f.Team, "Degraded", "True ")
 				x.Expect(f.Team.Finalizers).To(ContainElement(v1alpha1.Finalizer))
 				force := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+v1alpha1.AnnotationForceOrphan+`":"true"}}}`))
 				for _, o := range f.Objects() { // some need no clean-up, and are gone

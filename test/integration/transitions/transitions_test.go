@@ -14,7 +14,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	. "github.com/onsi/gomega"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -35,7 +34,7 @@ func TestMain(m *testing.M) {
 		if err := e.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml"); err != nil {
 			return err
 		}
-		_, err := e.StartOperator(controllers.Options{Resync: time.Minute})
+		_, err := e.StartOperator(controllers.Options{})
 		return err
 	})
 }

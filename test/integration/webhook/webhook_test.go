@@ -41,7 +41,7 @@ func TestMain(m *testing.M) {
 	testenv.Main(m, func(e *testenv.Env) error {
 		env = e
 		ctx := context.Background()
-		options := controllers.Options{Resync: time.Second, Now: func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }}
+		options := controllers.Options{Now: func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }}
 		options.Site.BackupStore = "backups"
 		options.Site.VolumeBackupSecret = "restic"
 		err := errors.Join(e.InstallCRDs("*.cnpg.io_*"), e.Admin.Create(ctx, testenv.NewOwnerRole()), e.StartNeighbours(addNeighbours))
@@ -130,7 +130,10 @@ func TestScheduledBackupWithoutAPod(t *testing.T) {
 	x.Eventually(func() ([]corev1.ObjectReference, error) { return schedule.Status.Active, x.Read(schedule) }).Should(HaveLen(1))
 	run := &batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: schedule.Status.Active[0].Name}}
 
-	x.Eventually(whileTimePasses(x, app, condition)).Should(HavePrefix("False BackupFailed: the backup does not start: Job shop.backup-now has no pod"))
+	x.WhileWaking(app, func() { // in place of the timers that would end as the clock moves
+		x.Eventually(whileTimePasses(x, app, condition)).Should(
+			HavePrefix("False BackupFailed: the backup does not start: Job shop.backup-now has no pod"))
+	})
 	x.Gone(run)
 	x.Delete(webhook)
 	x.Is(app, condition, "True")

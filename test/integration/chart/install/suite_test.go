@@ -175,7 +175,7 @@ func (w *world) startOperator(name string, flags ...string) (log *gbytes.Buffer,
 
 	log = gbytes.NewBuffer()
 	args := append(pod.Containers[0].Args,
-		"--metrics-bind-address=0", "--health-probe-bind-address=0", "--leader-election-namespace="+w.system, "--resync=1m")
+		"--metrics-bind-address=0", "--health-probe-bind-address=0", "--leader-election-namespace="+w.system)
 	cmd := exec.Command(program, append(args, flags...)...)
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+path)
 	cmd.Stdout, cmd.Stderr = log, log
