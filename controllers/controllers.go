@@ -196,7 +196,10 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets
 		watches.ForTeams(mgr).Owns(&corev1.Secret{}).Complete(teams),
 		watches.ForMembers(mgr, rules.New()).Complete(lifecycle.NewReconciler(rules, resolver, reporter)),
 		watches.ForMembers(mgr, switches.New()).Complete(lifecycle.NewReconciler(switches, resolver, reporter)),
-		watches.ForMembers(mgr, sources.New()).Owns(&corev1.Secret{}).Complete(lifecycle.NewReconciler(sources, resolver, reporter)),
+		watches.ForMembers(mgr, sources.New()).
+			// With deletionPolicy Orphan, the webhook Secret has no owner reference.
+			Watches(&corev1.Secret{}, apply.EnqueueOwner("TerdutAlertSource", false)).
+			Complete(lifecycle.NewReconciler(sources, resolver, reporter)),
 	)
 }
 
