@@ -199,7 +199,9 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets
 			Complete(logging.Reconciles(lifecycle.NewReconciler(rules, resolver, reporter))),
 		watches.ForMembers(mgr, switches.New()).
 			Complete(logging.Reconciles(lifecycle.NewReconciler(switches, resolver, reporter))),
-		watches.ForMembers(mgr, sources.New()).Owns(&corev1.Secret{}).
+		watches.ForMembers(mgr, sources.New()).
+			// With deletionPolicy Orphan, the webhook Secret has no owner reference.
+			Watches(&corev1.Secret{}, apply.EnqueueOwner("TerdutAlertSource", false)).
 			Complete(logging.Reconciles(lifecycle.NewReconciler(sources, resolver, reporter))),
 	)
 }
