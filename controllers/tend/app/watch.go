@@ -26,6 +26,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/review"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
@@ -47,7 +48,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	b.WatchesRawSource(watchSecrets(r.Client, secrets, func(class *v1alpha1.AppClass) *v1alpha1.NamespacedRef {
 		return class.Spec.PullSecretRef
 	}))
-	c, err := b.Build(r)
+	c, err := b.Build(logging.Reconciles(r))
 	if err != nil {
 		return err
 	}
@@ -105,7 +106,7 @@ var ciliumPolicyKind = sandbox.PolicyKinds["CiliumNetworkPolicy"]
 func (r *CostReconciler) SetupWithManager(mgr ctrl.Manager) error {
 	options := controller.Options{ReconciliationTimeout: 2 * CostTimeout}
 	return fairqueue.For(mgr, &v1alpha1.App{}, options).Named("app_cost").
-		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).Complete(r)
+		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).Complete(logging.Reconciles(r))
 }
 
 // SetupReviews adds the controller of reviews to the manager. secrets is a cache with the metadata of all Secrets.
@@ -118,7 +119,7 @@ func SetupReviews(mgr ctrl.Manager, secrets cache.Cache, r *review.Reconciler) e
 		return &class.Spec.Git.TokenSecretRef
 	})
 	return fairqueue.For(mgr, &v1alpha1.App{}, options).Named("app_review").
-		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).WatchesRawSource(tokens).Complete(r)
+		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).WatchesRawSource(tokens).Complete(logging.Reconciles(r))
 }
 
 // enqueueMembers enqueues the Apps of a class, also of one that was deleted.

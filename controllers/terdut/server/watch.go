@@ -27,6 +27,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/fairqueue"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/optional"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/route"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/lifecycle"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
@@ -57,7 +58,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 		WatchesRawSource(source.Channel(r.Servers.Outages(), &handler.EnqueueRequestForObject{})).
 		WatchesRawSource(source.Kind(secrets, named, handler.TypedEnqueueRequestsFromMapFunc(r.serversOfSecret),
 			predicate.TypedResourceVersionChangedPredicate[*metav1.PartialObjectMetadata]{}))
-	c, err := b.Build(r)
+	c, err := b.Build(logging.Reconciles(r))
 	if err != nil {
 		return err
 	}

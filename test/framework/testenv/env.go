@@ -28,7 +28,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
-	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
@@ -73,7 +72,7 @@ func Main(m *testing.M, setUp func(*Env) error, kube ...string) {
 	flag.Parse()
 	gomega.SetDefaultEventuallyTimeout(patience)
 	gomega.SetDefaultEventuallyPollingInterval(poll)
-	ctrl.SetLogger(zap.New(zap.WriteTo(Log(io.Discard))))
+	ctrl.SetLogger(Logger(io.Discard))
 	klog.SetLogger(ctrl.Log) // client-go logs there, such as a refused Event
 	code := 1
 	e, err := Start(context.Background(), kube...)

@@ -1,12 +1,10 @@
 package testenv
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"sync"
 
@@ -27,52 +25,6 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/canary"
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 )
-
-// text is a log. It is safe for concurrent use.
-type text struct {
-	mu sync.Mutex
-	b  bytes.Buffer
-}
-
-func (t *text) Write(p []byte) (int, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.b.Write(p)
-}
-
-// about returns the lines that contain one of the words, without stack traces. Without words,
-// it returns everything.
-func (t *text) about(words ...string) []byte {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if len(words) == 0 {
-		return bytes.Clone(t.b.Bytes())
-	}
-	var out []byte
-	for line := range bytes.Lines(t.b.Bytes()) {
-		if slices.ContainsFunc(words, func(word string) bool { return bytes.Contains(line, []byte(word)) }) {
-			line, _, _ = bytes.Cut(line, []byte(`,"stacktrace"`))
-			out = append(append(out, bytes.TrimSpace(line)...), '\n')
-		}
-	}
-	return out
-}
-
-// logged is everything that was written through Log.
-var logged = &text{}
-
-// Log returns a writer to out that keeps what is written, for the search for secret values.
-func Log(out io.Writer) io.Writer { return io.MultiWriter(out, logged) }
-
-// LoggedErrors returns the errors in the log that contain one of the words.
-func LoggedErrors(words ...string) (lines []string) {
-	for line := range bytes.Lines(logged.about(words...)) {
-		if bytes.Contains(line, []byte(`"level":"error"`)) {
-			lines = append(lines, string(line))
-		}
-	}
-	return lines
-}
 
 // secrets learns every value that is ever in a Secret.
 type secrets struct {

@@ -16,7 +16,6 @@ import (
 	"github.com/onsi/gomega"
 	"github.com/onsi/gomega/format"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/testenv"
 )
@@ -33,7 +32,7 @@ func TestMain(m *testing.M) {
 	if *showLog {
 		log = os.Stderr
 	}
-	ctrl.SetLogger(zap.New(zap.WriteTo(testenv.Log(log))))
+	ctrl.SetLogger(testenv.Logger(log))
 	format.MaxLength = 0 // a failure lists all problems
 	gomega.SetDefaultEventuallyTimeout(*patience)
 	gomega.SetDefaultEventuallyPollingInterval(250 * time.Millisecond)

@@ -1,0 +1,78 @@
+package testenv
+
+import (
+	"bytes"
+	"io"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/go-logr/logr"
+	"github.com/onsi/gomega"
+	"go.uber.org/zap/zapcore"
+	"sigs.k8s.io/controller-runtime/pkg/log/zap"
+
+	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
+)
+
+// text is a log. It is safe for concurrent use.
+type text struct {
+	mu sync.Mutex
+	b  bytes.Buffer
+}
+
+func (t *text) Write(p []byte) (int, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.b.Write(p)
+}
+
+// about returns the lines that contain one of the words, without stack traces. Without words,
+// it returns everything.
+func (t *text) about(words ...string) []byte {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(words) == 0 {
+		return bytes.Clone(t.b.Bytes())
+	}
+	var out []byte
+	for line := range bytes.Lines(t.b.Bytes()) {
+		if slices.ContainsFunc(words, func(word string) bool { return bytes.Contains(line, []byte(word)) }) {
+			line, _, _ = bytes.Cut(line, []byte(`,"stacktrace"`))
+			out = append(append(out, bytes.TrimSpace(line)...), '\n')
+		}
+	}
+	return out
+}
+
+// logged is everything that was written through Logger.
+var logged = &text{}
+
+// Logger returns the operator's logger at the debug level. It writes to out, and keeps a copy for the search for secret values.
+func Logger(out io.Writer) logr.Logger {
+	return logging.New(zap.Options{DestWriter: io.MultiWriter(out, logged), Level: zapcore.DebugLevel})
+}
+
+// Logged returns the lines of the log that contain one of the words.
+func Logged(words ...string) []string {
+	return slices.Collect(strings.Lines(string(logged.about(words...))))
+}
+
+// LoggedErrors returns the errors in the log that contain one of the words.
+func LoggedErrors(words ...string) (lines []string) {
+	for line := range bytes.Lines(logged.about(words...)) {
+		if bytes.Contains(line, []byte(`"level":"error"`)) {
+			lines = append(lines, string(line))
+		}
+	}
+	return lines
+}
+
+// HaveLine matches a log that has a line with this level and message, and with all the other parts.
+func HaveLine(level, message string, parts ...string) gomega.OmegaMatcher {
+	var matchers []gomega.OmegaMatcher
+	for _, part := range append(parts, `"level":"`+level+`"`, `"msg":"`+message+`"`) {
+		matchers = append(matchers, gomega.ContainSubstring(part))
+	}
+	return gomega.ContainElement(gomega.And(matchers...))
+}
