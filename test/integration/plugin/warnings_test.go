@@ -17,10 +17,11 @@ import (
 func TestPlanWarnings(t *testing.T) {
 	x := env.New(t, refserver.Options{})
 	const (
-		volume  = "volume: {storage: 1Gi, backup: {enabled: false}, paths: "
-		uploads = volume + "{uploads: /data}}, "
-		stored  = uploads + "migration: {args: [migrate]}, workload: {image: a, resources: {requests: {memory: 512m}}}"
-		renamed = volume + "{files: /data}}, workload: {image: a, envFrom: [{secretRef: {name: later}}]}"
+		volume    = "volume: {storage: 1Gi, backup: {enabled: false}, paths: "
+		uploads   = volume + "{uploads: /data}}, "
+		stored    = uploads + "migration: {args: [migrate]}, workload: {image: a, resources: {requests: {memory: 512m}}}"
+		renamed   = volume + "{files: /data}}, workload: {image: a, envFrom: [{secretRef: {name: later}}]}"
+		deadAlert = `, observability: {alerts: [{name: Errors, expr: 'requests{exported_namespace="a"} > 0', summary: a}]}`
 	)
 	app := parse(x, application(x.Tenant, "shop", stored))
 	x.Create(app)
@@ -35,6 +36,7 @@ func TestPlanWarnings(t *testing.T) {
 		{"a release keeps it", strings.Replace(stored, "image: a", "image: b", 1), `note: Deployment \S+: \S+ is 512m`, 0},
 		{"a new mistake", strings.Replace(stored, "512m", "256m", 1), `Deployment +shop .* is 256m`, 1},
 		{"the manifest corrects it", uploads + "workload: {image: a}", `restart +Deployment +shop\n`, 0},
+		{"an alert that cannot fire", stored + deadAlert, `Errors probably cannot fire`, 0},
 		{"the child waits", renamed, `Deployment +shop +SecretNotFound: .*which is empty if it is new`, 1},
 		{"the operator refuses a value", uploads + "workload: {image: registry.example.com/Shop:2}", `stall +Deployment +shop +Invalid`, 1},
 	} {
