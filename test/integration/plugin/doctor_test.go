@@ -170,6 +170,8 @@ func TestDoctor(t *testing.T) {
 			plant(t, x, manifest)
 		}
 	}
+	// In place of the resync: a NetworkPolicy without the operator's label is not watched.
+	x.Wake(parse(x, "{apiVersion: tendtech.io/v1alpha1, kind: App, metadata: {name: fine}}"))
 	found := map[string]finding{}
 	missing := func() (names []string) {
 		var all []finding
