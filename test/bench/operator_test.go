@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"os"
 	"os/exec"
 	"strconv"
 	"strings"
@@ -40,6 +39,7 @@ type operator struct {
 	metrics string
 	// earlier is the number of requests that its predecessors have sent.
 	earlier int
+	memory  *memorySampler
 }
 
 // startOperator starts an operator, which ends with the test at the latest.
@@ -50,6 +50,7 @@ func (c *cluster) startOperator(flags ...string) *operator {
 	flags = append(flags, "--kubeconfig="+c.Plane.AdminKubeconfig(), "--metrics-bind-address="+o.metrics, "--health-probe-bind-address=0")
 	o.process, err = process.Start(exec.Command(path, flags...))
 	c.Expect(err).NotTo(HaveOccurred())
+	o.memory = sampleMemory(o.process)
 	c.t.Cleanup(o.stop)
 	c.Eventually(o.scrape, 2*time.Minute).Should(HaveKey("controller_runtime_max_concurrent_reconciles"))
 	return o
@@ -119,14 +120,4 @@ func (o *operator) usageWhenIdle(reconciles int) usage {
 	}, patience, time.Second).Should(BeTrue())
 	u.requests = o.audited()[o.earlier:]
 	return u
-}
-
-// peakMemory returns the highest resident memory, in MiB. It needs Linux.
-func (o *operator) peakMemory() float64 {
-	text, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", o.process.PID()))
-	o.Expect(err).NotTo(HaveOccurred())
-	_, after, _ := strings.Cut(string(text), "VmHWM:")
-	var kib float64
-	o.Expect(fmt.Sscan(after, &kib)).To(Equal(1))
-	return kib / 1024
 }
