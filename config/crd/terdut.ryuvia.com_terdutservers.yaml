@@ -1418,8 +1418,9 @@ spec:
                       user, database and password are read from it.
                     properties:
                       database:
-                        description: database in it; may be empty when the object
-                          declares exactly one.
+                        description: |-
+                          database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
+                          it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
                         maxLength: 63
                         type: string
                       name:
@@ -1467,8 +1468,9 @@ spec:
                       namespace. Host, user, database and password are read from it.
                     properties:
                       database:
-                        description: database in it; may be empty when the object
-                          declares exactly one.
+                        description: |-
+                          database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
+                          it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
                         maxLength: 63
                         type: string
                       name:

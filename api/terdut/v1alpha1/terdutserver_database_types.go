@@ -95,7 +95,8 @@ type DatabaseClusterRef struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// database in it; may be empty when the object declares exactly one.
+	// database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
+	// it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Database string `json:"database,omitempty"`

@@ -10,7 +10,8 @@ package v1alpha1
 type DatabaseClusterRefApplyConfiguration struct {
 	// name of the Cluster or postgresql object, such as terdut-db.
 	Name *string `json:"name,omitempty"`
-	// database in it; may be empty when the object declares exactly one.
+	// database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
+	// it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
 	Database *string `json:"database,omitempty"`
 	// user of the database; its owner when empty.
 	User *string `json:"user,omitempty"`
