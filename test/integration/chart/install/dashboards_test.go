@@ -18,7 +18,6 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
-	"github.com/prometheus/prometheus/promql/parser"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -187,23 +186,27 @@ func (p prometheus) variables(w *world, d *dashboard) *strings.Replacer {
 	return strings.NewReplacer(known...)
 }
 
+var (
+	// labelsAndRanges matches the parts of a query that contain no metric name: strings, matchers, ranges and lists of labels.
+	labelsAndRanges = regexp.MustCompile(`"[^"]*"|\{("[^"]*"|[^}])*\}|\[[^]]*\]|\b(by|without|on|ignoring|group_left|group_right) *\([^)]*\)`)
+	// identifier matches a name, with the parenthesis that follows the name of a function.
+	identifier = regexp.MustCompile(`\b(ALERTS|[a-z][a-z0-9:]*_[a-z0-9_:]+) *\(?`)
+)
+
 // namedMetrics returns the metrics that a query selects by a plain name. Alternatives that may be missing use __name__.
-func namedMetrics(t *testing.T, query string) (names []string) {
-	expr, err := parser.NewParser(parser.Options{}).ParseExpr(query)
-	NewWithT(t).Expect(err).NotTo(HaveOccurred(), query)
-	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {
-		if selector, ok := node.(*parser.VectorSelector); ok && selector.Name != "" {
-			names = append(names, selector.Name)
+func namedMetrics(query string) (names []string) {
+	for _, name := range identifier.FindAllString(labelsAndRanges.ReplaceAllString(query, ";"), -1) {
+		if !strings.HasSuffix(name, "(") {
+			names = append(names, strings.TrimSpace(name))
 		}
-		return nil
-	})
+	}
 	slices.Sort(names)
 	return slices.Compact(names)
 }
 
 // answers fails the test if a query has no result, or one of its metrics does not exist.
 func (p prometheus) answers(t *testing.T, query string) {
-	names := namedMetrics(t, query)
+	names := namedMetrics(query)
 	NewWithT(t).Eventually(func(g Gomega) {
 		var data struct{ Result []any }
 		g.Expect(p.get("query", url.Values{"query": {query}}, &data)).To(Succeed())
