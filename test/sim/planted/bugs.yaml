@@ -366,9 +366,9 @@
   package: histories
   foundBy: Replay/^16$
   what: The end of a name conflict is noticed only at the resync.
-  file: controllers/steward/parts/adoption/status.go
-  old: 'return status.RetryAfter(conflict, live.PollInterval)'
-  new: 'return conflict'
+  file: controllers/internal/status/conflict.go
+  old: 'conflict.After = PollInterval'
+  new: 'conflict.After = 0'
 - name: migration-not-planned
   package: histories
   foundBy: Replay/^10$

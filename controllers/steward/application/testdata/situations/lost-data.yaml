@@ -14,7 +14,7 @@
 # NetworkPolicy shop-cache: owned, condition "CacheReady", needs [RedisFailover shop-cache], after []
 # Service shop-cache: owned, condition "CacheReady", needs [RedisFailover shop-cache], after []
 # PersistentVolumeClaim shop-data: retained, condition "VolumeReady", needs [], after []
-#   blocked (stalled true, retry 0s): DataLost: PersistentVolumeClaim shop-data is gone, and is not replaced by an empty volume. To use a snapshot or its PersistentVolume, create the claim with the annotation terdut.ryuvia.com/owner=Application/shop. To start empty: kubectl -n prod annotate --overwrite sapp shop platform.steward.sh/start-empty=claim --field-manager=terdut-plugin
+#   blocked (stalled true, retry 15s): DataLost: PersistentVolumeClaim shop-data is gone, and is not replaced by an empty volume. To use a snapshot or its PersistentVolume, create the claim with the annotation terdut.ryuvia.com/owner=Application/shop. To start empty: kubectl -n prod annotate --overwrite sapp shop platform.steward.sh/start-empty=claim --field-manager=terdut-plugin
 # Secret shop: once, condition "WorkloadReady", needs [], after []
 # ServiceAccount shop: owned, condition "WorkloadReady", needs [Secret shop], after []
 # ConfigMap shop: owned, condition "WorkloadReady", needs [], after []
