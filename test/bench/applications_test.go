@@ -32,9 +32,10 @@ spec:
 	// revisionPatches is how often the record of a revision may be patched: for its migration, and when it serves.
 	revisionPatches = 2
 
-	// The budgets of resident memory, in MiB.
-	memoryAt300  = 80
-	memoryAt1000 = 200
+	// The budgets of anonymous resident memory, in MiB. Each is about 15% above the measured peak.
+	memoryAt300         = 46
+	memoryAt1000        = 103
+	memoryWithHistories = 135
 )
 
 // childKinds has the kind of each child of such an Application, where no other operator is installed.

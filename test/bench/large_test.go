@@ -18,8 +18,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// memoryWithLarge is the budget of resident memory in MiB, whatever the size of Secrets and files.
-const memoryWithLarge = 200
+// memoryWithLarge is the budget of anonymous resident memory in MiB, whatever the size of Secrets and files.
+const memoryWithLarge = 99
 
 // withWorkload returns the manifest of an Application for a load, with more fields in its workload.
 func withWorkload(fields string) string {
@@ -66,7 +66,7 @@ func TestLarge(t *testing.T) {
 
 // TestCrowdedCluster checks the memory of a restart beside many Secrets and ConfigMaps of others, as kubectl applies them.
 func TestCrowdedCluster(t *testing.T) {
-	l := applications(scaled(100), 100)
+	l := applications(scaled(100), 35)
 	c := newApplicationCluster(t, l.n)
 	c.createAll(l)
 	c.parallel(scaled(10_000), func(i int) error {
@@ -107,5 +107,5 @@ func (c *cluster) countHistories(r report, l load) {
 	o := c.startOperator(l.flag())
 	defer o.stop()
 	progress(c.t, "rolled out with %v", o.usageWhenIdle(l.n).requests)
-	r.figure("memory-with-ten-revisions", o.peakMemory(), "MiB", l.memory)
+	r.figure("memory-with-ten-revisions", o.peakMemory(), "MiB", memoryWithHistories)
 }

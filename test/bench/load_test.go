@@ -79,7 +79,7 @@ const (
 )
 
 // countSettled checks what Ready objects cost: in a restart, when a Secret is created that none of them reads, and in a number
-// of resyncs. It returns the highest resident memory of the restart.
+// of resyncs. It returns the highest anonymous memory of the restart.
 func (c *cluster) countSettled(r report, l load, resyncs int) float64 {
 	progress(c.t, "restarting")
 	o := c.startOperator(l.flag())
