@@ -31,7 +31,8 @@ var _ = Describe("Recipes for data", Label("restore", "data-recipes"), Ordered, 
 	stopWriters := func(ctx context.Context, payments *paymentStream) []string {
 		alice.succeed(ctx, `kubectl patch sapp shop --type=merge -p '{"spec": {"workload": {"replicas": 0}}}'`)
 		Eventually(ctx, cluster.Kubectl).WithTimeout(time.Minute).
-			WithArguments("get pods -o name -l pod-template-hash -n", namespace).Should(BeEmpty())
+			WithArguments("get pods -o name -l pod-template-hash,platform.steward.sh/application=shop -n", namespace).
+			Should(BeEmpty())
 		acknowledged, _ := payments.end()
 		return acknowledged
 	}
