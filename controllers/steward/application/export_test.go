@@ -1,3 +1,6 @@
 package application
 
-var SharedChanges = sharedChanges
+var (
+	SharedChanges   = sharedChanges
+	IgnoreHPAStatus = ignoreHPAStatus
+)

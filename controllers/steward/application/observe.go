@@ -114,6 +114,7 @@ func observe(
 		}
 	}
 	warn(w, rep.Warnings)
+	process.RequeueForAutoscalers(w, app, snap)
 	if rep.Degraded != nil {
 		w.Degraded(rep.Degraded.Reason, rep.Degraded.Message)
 		w.RequeueAfter(live.PollInterval)

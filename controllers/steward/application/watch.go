@@ -143,16 +143,18 @@ func (r *Reconciler) watch(
 	return watchCached(r.reader.RequestsForOwner, predicate.Funcs{UpdateFunc: ignoreHPAStatus})
 }
 
-// ignoreHPAStatus reports whether an update is more than a new status of an autoscaler, which has one every few seconds.
-// The status that ends a warning passes.
+// ignoreHPAStatus returns false for an update that changes only the status of an autoscaler, which happens every few
+// seconds. The exception is a status in which the autoscaler loses or regains its metrics.
 func ignoreHPAStatus(e event.UpdateEvent) bool {
 	before, ok := e.ObjectOld.(*autoscalingv2.HorizontalPodAutoscaler)
 	if !ok {
 		return true
 	}
 	after := e.ObjectNew.(*autoscalingv2.HorizontalPodAutoscaler)
-	hasRecovered := live.ScalingFault(before) != nil && live.ScalingFault(after) == nil
-	return hasRecovered || equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
+	if (live.ScalingFault(before) == nil) != (live.ScalingFault(after) == nil) {
+		return true
+	}
+	return equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
 }
 
 // applicationsSharingData returns the Applications whose data services an Application uses, and those that use its own.

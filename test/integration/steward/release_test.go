@@ -5,6 +5,7 @@ package steward_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -29,12 +30,14 @@ func TestMinReadySecondsOfOthersStay(t *testing.T) {
 func TestAutoscalerThatCannotMeasure(t *testing.T) {
 	w := newWorld(t, web+"\nscaling: {minReplicas: 2, maxReplicas: 3}").start()
 	hpa := w.object("autoscaling/v2", "HorizontalPodAutoscaler", "shop")
-	const state = "{desiredReplicas: 2, conditions: " +
-		"[{type: ScalingActive, status: '%s', reason: A, lastTransitionTime: '2020-01-01T00:00:00Z'}]}"
-	w.patchStatus(hpa, fmt.Sprintf(state, "False"))
+	const state = "{desiredReplicas: 2, conditions: [{type: ScalingActive, status: '%s', reason: A, lastTransitionTime: '%s'}]}"
+
+	// The warning is due after five minutes without metrics. By then, only a timer can start a reconcile.
+	since := time.Now().Add(-5*time.Minute + 5*time.Second).Format(time.RFC3339)
+	w.patchStatus(hpa, fmt.Sprintf(state, "False", since))
 	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: the autoscaler of Deployment shop cannot measure")
 	w.Ready(w.app)
-	w.patchStatus(hpa, fmt.Sprintf(state, "True"))
+	w.patchStatus(hpa, fmt.Sprintf(state, "True", since))
 	w.Eventually(func() string { return w.Condition(w.app, "WorkloadReady") }).ShouldNot(ContainSubstring("warning"))
 }
 

@@ -20,6 +20,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
+// RequeueForAutoscalers schedules a reconcile for the time at which an autoscaler without metrics is due for its warning.
+// No event marks that time.
+func RequeueForAutoscalers(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
+	for _, ref := range snap.ExistingProcesses(app) {
+		fault := snap.PodsOf(app, ref).ScalingFault
+		if fault == nil {
+			continue
+		}
+		if wait := untilMeasuringWarning(fault, snap.Now); wait > 0 {
+			w.RequeueAfter(wait)
+		}
+	}
+}
+
 // EndRuns ends the runs that only an injected container keeps going, replaces outdated runs, and asks for the next
 // look at the others.
 func EndRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {

@@ -213,7 +213,7 @@ func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 	existing := snap.PodsOf(app, p.Ref)
 	fault := existing.ScalingFault
 	isWanted := !app.Spec.Suspended && MayScale(app, snap, p)
-	if fault == nil || !isWanted || snap.Now.Sub(fault.LastTransitionTime.Time) < measuringTime {
+	if fault == nil || !isWanted || untilMeasuringWarning(fault, snap.Now) > 0 {
 		return nil
 	}
 	text := fmt.Sprintf("the autoscaler of %s cannot measure its load (%s), and so adds no pods: see kubectl -n %s describe hpa %s",
@@ -222,6 +222,11 @@ func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 		text += ". It needs metrics-server, and requests in every container, including injected ones"
 	}
 	return []warning.Warning{warning.Hint("%s", text)}
+}
+
+// untilMeasuringWarning returns how much longer an autoscaler may lack its metrics without a warning.
+func untilMeasuringWarning(fault *autoscalingv2.HorizontalPodAutoscalerCondition, now time.Time) time.Duration {
+	return fault.LastTransitionTime.Add(measuringTime).Sub(now)
 }
 
 // SinglePodWarning returns a warning if a rollback to a revision gives a process of the spec fewer pods than the spec
