@@ -3,6 +3,7 @@ package controllers
 import (
 	"net/http"
 	"strings"
+	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -22,6 +23,8 @@ type mapper struct {
 	interval time.Duration
 	// answers has an answer for each kind that was asked for.
 	answers *utilcache.Expiring
+	// lookup lets one worker renew an expired answer while the others wait for it, so that they send only one request.
+	lookup sync.Mutex
 }
 
 // answer is the mapping of a kind, or the error that says that it is not installed.
@@ -38,7 +41,13 @@ func newMapper(config *rest.Config, httpClient *http.Client) (meta.RESTMapper, e
 // RESTMapping implements meta.RESTMapper. Callers share the mapping, and must not change it.
 func (m *mapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	key := kind.WithVersion(strings.Join(versions, ","))
-	if remembered, found := m.answers.Get(key); found {
+	remembered, found := m.answers.Get(key)
+	if !found {
+		m.lookup.Lock()
+		defer m.lookup.Unlock()
+		remembered, found = m.answers.Get(key)
+	}
+	if found {
 		known := remembered.(answer)
 		return known.mapping, known.err
 	}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"net/http"
 	"net/http/httptest"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -53,6 +54,36 @@ func TestMapperRemembersAnswersForAnInterval(t *testing.T) {
 				t.Errorf("discovery was asked %d times, want %d", discovery.questions, tc.questions)
 			}
 		})
+	}
+}
+
+// slowMapper reports a kind as not installed, after a delay in which other requests can arrive.
+type slowMapper struct {
+	meta.RESTMapper
+	requests atomic.Int32
+}
+
+func (m *slowMapper) RESTMapping(kind schema.GroupKind, _ ...string) (*meta.RESTMapping, error) {
+	m.requests.Add(1)
+	<-time.After(100 * time.Millisecond)
+	return nil, &meta.NoKindMatchError{GroupKind: kind}
+}
+
+func TestConcurrentWorkersShareOneDiscoveryRequest(t *testing.T) {
+	discovery := &slowMapper{}
+	m := &mapper{RESTMapper: discovery, interval: time.Hour, answers: utilcache.NewExpiring()}
+	var workers sync.WaitGroup
+	for range 10 {
+		workers.Go(func() {
+			_, err := m.RESTMapping(schema.GroupKind{Group: "monitoring.coreos.com", Kind: "PrometheusRule"}, "v1")
+			if !meta.IsNoMatchError(err) {
+				t.Errorf("got %v, want a NoMatch error", err)
+			}
+		})
+	}
+	workers.Wait()
+	if got := discovery.requests.Load(); got != 1 {
+		t.Errorf("ten workers sent %d requests, want 1", got)
 	}
 }
 
