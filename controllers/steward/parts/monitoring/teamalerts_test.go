@@ -126,16 +126,20 @@ func TestTeamAlertKeepsRulesOfEachVersion(t *testing.T) {
 func TestHintsForSilentTeamAlerts(t *testing.T) {
 	const scrapedWorker = "workers: [{name: mail, ports: [{name: metrics, containerPort: 90}]}]"
 	for name, c := range map[string]struct{ edit, expr, hint string }{
-		"an ingress":             {expr: `requests{exported_namespace="prod"} > 0`, hint: "exported_namespace"},
-		"the development tier":   {edit: "tier: development", expr: `rate(paid{job="shop"}[1m]) == 0`, hint: "every 60s"},
-		"the standard tier":      {expr: `rate(paid{job="shop"}[1m]) == 0`},
-		"another port":           {expr: `paid{job="shop",endpoint="admin"} == 0`, hint: `endpoint="http"`},
-		"without scraping":       {edit: "observability: {metrics: {enabled: false}}", expr: `up{job="shop"} == 0`, hint: "enabled is false"},
+		"an ingress":           {expr: `requests{exported_namespace="prod"} > 0`, hint: "exported_namespace"},
+		"the development tier": {edit: "tier: development", expr: `rate(paid{job="shop"}[1m]) == 0`, hint: "every 60s"},
+		"the standard tier":    {expr: `rate(paid{job="shop"}[1m]) == 0`},
+		"another port":         {expr: `paid{job="shop",endpoint="admin"} == 0`, hint: `endpoint="http"`},
+		"without scraping": {
+			edit: "observability: {metrics: {enabled: false}}", expr: `up{job="shop"} == 0`, hint: "enabled is false",
+		},
 		"without a port":         {edit: "workload: {ports: []}", expr: `up{job="shop"} == 0`, hint: "has a port"},
 		"a worker":               {edit: scrapedWorker, expr: `sent{job="shop-mail"} == 0`},
 		"a worker without ports": {edit: "workers: [{name: mail}]", expr: `sent{job="shop-mail"} == 0`, hint: "port named metrics"},
-		"a scheduled job":        {edit: "jobs: [{name: sync, schedule: '@daily'}]", expr: `done{job="shop-sync"} == 0`, hint: "scheduled jobs"},
-		"another Application":    {expr: `sent{job="shop-mail"} == 0`},
+		"a scheduled job": {
+			edit: "jobs: [{name: sync, schedule: '@daily'}]", expr: `done{job="shop-sync"} == 0`, hint: "scheduled jobs",
+		},
+		"another Application": {expr: `sent{job="shop-mail"} == 0`},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, withTwoRules)

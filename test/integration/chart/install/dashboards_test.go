@@ -188,7 +188,8 @@ func (p prometheus) variables(w *world, d *dashboard) *strings.Replacer {
 
 var (
 	// labelsAndRanges matches the parts of a query that contain no metric name: strings, matchers, ranges and lists of labels.
-	labelsAndRanges = regexp.MustCompile(`"[^"]*"|\{("[^"]*"|[^}])*\}|\[[^]]*\]|\b(by|without|on|ignoring|group_left|group_right) *\([^)]*\)`)
+	labelsAndRanges = regexp.MustCompile(
+		`"[^"]*"|\{("[^"]*"|[^}])*\}|\[[^]]*\]|\b(by|without|on|ignoring|group_left|group_right) *\([^)]*\)`)
 	// identifier matches a name, with the parenthesis that follows the name of a function.
 	identifier = regexp.MustCompile(`\b(ALERTS|[a-z][a-z0-9:]*_[a-z0-9_:]+) *\(?`)
 )
