@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -48,6 +49,28 @@ func labelSensitive() grammar {
 	}
 }
 
+var (
+	namespaceJoin  = regexp.MustCompile(`(on|by) \(namespace\)`)
+	absentSelector = regexp.MustCompile(`absent\w*\(+((a|b|missing)\b(\{[^}]*\})?|\{[^}]*\})`)
+)
+
+// reference returns the plain PromQL that an expression of [labelSensitive] stands for. That is the expression itself,
+// except that absent returns the namespace label if the expression joins or groups by it.
+func reference(text string) string {
+	if !namespaceJoin.MatchString(text) {
+		return text
+	}
+	return absentSelector.ReplaceAllStringFunc(text, func(call string) string {
+		if strings.Contains(call, "namespace=") {
+			return call
+		}
+		if open, hasMatchers := strings.CutSuffix(call, "}"); hasMatchers {
+			return open + `,namespace="prod"}`
+		}
+		return call + `{namespace="prod"}`
+	})
+}
+
 // On the series of one namespace, Prometheus returns the same labels, values and errors for an expression and for its
 // confined form. TestOtherNamespacesChangeNoResult covers the other series.
 func TestConfinementChangesNoResult(t *testing.T) {
@@ -69,7 +92,7 @@ func TestConfinementChangesNoResult(t *testing.T) {
 		accepted++
 		withEquality := strings.ReplaceAll(confined, `namespace=~"prod"`, `namespace="prod"`)
 		for _, at := range evaluationTimes {
-			want := server.query(g, text, at)
+			want := server.query(g, reference(text), at)
 			g.Expect(server.query(g, confined, at)).To(Equal(want), "%s\n%s\nat %s", text, confined, at)
 			switch {
 			case want.ErrorType != "":
@@ -112,7 +135,8 @@ func startPrometheus(t *testing.T) prometheus {
 	dir := t.TempDir()
 	input, storage := filepath.Join(dir, "samples.txt"), filepath.Join(dir, "data")
 	g.Expect(os.WriteFile(input, []byte(samples.String()+"# EOF\n"), 0o600)).To(Succeed())
-	backfill := exec.CommandContext(t.Context(), promtool.Program(t, "promtool"), "tsdb", "create-blocks-from", "openmetrics", input, storage)
+	backfill := exec.CommandContext(t.Context(), promtool.Program(t, "promtool"),
+		"tsdb", "create-blocks-from", "openmetrics", input, storage)
 	output, err := backfill.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), "%s", output)
 
