@@ -33,6 +33,8 @@ var labelName = regexp.MustCompile("^" + label + "$")
 // checker checks and rewrites the nodes of one expression.
 type checker struct {
 	text, namespace string
+	// joinsByNamespace is the result of [joinsByNamespace] for the whole expression.
+	joinsByNamespace bool
 	// selectors and labelCopies are what the expression has used of its limits.
 	selectors, labelCopies int
 	// patterns are the regular expressions of its matchers and of label_replace.
@@ -40,7 +42,7 @@ type checker struct {
 }
 
 // confine returns an expression whose selectors read only one namespace, in the syntax of the [oldest] release. On the
-// series of that namespace, it has the same result as the original.
+// series of that namespace, it has the same result as the original, apart from the exception in [joinsByNamespace].
 func confine(text, namespace string) (string, error) {
 	expr, patterns, err := parse(text)
 	if err != nil {
@@ -49,7 +51,7 @@ func confine(text, namespace string) (string, error) {
 	if err = checkResult(expr); err != nil {
 		return "", at(text, 0, err)
 	}
-	c := &checker{text: text, namespace: namespace, labelCopies: 1, patterns: patterns}
+	c := &checker{text: text, namespace: namespace, joinsByNamespace: joinsByNamespace(expr), labelCopies: 1, patterns: patterns}
 	if err = parser.Walk(c, expr, nil); err != nil {
 		return "", err
 	}

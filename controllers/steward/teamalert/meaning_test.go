@@ -112,6 +112,26 @@ func TestConfinementChangesNoResult(t *testing.T) {
 	g.Expect([]int{firing, silent, brokenByEquality}).To(HaveEach(BeNumerically(">", 100)), "the grammar is too weak")
 }
 
+// In version 0.9, the result of absent had the namespace label. Expressions that depend on it keep their results.
+func TestJoinsByNamespaceKeepTheirResult(t *testing.T) {
+	g := NewWithT(t)
+	server := startPrometheus(t)
+	onlyBIsGone := evaluationTimes[1]
+	oneAlert := server.query(g, `absent(b{namespace="prod"})`, onlyBIsGone)
+	g.Expect(oneAlert.Series).To(ContainSubstring(`{"namespace":"prod"}`))
+
+	for text, want := range map[string]result{
+		"absent(b) and on (namespace) a":                                  oneAlert,
+		"absent(b) and sum by (namespace) (a)":                            oneAlert,
+		"absent_over_time(b[2m]) unless on (namespace) a":                 {},
+		"count by (namespace) (last_over_time(b[15m])) == 1 or absent(b)": oneAlert,
+	} {
+		confined, err := Check(Alert{Expr: text}, "prod")
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(server.query(g, confined, onlyBIsGone)).To(Equal(want), confined)
+	}
+}
+
 // httpClient turns off compression, which would cost Prometheus more than the queries do.
 var httpClient = &http.Client{Transport: &http.Transport{DisableCompression: true}}
 

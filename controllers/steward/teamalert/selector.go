@@ -42,9 +42,10 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 	}
 
 	// absent and absent_over_time copy equality matchers into the labels of their result. An additional label would
-	// change what the result matches in "or", "and" and "unless", so these functions get a regular expression.
+	// change what the result matches in "or", "and" and "unless", so these functions get a regular expression,
+	// unless the expression depends on that label.
 	own := &equality
-	if isArgumentOfAbsent(path) {
+	if isArgumentOfAbsent(path) && !c.joinsByNamespace {
 		own = &literalRegexp
 	}
 	if !isConfined {
@@ -54,6 +55,24 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 		keepMatcherOrder(selector)
 	}
 	return nil
+}
+
+// joinsByNamespace reports whether an expression lists the namespace label after "on" or "by". Such an expression may
+// depend on absent returning that label, as it did in version 0.9. Without the label, "absent(a) and on (namespace) b"
+// would never fire, and "sum by (namespace) (a) == 0 or absent(b)" could return two series that collide as alerts.
+func joinsByNamespace(expr parser.Expr) (found bool) {
+	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {
+		var names []string
+		if join, ok := node.(*parser.BinaryExpr); ok && join.VectorMatching != nil && join.VectorMatching.On {
+			names = join.VectorMatching.MatchingLabels
+		}
+		if aggregation, ok := node.(*parser.AggregateExpr); ok && !aggregation.Without {
+			names = aggregation.Grouping
+		}
+		found = found || slices.Contains(names, namespaceLabel)
+		return nil
+	})
+	return found
 }
 
 // checkMetric checks the metric name of a selector, and counts the selector.

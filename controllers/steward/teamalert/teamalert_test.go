@@ -26,6 +26,11 @@ func TestSelectorsAreConfined(t *testing.T) {
 		{`absent_over_time(a{pod="1"}[5m])`, `absent_over_time(a{namespace=~"prod",pod="1"}[5m])`},
 		{`absent(a{pod=~".+",pod="1"})`, `absent(a{pod=~".+",pod="1",namespace=~"prod"})`},
 		{`absent(a == 1) or absent_over_time(a[5m:1m])`, `absent(a{OWN} == 1) or absent_over_time(a{OWN}[5m:1m])`},
+		{`absent(a) and ignoring (namespace) b`, `absent(a{namespace=~"prod"}) and ignoring (namespace) b{OWN}`},
+		{`sum without (namespace) (a) or absent(a)`, `sum without (namespace) (a{OWN}) or absent(a{namespace=~"prod"})`},
+		// These depend on that label, and keep the rule that version 0.9 wrote.
+		{`absent(a) and on (namespace) b`, `absent(a{OWN}) and on (namespace) b{OWN}`},
+		{`sum by (namespace) (a) or absent_over_time(a[5m])`, `sum by (namespace) (a{OWN}) or absent_over_time(a{OWN}[5m])`},
 		// Spellings of Prometheus 3 that have an older form.
 		{`{"http.requests"} > 1_000`, `{__name__="http.requests",OWN} > 1000`},
 		{`delta(a[300]) > 1h`, `delta(a{OWN}[5m]) > 3600`},
