@@ -53,11 +53,11 @@ func (x *executor) execute(ctx context.Context, steps []decide.Step) (done child
 			err = x.prune(ctx, step.Ref)
 		case decide.Keep:
 		case decide.Drain:
-			x.w.RequeueAfter(live.PollInterval)
+			x.w.RequeueAfter(status.PollInterval)
 		case decide.TakeBack:
 			err = keeper.TakeBack(ctx, step.Service, x.snap.Owned(step.Ref))
 		case decide.Destroy:
-			err = status.RetryAfter(keeper.Delete(ctx, step.Service, x.snap.Owned(step.Ref)), live.PollInterval)
+			err = status.RetryAfter(keeper.Delete(ctx, step.Service, x.snap.Owned(step.Ref)), status.PollInterval)
 		case decide.Retain:
 			if err = keeper.Retain(ctx, step.Service, x.snap.Owned(step.Ref), step.Users); err == nil {
 				x.app.Status.Retained = append(x.app.Status.Retained, step.String())

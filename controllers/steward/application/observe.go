@@ -117,7 +117,7 @@ func observe(
 	process.RequeueForAutoscalers(w, app, snap)
 	if rep.Degraded != nil {
 		w.Degraded(rep.Degraded.Reason, rep.Degraded.Message)
-		w.RequeueAfter(live.PollInterval)
+		w.RequeueAfter(status.PollInterval)
 	}
 	found.Add(choice.RollbackProblem(app))
 	found.Add(errs)
@@ -177,7 +177,7 @@ func problemOfPart(err error, p part) error {
 	isRefused := isAdvisory && problem.Unwrap() != nil
 	lacksKind := !isAdvisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled
 	if isRefused || lacksKind {
-		problem.After = live.PollInterval
+		problem.After = status.PollInterval
 	}
 	return problem
 }

@@ -137,7 +137,7 @@ func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
 		x.w.KeepForced()
 	}
 	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref)
-	return status.RetryAfter(problem, live.PollInterval)
+	return status.RetryAfter(problem, status.PollInterval)
 }
 
 // deleteAttempt deletes an obsolete child, unless the Application has changed since it was read.

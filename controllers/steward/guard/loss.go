@@ -56,7 +56,7 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	}
 	problem := dataLost(app, s, uid, wayBack)
 	// A claim that the user creates lacks the operator's label, so it is not watched.
-	problem.After = live.PollInterval
+	problem.After = status.PollInterval
 	return problem
 }
 

@@ -13,14 +13,10 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
-
-// PollInterval is the time between two looks at what is not watched, such as a kind that is not installed.
-const PollInterval = status.PollInterval
 
 // Reader reads from the operator's caches and the API server, or for a plan with the client of a user.
 type Reader struct {

@@ -11,7 +11,6 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
 // A part that lacks pods is in one of three states:
@@ -39,7 +38,7 @@ type Shortage struct {
 // ClassifyShortage returns the message of a degraded part, or the problem of a part that is new or down.
 func (rep *Report) ClassifyShortage(app *v1alpha1.Application, s Shortage) (string, error) {
 	problem := status.Waiting("", "", "%s", s.State)
-	problem.After = live.PollInterval // pods are not watched
+	problem.After = status.PollInterval // pods are not watched
 	if s.Cause != nil {
 		problem.Reason = s.Cause.Reason
 		problem.Message += ": " + s.Cause.Message

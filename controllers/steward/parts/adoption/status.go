@@ -30,11 +30,11 @@ func progress(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 	case err != nil:
 		return err
 	case obstacle != nil:
-		return status.RetryAfter(obstacle, live.PollInterval)
+		return status.RetryAfter(obstacle, status.PollInterval)
 	case old.Deployment != nil:
 		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
 			"Deployment %s is being adopted: its pods serve until a rollout has replaced them", app.Name), stepInterval)
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), live.PollInterval)
+		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), status.PollInterval)
 }

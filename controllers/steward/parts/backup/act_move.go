@@ -61,7 +61,7 @@ func recordPlace(ctx context.Context, w *status.Writer, snap *live.Snapshot, ref
 	err := apply.Patch(ctx, w.Client, data, func(o client.Object) { live.Annotate(o, live.AnnotationPlace, place.String()) })
 	if err != nil && !place.HasMoved() && !child.IsStale(err) {
 		logf.FromContext(ctx).Error(err, "record where the backups go")
-		w.RequeueAfter(live.PollInterval)
+		w.RequeueAfter(status.PollInterval)
 		return nil
 	}
 	if err != nil {

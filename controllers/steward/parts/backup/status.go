@@ -34,12 +34,12 @@ func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
 	}
 	if primaryIsNewerThanBackup(snap) {
-		return "", status.RetryAfter(failoverProblem(app, snap, facts), live.PollInterval)
+		return "", status.RetryAfter(failoverProblem(app, snap, facts), status.PollInterval)
 	}
 	err := lastBackupProblem(app, snap)
 	if snap.Window.LastBackup == nil { // the conditions may be about an earlier archive
 		waiting := status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
-		err = status.RetryAfter(cmp.Or[error](err, waiting), live.PollInterval)
+		err = status.RetryAfter(cmp.Or[error](err, waiting), status.PollInterval)
 	}
 	return "the last backup has succeeded, and WAL is archived", err
 }

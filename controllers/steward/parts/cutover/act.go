@@ -20,7 +20,7 @@ import (
 // Advance takes the next step of a cutover: it stops the processes, or removes the annotation of a stop that is over.
 func Advance(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if facts.hasForeignPods() {
-		w.RequeueAfter(live.PollInterval)
+		w.RequeueAfter(status.PollInterval)
 	}
 	isOver := facts.move.to == "" && !facts.hasForeignPods()
 	switch {

@@ -121,12 +121,12 @@ func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.
 			problem.Message += ". It is hibernated: resume Application " + provider
 		}
 		if !facts.marked { // the service is still up, and this wait can last for hours
-			problem.After = live.PollInterval
+			problem.After = status.PollInterval
 			return problem
 		}
 	case facts.isBlocked():
 		problem = spec.Progressing("%s", facts.blocker(app))
-		problem.After = live.PollInterval
+		problem.After = status.PollInterval
 		return problem
 	case len(facts.running) > 0:
 		problem = spec.Progressing("%s to stop, so that no pods write to two databases", facts.running[0])

@@ -76,7 +76,7 @@ func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, 
 	if missing := standbysWithRoom(cluster, members); len(missing) > 0 && cluster.Spec.KeepsAllWAL() {
 		problem.Message += fmt.Sprintf(". WAL also piles up for a standby that is not ready: %s", rebuildAdvice(missing))
 	}
-	problem.After = live.PollInterval // claims and pods are not watched
+	problem.After = status.PollInterval // claims and pods are not watched
 	return problem
 }
 

@@ -98,7 +98,7 @@ func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *st
 		problem := status.Waiting("", v1alpha1.ReasonNoBackupStore,
 			"spec.database.restore needs a backup store: ask the platform team to set backupStore to an ObjectStore of the namespace")
 		// ObjectStores are not watched until a reconcile finds their CRD installed.
-		problem.After = live.PollInterval
+		problem.After = status.PollInterval
 		return problem
 	case needed != 0 && needed != major:
 		return status.Stalled("", v1alpha1.ReasonInvalid,

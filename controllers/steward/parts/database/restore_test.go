@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
@@ -128,5 +129,5 @@ func TestFailsToStart(t *testing.T) {
 func TestRestorePollsForItsStore(t *testing.T) {
 	f := stewardtest.New(t, "database: {restore: {archive: a}}")
 	f.Given("backupStoreExists: false")
-	f.Expect(f.Child(stewardtest.Cluster).SkipApply).To(HaveField("After", live.PollInterval))
+	f.Expect(f.Child(stewardtest.Cluster).SkipApply).To(HaveField("After", status.PollInterval))
 }

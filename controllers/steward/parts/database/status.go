@@ -254,7 +254,7 @@ func restoreProblem(
 			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, versionAdvice(app, cluster), spec.RetryCommand(app))
 		problem.Stalled = facts.GivenUp
 	}
-	return status.RetryAfter(problem, live.PollInterval)
+	return status.RetryAfter(problem, status.PollInterval)
 }
 
 // pendingUpgradeProblem returns why a major upgrade has not begun, or nil if there is none.
@@ -291,7 +291,7 @@ func pendingUpgradeProblem(
 			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", app.Namespace, check.Name)
 		}
 	}
-	return status.RetryAfter(problem, live.PollInterval)
+	return status.RetryAfter(problem, status.PollInterval)
 }
 
 // upgradeProblem returns how far a major upgrade is that has begun. The phase of the Cluster does not show a failure, so
@@ -321,5 +321,5 @@ func upgradeProblem(
 				pod.Namespace, pod.Name, oldMajor)
 		}
 	}
-	return status.RetryAfter(problem, live.PollInterval)
+	return status.RetryAfter(problem, status.PollInterval)
 }

@@ -41,9 +41,9 @@ func Advance(
 	case status.IsNamespaceTerminating(err):
 	case err != nil:
 		logf.FromContext(ctx).Error(err, "take the next step of a restore drill")
-		w.RequeueAfter(live.PollInterval)
+		w.RequeueAfter(status.PollInterval)
 	case decision.Busy:
-		w.RequeueAfter(live.PollInterval)
+		w.RequeueAfter(status.PollInterval)
 	}
 
 	if err != nil && decision.Status == nil {

@@ -51,7 +51,7 @@ func Status(
 			return "", err
 		}
 		problem := status.Waiting("", attempt.Stuck.Reason, "the migration does not start: %s. %s", attempt.Stuck.Message, advice)
-		return "", status.RetryAfter(problem, live.PollInterval)
+		return "", status.RetryAfter(problem, status.PollInterval)
 	}
 	why, err := whyFailed(ctx, reader, app, snap)
 	if err != nil {
@@ -123,7 +123,7 @@ func runningProblem(app *v1alpha1.Application, snap *live.Snapshot) error {
 			"the migration is running: see kubectl -n %s logs job/%s",
 			app.Namespace, spec.MigrationJob(app).Name)
 	}
-	return status.RetryAfter(problem, live.PollInterval)
+	return status.RetryAfter(problem, status.PollInterval)
 }
 
 // whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.

@@ -93,7 +93,7 @@ func waitForLastPod(existing live.Pods, p spec.Process) *status.Error {
 		return nil
 	}
 	problem := spec.Progressing("pod %s to end, before %s starts another", existing.Draining, p.Ref)
-	problem.After = live.PollInterval
+	problem.After = status.PollInterval
 	return problem
 }
 

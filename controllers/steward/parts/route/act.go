@@ -26,7 +26,7 @@ import (
 // so that a crash cannot forget what the route keeps.
 func Remember(ctx context.Context, w *status.Writer, snap *live.Snapshot, d *Decision) error {
 	if d.AwaitsSibling {
-		w.RequeueAfter(live.PollInterval)
+		w.RequeueAfter(status.PollInterval)
 	}
 	service := snap.Workload.Service
 	text := d.Stored.text()
