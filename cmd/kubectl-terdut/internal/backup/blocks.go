@@ -14,15 +14,19 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Blocks are the parts of a spec that restore a backup. They are whole, so that they also serve a second Application,
-// which knows nothing of the first.
+// Blocks contains the database and volume sections of an Application spec that restore a backup. The user pastes them
+// into a manifest. Each section is complete, so it also works in a second Application that shares no settings with the
+// original.
 type Blocks struct {
+	// Database is the value for spec.database. It is nil if no database is restored.
 	Database *steward.Database `json:"database,omitempty"`
-	Volume   *steward.Volume   `json:"volume,omitempty"`
+	// Volume is the value for spec.volume. It is nil if no volume is restored.
+	Volume *steward.Volume `json:"volume,omitempty"`
 }
 
-// requestedBlocks returns the blocks for the last requested backup, or nil unless that has succeeded. They leave out a
-// database that the Application has left since.
+// requestedBlocks returns the spec sections that restore the most recent on-demand backup. It returns nil unless that
+// backup has succeeded. The database section is omitted if the Application now uses another database through a
+// secretRef.
 func requestedBlocks(app *steward.Application) *Blocks {
 	taken := app.Status.Backup
 	if taken == nil || taken.CompletionTime == nil || failures(taken) != "" {
@@ -30,7 +34,8 @@ func requestedBlocks(app *steward.Application) *Blocks {
 	}
 	blocks := &Blocks{}
 	if part := taken.Database; part != nil && !database.IsReferenced(app) {
-		// PostgreSQL would refuse a time until a later transaction is archived.
+		// Identify the backup by its ID instead of a time. PostgreSQL cannot restore to a time until a later
+		// transaction has been archived.
 		blocks.Database = databaseBlock(app, steward.Restore{Archive: part.Folder, Backup: part.ID}, part.Version)
 	}
 	if part := taken.Volume; part != nil {
@@ -39,7 +44,7 @@ func requestedBlocks(app *steward.Application) *Blocks {
 	return blocks.orNil()
 }
 
-// orNil returns nil for blocks that restore nothing.
+// orNil returns b, except that it returns nil if b contains neither a database section nor a volume section.
 func (b *Blocks) orNil() *Blocks {
 	if *b == (Blocks{}) {
 		return nil
@@ -47,7 +52,9 @@ func (b *Blocks) orNil() *Blocks {
 	return b
 }
 
-// databaseBlock returns the block of the spec with a restore, and with what that needs. version is 0 if it is not known.
+// databaseBlock returns a spec.database section that performs the given restore. The section starts from the
+// Application's current database settings, and adds the PostgreSQL version and the connection limit that the restored
+// data requires. Pass 0 as version if the PostgreSQL version of the backup is unknown.
 func databaseBlock(app *steward.Application, restore steward.Restore, version int32) *steward.Database {
 	block := &steward.Database{}
 	if spec.Database(app).Managed {
@@ -63,20 +70,22 @@ func databaseBlock(app *steward.Application, restore steward.Restore, version in
 	return block
 }
 
-// volumeBlock returns the block of the spec with a restore.
+// volumeBlock returns a copy of the Application's spec.volume section with the given restore added.
 func volumeBlock(app *steward.Application, restore steward.VolumeRestore) *steward.Volume {
 	block := cmp.Or(app.Spec.Volume.DeepCopy(), &steward.Volume{})
 	block.Restore = &restore
 	return block
 }
 
-// text returns the blocks as YAML, indented for a spec. what says what they restore.
+// text formats the spec sections as YAML, indented so that the user can paste them under spec. The what argument
+// describes the restored data in a leading YAML comment.
 func (b *Blocks) text(what string) string {
 	comments := "# To restore " + what + ", paste this into the spec of a new Application,\n# or of one whose data is lost.\n"
 	if b.Volume != nil && b.Volume.Storage == "" {
 		comments += "# Set storage and paths of the volume as they were.\n"
 	}
-	content, _ := yaml.Marshal(b) // it has nothing that fails
+	// Marshalling these API types cannot fail.
+	content, _ := yaml.Marshal(b)
 	var out strings.Builder
 	for line := range strings.Lines(comments + string(content)) {
 		out.WriteString("  " + line)
@@ -84,7 +93,8 @@ func (b *Blocks) text(what string) string {
 	return out.String()
 }
 
-// timeText returns a time in UTC as a restore takes it, or "-" for nil.
+// timeText formats a time as RFC 3339 in UTC, which is the format that the restore fields accept. It returns "-" if t
+// is nil.
 func timeText(t *metav1.Time) string {
 	if t == nil {
 		return "-"

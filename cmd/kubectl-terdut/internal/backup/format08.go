@@ -17,17 +17,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Release 0.8 cleared previousArchive and previousRepository when backups moved. This file finds those folders again. The
-// record of a move does not say whether its old folder had a backup, so the results are hints, and no part of the status.
+// When backups moved to another bucket or path, operator version 0.8 cleared previousArchive and previousRepository in
+// the Application's status. This file recovers those folder names from the annotation that records the move. The
+// annotation does not show whether the old folder contained a backup, so the results are only hints and are never
+// written to the status.
 
-// timedFolder finds what a folder is named after.
+// timedFolder matches the name of a backup folder that contains a timestamp. It captures the base name before the
+// timestamp.
 var timedFolder = regexp.MustCompile(`^(.+)-\d{8}t\d{4}`)
 
 type objectStore = kinds.Object[struct{}, struct {
 	Windows map[string]cnpg.RecoveryWindow `json:"serverRecoveryWindow"`
 }]
 
-// ForgottenFolders returns the folders from before a move that the status does not name.
+// ForgottenFolders returns the backup folders that an Application used before its backups moved to another bucket or
+// path, and that are missing from its status.
 func ForgottenFolders(ctx context.Context, c client.Reader, app *steward.Application) []string {
 	repositories := forgottenRepositories(ctx, c, app)
 	if archive := ForgottenArchive(ctx, c, app); archive != "" {
@@ -36,8 +40,12 @@ func ForgottenFolders(ctx context.Context, c client.Reader, app *steward.Applica
 	return repositories
 }
 
-// ForgottenArchive returns the archive from before a move if the status names none, or "". It prefers the last archive in
-// which the ObjectStore has seen a backup: after a corrected typo, the record has the folder of the mistyped bucket.
+// ForgottenArchive returns the database archive that an Application used before its backups moved to another bucket or
+// path. It returns "" if the backups have not moved, or if the status already lists a previous archive.
+//
+// It prefers the old archive with the most recent backup in the ObjectStore's status, and falls back to the folder that
+// was recorded at the move. The recorded folder is less reliable: if the move only corrected a typo in the bucket name,
+// it is the folder in the mistyped bucket.
 func ForgottenArchive(ctx context.Context, c client.Reader, app *steward.Application) string {
 	if app.Status.Database == nil || app.Status.Database.PreviousArchive != "" {
 		return ""
@@ -63,8 +71,11 @@ func ForgottenArchive(ctx context.Context, c client.Reader, app *steward.Applica
 	return archive
 }
 
-// forgottenRepositories returns the repository from before the last move, and the claim's first repository, which has the
-// backups after a corrected typo. It returns nil if the status names an earlier repository.
+// forgottenRepositories returns the restic repositories that may contain volume backups from before the backups moved
+// to another bucket or path. These are the repository that was in use until the last move, and the first repository of
+// the PersistentVolumeClaim. The first repository contains the backups if the last move only corrected a typo.
+//
+// It returns nil if the backups have not moved, or if the status already lists a previous repository.
 func forgottenRepositories(ctx context.Context, c client.Reader, app *steward.Application) []string {
 	if app.Status.Volume == nil || app.Status.Volume.PreviousRepository != "" {
 		return nil
@@ -78,7 +89,8 @@ func forgottenRepositories(ctx context.Context, c client.Reader, app *steward.Ap
 	return slices.Compact([]string{place.OldFolder, volume.Repository(app, claim)})
 }
 
-// readOrEmpty returns an object, or an empty value if it cannot be read. A missing hint must not fail the command.
+// readOrEmpty reads an object from the Application's namespace, and returns an empty value if the read fails. The
+// object is only used for a hint, so an error must not fail the command.
 func readOrEmpty[T any](ctx context.Context, c client.Reader, app *steward.Application, ref kinds.Ref) *T {
 	var value *T
 	object := live.NewObject(ref.Kind)

@@ -17,40 +17,52 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Catalog is what the status of an Application knows of its backups. The bucket may have older folders.
+// Catalog lists the backups that are reported in the status of an Application. The bucket may contain older folders
+// that are not listed.
 type Catalog struct {
+	// Folders lists the current and previous backup folders of the database and the volume.
 	Folders []Folder `json:"folders"`
-	// Database names the database in use, unless that is the Application's own.
+	// Database is the name of the database that the Application uses. It is empty if the Application uses the database
+	// that it manages itself, or no database.
 	Database string `json:"database,omitempty"`
-	// Latest restores all that was saved, except for a database that a secretRef has replaced. It is nil if that is nothing.
+	// Latest contains the spec sections that restore the most recent backed-up data. It omits the database if the
+	// Application now uses another database through a secretRef. Latest is nil if there is nothing to restore.
 	Latest *Blocks `json:"latest,omitempty"`
-	// Requested is the last backup that was asked for. It is nil if there is none, or its folder is no longer listed.
+	// Requested is the most recent on-demand backup. It is nil if no backup was requested, or if the status no longer
+	// lists the folder that contains the backup.
 	Requested *Result `json:"requested,omitempty"`
-	// Forgotten is the result of [ForgottenFolders].
+	// Forgotten lists old backup folders that are missing from the status. The caller sets it to the result of
+	// [ForgottenFolders].
 	Forgotten []string `json:"-"`
 
 	app   *steward.Application
 	usage database.Usage
 }
 
-// Folder is an archive or a repository that has a backup.
+// Folder is a folder in the backup bucket that contains at least one backup: either a database archive or the restic
+// repository of a volume.
 type Folder struct {
-	// Part is database or volume.
+	// Part is the kind of data in the folder: "database" or "volume".
 	Part string `json:"part"`
+	// Name is the value to use as restore.archive or restore.repository in a spec.
 	Name string `json:"name"`
-	// State is that of its data: in use, retained, lost, removed, or earlier for that before the last.
-	State                    string       `json:"state"`
+	// State describes the database or volume that was backed up to the folder: "in use", "retained", "lost" or
+	// "removed". It is "earlier" for the folder that was used before the current one.
+	State string `json:"state"`
+	// FirstRecoverabilityPoint is the earliest time that can be restored. It is only known for the current folder.
 	FirstRecoverabilityPoint *metav1.Time `json:"firstRecoverabilityPoint,omitempty"`
-	LastSuccessfulBackup     *metav1.Time `json:"lastSuccessfulBackup,omitempty"`
-	Snapshots                int32        `json:"snapshots,omitempty"`
+	// LastSuccessfulBackup is the time of the most recent backup. It is only known for the current folder.
+	LastSuccessfulBackup *metav1.Time `json:"lastSuccessfulBackup,omitempty"`
+	// Snapshots is the number of restic snapshots. It is only set for the current folder of a volume.
+	Snapshots int32 `json:"snapshots,omitempty"`
 }
 
 const earlier = "earlier"
 
-// EarlierFolderNote follows each offer of an earlier folder.
+// EarlierFolderNote is the advice that is printed whenever a command suggests restoring from a previous backup folder.
 const EarlierFolderNote = spec.EarlierFolderAdvice + ".\nFor other folders, list the bucket: see docs/services/restore.md#earlier-folders"
 
-// List returns what can be restored.
+// List builds the catalog of restorable backups from the status of an Application.
 func List(app *steward.Application, usage database.Usage) *Catalog {
 	c := &Catalog{Folders: []Folder{}, Database: usage.String(), Latest: &Blocks{}, app: app, usage: usage}
 	if last := app.Status.Database; last != nil {
@@ -69,7 +81,8 @@ func List(app *steward.Application, usage database.Usage) *Catalog {
 	return c
 }
 
-// isInFormerFolder reports whether the requested backup is in a folder that the status no longer lists.
+// isInFormerFolder reports whether the most recent on-demand backup was written to a folder that the status no longer
+// lists as either the current or the previous folder.
 func isInFormerFolder(status *steward.ApplicationStatus) bool {
 	isElsewhere := func(part *steward.BackupPart, folders ...string) bool {
 		return part.Is(steward.BackupSucceeded) && !slices.Contains(folders, part.Folder)
@@ -121,7 +134,7 @@ func (c *Catalog) state(data spec.DataService) string {
 	return "in use"
 }
 
-// Text returns the catalog for people.
+// Text formats the catalog as human-readable text.
 func (c *Catalog) Text() string {
 	var sections []string
 	if note := otherDatabase(c.app, c.usage, " --list"); note != "" {
@@ -160,7 +173,8 @@ func (c *Catalog) Text() string {
 	return strings.Join(sections, "\n")
 }
 
-// offersEarlierFolder reports whether Latest names an earlier folder, because the current folder has no backup.
+// offersEarlierFolder reports whether the suggested restore in c.Latest uses a previous backup folder. That happens
+// when the current folder does not contain a backup yet.
 func (c *Catalog) offersEarlierFolder() bool {
 	if c.Latest == nil {
 		return false
@@ -169,7 +183,8 @@ func (c *Catalog) offersEarlierFolder() bool {
 		c.Latest.Volume != nil && c.app.Status.Volume.LastSuccessfulBackup == nil
 }
 
-// whyNoBackup says for the database and the volume of an Application without backups what to wait for or to change.
+// whyNoBackup explains why an Application has no backups. For its database and its volume, the text tells the user what
+// to wait for or which setting to change.
 func whyNoBackup(app *steward.Application) string {
 	var reasons []string
 	for _, part := range []struct {
@@ -196,8 +211,9 @@ func whyNoBackup(app *steward.Application) string {
 	return fmt.Sprintf("Application %s has no backup yet.\n%s", app.Name, strings.Join(reasons, ""))
 }
 
-// otherDatabase says which database an Application uses in place of its own, and where its backups are. It returns "" if
-// the Application uses its own. flags end the command that it names.
+// otherDatabase returns a note for an Application that uses a database other than the one it manages. The note
+// identifies that database and, if another Application manages it, shows the backup command to run instead. The flags
+// are appended to that command. otherDatabase returns "" if the Application uses its own database.
 func otherDatabase(app *steward.Application, usage database.Usage, flags string) string {
 	if usage.Wanted == "" {
 		return ""

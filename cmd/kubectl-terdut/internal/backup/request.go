@@ -1,6 +1,8 @@
-// Package backup asks the operator for a backup of an Application, and says what can be restored.
+// Package backup requests an on-demand backup of an Application from the operator, and lists the backups that can be
+// restored.
 //
-// It reads and annotates only the Application, so it needs no right to write Clusters, Backups or Jobs.
+// A request only reads and annotates the Application. The user therefore needs no permission to write CloudNativePG
+// Clusters, Backups or Jobs.
 package backup
 
 import (
@@ -23,28 +25,33 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ErrInterrupted is in the error of a request whose context has ended.
+// ErrInterrupted is wrapped in the error that [Request.Run] returns if its context ends before the backup has finished.
 var ErrInterrupted = errors.New("interrupted")
 
-// Request asks for one backup. All fields are required.
+// Request contains the parameters of one on-demand backup. All fields are required.
 type Request struct {
-	Client   client.Client
-	App      client.ObjectKey
+	// Client reads and annotates the Application.
+	Client client.Client
+	// App identifies the Application to back up.
+	App client.ObjectKey
+	// Database describes the database that the Application uses. The user is warned if the backup does not cover it.
 	Database database.Usage
-	Status   *terminal.Output
-	// Interval is the time between two reads, Patience the longest time in which an idle operator does not take the request,
-	// and Timeout the limit of all.
+	// Status receives progress messages and warnings.
+	Status *terminal.Output
+	// Interval is the time between two reads of the Application. Patience is how long to wait for the operator to
+	// accept the request while no other requested backup is running. Timeout limits the entire wait.
 	Interval, Patience, Timeout time.Duration
 }
 
-// Result is the answer of the operator.
+// Result is the outcome of an on-demand backup, as reported by the operator.
 type Result struct {
 	*steward.BackupStatus
-	// Restore is nil unless all parts have succeeded.
+	// Restore contains the spec sections that restore this backup. It is nil unless every part of the backup (database
+	// and volume) has succeeded.
 	Restore *Blocks `json:"restore,omitempty"`
 }
 
-// Text returns the blocks to paste, or "" after a failure.
+// Text returns the YAML that the user can paste into a spec to restore the backup. It returns "" if the backup failed.
 func (r *Result) Text() string {
 	if r.Restore == nil {
 		return ""
@@ -52,7 +59,8 @@ func (r *Result) Text() string {
 	return r.Restore.text("the backup of " + timeText(r.CompletionTime))
 }
 
-// Run asks for the backup, and waits for it. It returns the result also if that is a failure.
+// Run requests the backup and waits until it has finished. If the operator reports that the backup failed, Run returns
+// both the result and an error.
 func (r Request) Run(ctx context.Context) (*Result, error) {
 	app, err := r.send(ctx)
 	if err == nil {
@@ -71,7 +79,9 @@ func (r Request) seeList() string {
 	return fmt.Sprintf("see kubectl terdut backup -n %s %s --list", r.App.Namespace, r.App.Name)
 }
 
-// send sets the annotation, and returns the Application afterwards. It leaves no request behind that cannot be served now.
+// send requests a backup by setting the backup annotation, and returns the updated Application. If the Application is
+// suspended, paused or being deleted, send returns an error without setting the annotation, so that no request is left
+// pending.
 func (r Request) send(ctx context.Context) (*steward.Application, error) {
 	app := &steward.Application{}
 	if err := r.Client.Get(ctx, r.App, app); err != nil {
@@ -88,7 +98,8 @@ func (r Request) send(ctx context.Context) (*steward.Application, error) {
 	return app, r.Client.Patch(ctx, app, client.MergeFrom(before))
 }
 
-// checkAnswers returns an error if the operator answers no request of an Application.
+// checkAnswers returns an error if the operator does not process backup requests for the Application, because it is
+// paused or being deleted.
 func checkAnswers(app *steward.Application) error {
 	switch {
 	case app.DeletionTimestamp != nil:
@@ -99,7 +110,9 @@ func checkAnswers(app *steward.Application) error {
 	return nil
 }
 
-// await returns the Application once it has the result of our request, or of a later one: that may replace ours before it is taken.
+// await polls the Application until its status contains the result of our backup request, and then returns the
+// Application. The result of a later request is accepted too, because a later request can overwrite our annotation
+// before the operator has seen it.
 func (r Request) await(ctx context.Context, app *steward.Application) (*steward.Application, error) {
 	tokens := sets.New(v1alpha1.Token(app, steward.AnnotationBackup))
 	answered := time.Now()
@@ -137,7 +150,7 @@ func (r Request) await(ctx context.Context, app *steward.Application) (*steward.
 	return app, err
 }
 
-// progress describes the part that runs.
+// progress describes the part of the backup (database or volume) that is currently running.
 func progress(taken *steward.BackupStatus) string {
 	if taken.Database.Is(steward.BackupRunning) {
 		return "database: " + taken.Database.Message
@@ -148,7 +161,8 @@ func progress(taken *steward.BackupStatus) string {
 	return "ending"
 }
 
-// report says what was backed up and what has no backups. It returns an error with each failure.
+// report prints which data was backed up, and warns about a database or volume that has backups disabled. It returns an
+// error that lists every failure, or an error if there was nothing to back up.
 func (r Request) report(app *steward.Application) error {
 	taken := app.Status.Backup
 	isEmpty := taken.Database == nil && taken.Volume == nil
@@ -177,7 +191,8 @@ func (r Request) report(app *steward.Application) error {
 	return nil
 }
 
-// failures describes the parts that have failed, or returns "".
+// failures returns a message for the parts of the backup (database and volume) that failed. It returns "" if none
+// failed.
 func failures(taken *steward.BackupStatus) string {
 	var all []string
 	if taken.Database.Is(steward.BackupFailed) {

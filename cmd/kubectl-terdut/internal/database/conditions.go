@@ -12,7 +12,9 @@ import (
 
 const noBackups = "the database has no backups"
 
-// Conditions returns DatabaseReady and BackupReady of the database behind a secretRef, as far as they are known.
+// Conditions returns the DatabaseReady and BackupReady conditions of the database that an Application uses through a
+// secretRef. They are copied from the Application that manages the database, or derived from the CloudNativePG Cluster
+// if no Application manages it any more. A condition that cannot be determined is omitted.
 func (u Usage) Conditions() (all []metav1.Condition) {
 	if u.Retained != nil {
 		return []metav1.Condition{retainedDatabase(u.Retained), retainedBackups(u.Retained)}

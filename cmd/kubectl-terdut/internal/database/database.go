@@ -1,5 +1,5 @@
-// Package database finds out which database an Application uses. After a switch, that is not the database that its
-// status describes.
+// Package database determines which database an Application actually uses. After a cutover to another database, such as
+// a restored copy, this differs from the database that the Application's status describes.
 package database
 
 import (
@@ -22,19 +22,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Usage says which database an Application uses. It is the zero value if that is its own database, or none.
+// Usage describes the database that an Application uses. It is the zero value if the Application uses the database that
+// it manages itself, or no database at all.
 type Usage struct {
-	// Wanted is the Secret of the database in the spec.
+	// Wanted is the name of the credentials Secret of the database that the spec selects.
 	Wanted string
-	// Owner is the other Application that manages the wanted database, or nil.
+	// Owner is the other Application that manages the database selected by the spec. It is nil if there is no such
+	// Application.
 	Owner *steward.Application
-	// Retained is the wanted database if no Application manages it any more, or nil.
+	// Retained is the CloudNativePG Cluster selected by the spec, if the operator has kept that Cluster although no
+	// Application manages it any more. Otherwise it is nil.
 	Retained *cnpg.Cluster
-	// Running is the Secret of another database that the workload has, before a switch or in a rollback. Otherwise it is "".
+	// Running is the name of the database Secret that the workload's pods use, if they use a different database than
+	// the spec selects. This happens before a cutover and during a rollback. Otherwise Running is empty.
 	Running string
 }
 
-// Read returns the usage of an Application. It leaves out what the user may not read.
+// Read determines which database an Application uses. Details that the user has no permission to read are left empty.
 func Read(ctx context.Context, c client.Reader, app *steward.Application) (usage Usage, err error) {
 	wanted := spec.Database(app).Secret
 	if wanted == "" {
@@ -55,7 +59,8 @@ func Read(ctx context.Context, c client.Reader, app *steward.Application) (usage
 	return usage, err
 }
 
-// readRetained returns the Cluster of a Secret if it is retained, or nil.
+// readRetained returns the CloudNativePG Cluster that a credentials Secret belongs to, if the operator has kept that
+// Cluster after its Application stopped managing it. Otherwise it returns nil.
 func readRetained(ctx context.Context, c client.Reader, app *steward.Application, secret string) (cluster *cnpg.Cluster, err error) {
 	name := spec.Provider(secret)
 	if name == "" {
@@ -70,9 +75,11 @@ func readRetained(ctx context.Context, c client.Reader, app *steward.Application
 	return cluster, err
 }
 
-// readRunning returns the Secret of the workload's database, or "".
+// readRunning returns the name of the database Secret in the pod template of the workload's Deployment. It returns ""
+// if there is none or it cannot be determined.
 func readRunning(ctx context.Context, c client.Reader, app *steward.Application) (string, error) {
-	if len(spec.InjectedServices(app)) == 0 { // its pods do not follow spec.database
+	// No credentials are injected into the pods, so spec.database does not determine which database they use.
+	if len(spec.InjectedServices(app)) == 0 {
 		return "", nil
 	}
 	workload := &appsv1.Deployment{}
@@ -83,7 +90,8 @@ func readRunning(ctx context.Context, c client.Reader, app *steward.Application)
 	return spec.DatabaseSecretOf(&workload.Spec.Template.Spec), nil
 }
 
-// readOwner returns the Application that manages the database of a Secret, or nil.
+// readOwner returns the Application that manages the database to which a credentials Secret belongs. It returns nil if
+// no such Application can be read.
 func readOwner(ctx context.Context, c client.Reader, namespace, secret string) (*steward.Application, error) {
 	name := spec.Provider(secret)
 	if name == "" {
@@ -108,12 +116,14 @@ func ignoreUnreadable(err error) error {
 	return client.IgnoreNotFound(err)
 }
 
-// IsReferenced reports whether the spec names its database by a secretRef. A database in the status is then a former one.
+// IsReferenced reports whether the Application selects its database with spec.database.secretRef. In that case, any
+// database in the Application's status is one that the Application used to manage.
 func IsReferenced(app *steward.Application) bool {
 	return app.Spec.Database != nil && app.Spec.Database.SecretRef != nil
 }
 
-// Name returns what people call the database of a Secret: its Cluster if the operator has created it, and else the Secret.
+// Name returns a display name for the database that a credentials Secret belongs to. It uses the name of the
+// CloudNativePG Cluster if the operator created the database, and the name of the Secret otherwise.
 func Name(secret string) string {
 	if cluster := steward.DatabaseName(spec.Provider(secret)); secret == cluster+"-app" {
 		return "Cluster " + cluster
@@ -121,7 +131,8 @@ func Name(secret string) string {
 	return "Secret " + secret
 }
 
-// String names the database in use, and the wanted database if that differs. It is "" for the zero value.
+// String returns the display name of the database in use, followed by the database that the spec selects if the two
+// differ. It returns "" for the zero value.
 func (u Usage) String() string {
 	if u.Wanted == "" {
 		return ""

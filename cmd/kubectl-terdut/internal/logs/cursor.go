@@ -14,29 +14,31 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstream"
 )
 
-// Line is a line of a log.
+// Line is one line of a container log.
 type Line struct {
+	// Time is the timestamp that the kubelet reports for the line.
 	Time time.Time
-	// Text has its newline, unless the log ends without one.
+	// Text is the content of the line. It includes the trailing newline, unless the log ends without one.
 	Text string
 }
 
-// Cursor is a position in the log of a container, so that a second connection neither repeats nor misses a line.
-// Its zero value is the beginning.
+// Cursor tracks a position in the log of a container, so that lines are neither repeated nor lost after a reconnect.
+// The zero value points to the beginning of the log.
 type Cursor struct {
 	time time.Time
-	// count is the number of lines that were read with that time.
+	// count is the number of lines already read whose timestamp equals time.
 	count int
 }
 
-// Read passes on the lines after the cursor, and advances it. It ends at the first error of use. Tail and Since of the
-// options count only until the first line.
+// Read calls use for each log line after the cursor, and advances the cursor. It stops at the first error that use
+// returns. The tail and since settings in options apply only until the cursor has read its first line.
 func (c *Cursor) Read(
 	ctx context.Context, streams podstream.Streams, container podstream.Container, options corev1.PodLogOptions, use func(Line) error,
 ) error {
 	options.Timestamps = true
 	if c.count > 0 {
-		options.SinceTime = &metav1.Time{Time: c.time} // sent in whole seconds
+		// SinceTime is sent with a precision of one second, so the response can repeat lines. They are skipped below.
+		options.SinceTime = &metav1.Time{Time: c.time}
 		options.SinceSeconds = nil
 		options.TailLines = nil
 	}
@@ -44,7 +46,8 @@ func (c *Cursor) Read(
 	if err != nil {
 		return err
 	}
-	defer func() { _ = stream.Close() }() // it was only read
+	// An error from closing a read-only stream can be ignored.
+	defer func() { _ = stream.Close() }()
 	known := *c
 	reader := bufio.NewReader(stream)
 	for {
@@ -52,7 +55,8 @@ func (c *Cursor) Read(
 		if text == "" && errors.Is(readErr, io.EOF) {
 			return nil
 		}
-		if readErr != nil && !errors.Is(readErr, io.EOF) { // the next connection has the whole line
+		// Discard the partial line. The next connection delivers it in full.
+		if readErr != nil && !errors.Is(readErr, io.EOF) {
 			return readErr
 		}
 		line := parse(text, c.time)
@@ -66,7 +70,8 @@ func (c *Cursor) Read(
 	}
 }
 
-// parse splits off the time. A remark of the kubelet has none, and gets the last one.
+// parse splits a raw log line into its timestamp and its text. Messages from the kubelet itself have no timestamp, so
+// they are given the timestamp of the last line.
 func parse(text string, last time.Time) Line {
 	stamp, rest, _ := strings.Cut(text, " ")
 	at, err := time.Parse(time.RFC3339Nano, stamp)
@@ -76,8 +81,9 @@ func parse(text string, last time.Time) Line {
 	return Line{at, rest}
 }
 
-// skips reports whether a line is before the cursor, and uses the cursor up. From the first new line on, it skips none:
-// the times of standard output and error are not quite in order.
+// skips reports whether a line was already read on an earlier connection. It modifies the cursor, so call it on a copy.
+// After the first new line it always returns false, because the timestamps of stdout and stderr are not strictly
+// ordered and a new line could otherwise be mistaken for an old one.
 func (c *Cursor) skips(line Line) bool {
 	switch {
 	case line.Time.Before(c.time):

@@ -1,4 +1,4 @@
-// Package logs prints the logs of all processes of an Application, and follows them from pod to pod.
+// Package logs prints the logs of all processes of an Application, and keeps following them when pods are replaced.
 package logs
 
 import (
@@ -26,55 +26,64 @@ import (
 )
 
 const (
-	// pollInterval is the time between two looks for new containers.
+	// pollInterval is how often the pods are listed to discover new containers.
 	pollInterval = time.Second
-	// silence is how long the API server may fail before following ends.
+	// silence is how long requests to list the pods may keep failing before the command stops following the logs.
 	silence = time.Minute
-	// parallel is the number of logs that are read at once, before following.
+	// parallel is the maximum number of logs that are fetched concurrently when the existing lines are printed.
 	parallel = 8
 )
 
 var colours = []terminal.Colour{terminal.Cyan, terminal.Green, terminal.Yellow, terminal.Magenta, terminal.Blue}
 
-// Options choose the lines.
+// Options selects which log lines are printed, and how.
 type Options struct {
-	// Processes is empty for all but one-off commands.
+	// Processes lists the processes whose logs are printed. If it is empty, all processes except one-off commands are
+	// included.
 	Processes                    []string
 	Follow, Previous, Timestamps bool
-	// Tail is the number of earlier lines of each container, or negative for all. Since is their greatest age, or 0.
-	Tail  int64
+	// Tail is the number of existing lines to print for each container. A negative value prints all lines.
+	Tail int64
+	// Since limits the existing lines to those that are newer than this duration. Zero means no limit.
 	Since time.Duration
 }
 
 // Reader prints the logs of an Application.
 type Reader struct {
-	Client  client.Reader
+	// Client lists the pods.
+	Client client.Reader
+	// Streams opens the log of each container.
 	Streams podstream.Streams
-	App     *steward.Application
+	// App is the Application whose logs are printed.
+	App *steward.Application
 	Options
-	Out    io.Writer
+	// Out receives the log lines.
+	Out io.Writer
+	// Status receives the plugin's own messages, such as a notice that a log cannot be read.
 	Status *terminal.Output
 
 	output *terminal.Output
-	// writing guards Out and width, which is that of the longest prefix so far.
+	// writing guards Out and width. The width is the length of the longest line prefix seen so far.
 	writing sync.Mutex
 	width   int
 	tails   map[podstream.Container]*tail
 }
 
-// tail is how far the log of a container was read. Whoever reads holds the lock.
+// tail tracks how far the log of one container has been read. The goroutine that follows the log holds the mutex.
 type tail struct {
 	sync.Mutex
 	Cursor
 	options corev1.PodLogOptions
-	// finished is the last instance that was read to its end.
+	// finished is the ID of the most recent container instance whose log was read completely.
 	finished string
-	// failingSince is the time of the first of a row of failures, and isReported whether they were mentioned.
+	// failingSince is when the current series of failed reads began. isReported is true once the user has been told
+	// about that series.
 	failingSince time.Time
 	isReported   bool
 }
 
-// Print prints the lines so far in the order of their times. With Follow, it goes on until the context ends.
+// Print prints the existing log lines of all selected containers, sorted by timestamp. If Follow is set, it then
+// streams new lines until the context ends.
 func (r *Reader) Print(ctx context.Context) error {
 	r.output = terminal.New(r.Out)
 	r.tails = map[podstream.Container]*tail{}
@@ -109,7 +118,9 @@ func (r *Reader) whyEmpty() string {
 	return "no container has started: see " + resource.Application.Command("status", r.App)
 }
 
-// printEarlier prints the lines that exist. A log that it cannot read is in unread, and does not hide the others.
+// printEarlier prints the existing lines of all sources, sorted by timestamp. If a log cannot be read, the other logs
+// are still printed and the first read error is returned as unread. An error from writing the output is returned as
+// err.
 func (r *Reader) printEarlier(ctx context.Context, sources []source) (unread, err error) {
 	type prefixed struct {
 		Line
@@ -151,7 +162,8 @@ func (r *Reader) printEarlier(ctx context.Context, sources []source) (unread, er
 	return unread, nil
 }
 
-// follow reads each container that has more to say, until the context ends or the API server stays silent.
+// follow streams new lines from every selected container, including containers that start later. It runs until the
+// context ends, the output fails, or the API server has been unreachable for too long.
 func (r *Reader) follow(parent context.Context) error {
 	ctx, cancel := context.WithCancelCause(parent)
 	var readers sync.WaitGroup
@@ -183,7 +195,8 @@ func (r *Reader) follow(parent context.Context) error {
 	}
 }
 
-// unread returns the sources that nobody reads and that may have new lines, with their tails locked. It forgets pods that are gone.
+// unread returns the containers that may have new log lines and that no goroutine is currently following. It locks the
+// tail of each returned container, and the caller must unlock it. It also drops the tails of pods that no longer exist.
 func (r *Reader) unread(pods []corev1.Pod) (idle []source) {
 	before := r.tails
 	r.tails = map[podstream.Container]*tail{}
@@ -204,7 +217,8 @@ func (r *Reader) unread(pods []corev1.Pod) (idle []source) {
 	return idle
 }
 
-// read follows one log until its connection ends. It calls fail if the output does not take a line.
+// read follows the log of one container until the connection closes. It calls fail if a line cannot be written to the
+// output.
 func (r *Reader) read(ctx context.Context, fail context.CancelCauseFunc, s source, t *tail) {
 	options := t.options
 	options.Follow = true
@@ -221,7 +235,9 @@ func (r *Reader) read(ctx context.Context, fail context.CancelCauseFunc, s sourc
 		t.failingSince = time.Time{}
 		if !s.isRunning {
 			t.finished = s.instance
-			t.options = corev1.PodLogOptions{} // all lines of the next instance are new
+			// If the container restarts, all lines of the new instance are new, so the tail and since limits no longer
+			// apply.
+			t.options = corev1.PodLogOptions{}
 		}
 	case t.failingSince.IsZero():
 		t.failingSince = time.Now()

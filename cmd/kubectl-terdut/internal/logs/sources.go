@@ -17,22 +17,24 @@ import (
 )
 
 const (
-	// workload is the name of the process spec.workload.
+	// workload is the name by which users select the logs of the main process, spec.workload.
 	workload = "workload"
-	// commands is that of the pods of kubectl terdut run, which are shown only if they are asked for.
+	// commands is the name by which users select the logs of pods started by `kubectl terdut run`. These logs are only
+	// shown on request.
 	commands = "run"
 )
 
-// source is a container that has a log.
+// source is a container whose log is available.
 type source struct {
 	podstream.Container
 	prefix string
-	// instance identifies the start of the container that the log is of.
+	// instance is the ID of the container instance that wrote the log. It changes whenever the container restarts.
 	instance  string
 	isRunning bool
 }
 
-// Processes returns the names of the processes in the spec of an Application.
+// Processes returns the process names that a user can select logs by: one for each process in the Application's spec,
+// and "run" for one-off commands.
 func Processes(app *steward.Application) (names []string) {
 	for _, p := range spec.Processes(app) {
 		if p.IsWorkload() {
@@ -44,7 +46,7 @@ func Processes(app *steward.Application) (names []string) {
 	return append(names, commands)
 }
 
-// processOf returns the process of a pod, or "" for one of the cache.
+// processOf returns the name of the process that a pod belongs to. It returns "" for a pod of the Application's cache.
 func processOf(app string, pod *corev1.Pod) string {
 	switch label := pod.Labels[steward.LabelApplication]; {
 	case label == app:
@@ -64,7 +66,8 @@ func (r *Reader) pods(ctx context.Context) ([]corev1.Pod, error) {
 	return list.Items, err
 }
 
-// checkProcesses returns an error for a process that neither the spec nor a pod of an earlier revision has.
+// checkProcesses returns an error if the user selected an unknown process. A process is known if it is in the spec, or
+// if one of its pods still exists from an earlier revision.
 func (r *Reader) checkProcesses(pods []corev1.Pod) error {
 	known := sets.New(Processes(r.App)...)
 	for i := range pods {
@@ -79,7 +82,7 @@ func (r *Reader) checkProcesses(pods []corev1.Pod) error {
 	return nil
 }
 
-// sources returns the containers of the chosen processes that have a log.
+// sources returns the containers of the selected processes whose logs are available.
 func (r *Reader) sources(pods []corev1.Pod) (all []source) {
 	for i := range pods {
 		pod := &pods[i]
@@ -106,7 +109,9 @@ func (r *Reader) sources(pods []corev1.Pod) (all []source) {
 	return all
 }
 
-// instance returns the ID of the container whose log the kubelet gives, or "" if there is none.
+// instance returns the ID of the container instance whose log the kubelet would serve. That is the last terminated
+// instance if Previous is set or the container is waiting to restart, and the current instance otherwise. It returns ""
+// if there is no log yet.
 func (r *Reader) instance(status *corev1.ContainerStatus) string {
 	switch last := status.LastTerminationState.Terminated; {
 	case !r.Previous && status.State.Waiting == nil:

@@ -22,23 +22,26 @@ import (
 )
 
 const (
-	// admission is how long a database may refuse a new pod. Some network plugins admit it only after a moment.
+	// admission is how long a new pod keeps retrying its connection to the database. Some network plugins need a moment
+	// before they allow traffic from a new pod.
 	admission = 30 * time.Second
-	// killed is the exit code of a shell whose program got SIGKILL.
+	// killed is the exit code that a shell reports for a program that was terminated by SIGKILL.
 	killed = 137
-	// checksClients is the first version of PostgreSQL that can end a query whose client is gone.
+	// checksClients is the first PostgreSQL version, in the format of server_version_num, that can cancel a query after
+	// its client has disconnected.
 	checksClients = 140000
 )
 
-// Database says how psql or pg_dump runs.
+// Database contains the options for running psql or pg_dump.
 type Database struct {
-	// Image has the programs. It is "" for that of the database.
+	// Image is the container image that provides psql and pg_dump. If it is empty, the image of the database is used.
 	Image string
-	// Args are further arguments of the program.
+	// Args are additional arguments for psql or pg_dump.
 	Args []string
 }
 
-// PSQL runs psql as the user of the Application. Without a terminal, the input is a script that ends at its first error.
+// PSQL runs psql in a temporary pod, connected as the Application's database user. If tty is false, the input is run as
+// a script that stops at the first error.
 func (r *Runner) PSQL(ctx context.Context, options Database, tty bool) error {
 	psql := append([]string{"psql", "--no-psqlrc", "--no-password", "--set=ON_ERROR_STOP=1", "--pset=pager=off"}, options.Args...)
 	return r.inDatabasePod(ctx, "psql", options.Image, func(ctx context.Context, s *session, settings []string) error {
@@ -46,27 +49,31 @@ func (r *Runner) PSQL(ctx context.Context, options Database, tty bool) error {
 			return s.exec(ctx, append(settings, psql...), podstream.IO{In: s.In, Out: s.output(), Err: s.Err, TTY: true})
 		}
 		framed, input := io.Pipe()
-		defer func() { _ = framed.Close() }() // it never fails
+		// Closing a pipe never fails.
+		defer func() { _ = framed.Close() }()
 		go func() {
 			err := frame(input, s.In, !readsOnlyInput(options.Args))
 			if err != nil && !errors.Is(err, io.ErrClosedPipe) {
 				s.abort(err)
 			}
-			_ = input.Close() // it never fails
+			// Closing a pipe never fails.
+			_ = input.Close()
 		}()
 		return s.exec(ctx, script(unframing, append(settings, psql...)...), podstream.IO{In: framed, Out: s.output(), Err: s.Err})
 	})
 }
 
-// readsOnlyInput reports whether arguments certainly give psql nothing else to do.
+// readsOnlyInput reports whether psql with these arguments is certain to take its commands from stdin only. In that
+// case, empty input is treated as an error.
 func readsOnlyInput(args []string) bool {
 	return !slices.ContainsFunc(args, func(arg string) bool {
 		return !slices.Contains([]string{"-1", "--single-transaction", "-q", "--quiet"}, arg)
 	})
 }
 
-// Dump runs pg_dump as the user of the Application. Unless it is verbatim, the dump leaves out what that user could not
-// restore in another database: owners, privileges, and comments, among which are those on extensions.
+// Dump runs pg_dump in a temporary pod, connected as the Application's database user. Unless verbatim is true, the dump
+// omits owners, privileges and comments (including comments on extensions), because that user could not restore them in
+// another database.
 func (r *Runner) Dump(ctx context.Context, options Database, verbatim bool) error {
 	dump := []string{"pg_dump", "--no-password"}
 	if !verbatim {
@@ -77,7 +84,9 @@ func (r *Runner) Dump(ctx context.Context, options Database, verbatim bool) erro
 	})
 }
 
-// inDatabasePod calls work when the database admits a new pod. settings is the beginning of a command.
+// inDatabasePod starts a pod with the PostgreSQL client tools, waits until it can connect to the Application's
+// database, and then calls work. The settings argument of work is a command prefix that sets connection options, and
+// may be empty.
 func (r *Runner) inDatabasePod(
 	ctx context.Context, kind, image string, work func(_ context.Context, _ *session, settings []string) error,
 ) error {
@@ -110,15 +119,20 @@ func (r *Runner) inDatabasePod(
 			return awaitErr
 		}
 		var settings []string
-		if itsImage != "" && version >= checksClients { // a pooler before another database may refuse the option
+		// Have PostgreSQL cancel the query if the client disconnects. This is limited to databases that the operator
+		// runs, because an external database may be behind a connection pooler that rejects the option.
+		if itsImage != "" && version >= checksClients {
 			settings = script(`export PGOPTIONS="-c client_connection_check_interval=2s"; exec "$@"`)
 		}
 		return work(ctx, s, settings)
 	})
 }
 
-// instance returns a pod of the database of an Application, if possible the primary, and its image. Both are empty if there is none.
-// The role edit cannot read a Cluster, and the pod shows what a catalog or a default has resulted in.
+// instance returns the pod spec and the image of a PostgreSQL instance of the Application named owner, preferably the
+// primary. Both results are empty if there is no instance.
+//
+// It reads pods instead of the CloudNativePG Cluster for two reasons. The built-in `edit` role cannot read Clusters,
+// and the pod shows the actual image after image catalogs and defaults have been applied.
 func (r *Runner) instance(ctx context.Context, owner string) (_ *corev1.PodSpec, image string, _ error) {
 	found := &corev1.PodSpec{}
 	if owner == "" {
@@ -140,7 +154,8 @@ func (r *Runner) instance(ctx context.Context, owner string) (_ *corev1.PodSpec,
 	return found, image, nil
 }
 
-// awaitDatabase connects until that succeeds, and returns the version of the server.
+// awaitDatabase retries until the pod can connect to the database, and returns the PostgreSQL version as
+// server_version_num.
 func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 	defer s.Status.Clear()
 	query := []string{"psql", "--no-psqlrc", "--no-password", "--tuples-only", "--command=show server_version_num"}
@@ -150,11 +165,13 @@ func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 		exit := &ExitError{}
 		switch {
 		case err == nil:
-			version, _ := strconv.Atoi(strings.TrimSpace(out.String())) // an unknown one gets no settings
+			// If the version cannot be parsed, it is 0, and the caller does not set version-specific options.
+			version, _ := strconv.Atoi(strings.TrimSpace(out.String()))
 			return version, nil
 		case !errors.As(err, &exit):
 			return 0, err
-		case exit.Code != 2 || time.Since(since) >= admission: // 2 is psql's code for a failed connection
+		// Retry only on exit code 2, which psql uses for a failed connection.
+		case exit.Code != 2 || time.Since(since) >= admission:
 			return 0, fmt.Errorf("the pod cannot connect to the database: see %s: %s",
 				resource.Application.Command("status", s.App), strings.TrimSpace(complaint.String()))
 		}
@@ -165,7 +182,8 @@ func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 	}
 }
 
-// exec runs a program in the pod. It returns nil only if the program has succeeded, and all its output has arrived.
+// exec runs a program in the session's pod. It returns nil only if the program succeeded and all of its output was
+// received.
 func (s *session) exec(ctx context.Context, command []string, streams podstream.IO) error {
 	marked := &markedWriter{out: streams.Out}
 	streams.Out = marked

@@ -10,13 +10,18 @@ import (
 )
 
 const (
-	// postgresContainer is the container of an instance of CloudNativePG, and postgresUser the user of its images.
+	// postgresContainer is the name of the main container in a CloudNativePG instance pod. postgresUser is the user ID
+	// that the CloudNativePG images run as.
 	postgresContainer = "postgres"
 	postgresUser      = 26
 )
 
-// databasePod returns a pod that has the programs of PostgreSQL and the credentials in a Secret, and only waits: commands
-// run by exec, whose streams are in no log. instance is a pod of the database, or empty.
+// databasePod returns the template of a pod that provides the PostgreSQL client tools, with credentials from the given
+// Secret. The pod only sleeps. Commands are run in it with exec, so that their input and output never appear in a
+// container log.
+//
+// The instance argument is the spec of one of the database's pods, or an empty spec. Its user ID, image pull secrets
+// and node placement are copied.
 func databasePod(image, secret string, instance *corev1.PodSpec, limit time.Duration) *corev1.PodTemplateSpec {
 	credential := func(name, key string, optional bool) corev1.EnvVar {
 		selector := &corev1.SecretKeySelector{Key: key, Optional: &optional}

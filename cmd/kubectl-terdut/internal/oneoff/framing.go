@@ -7,33 +7,40 @@ import (
 	"io"
 )
 
-// An exec whose connection breaks looks like one that has ended, on both sides. psql would run half a statement and commit,
-// and half a dump would pass for a whole one. So each direction says when it is complete.
+// When the connection of an exec breaks, both sides see what looks like a normal end of the stream. As a result, psql
+// could execute and commit a truncated statement, and a truncated dump would appear to be complete. To prevent this,
+// both the input and the output end with an explicit completion marker, which this file implements.
 
-// endMark follows the output of a program that has succeeded.
+// endMark is the marker that is appended to the output of a program after it has exited successfully.
 const endMark = "\x1e[complete]\x1e"
 
-// marking is a script that runs its arguments with the TLS mode of DATABASE_URL, and then writes endMark. It outlives a
-// Ctrl-C in the terminal, which is meant for the program.
+// marking is a shell script that runs its arguments as a command, and writes endMark if the command succeeds. It sets
+// PGSSLMODE to the sslmode parameter of DATABASE_URL. The script survives Ctrl-C in the terminal, because that signal
+// is meant for the command.
 const marking = `trap : INT QUIT
 case $DATABASE_URL in *[?\&]sslmode=*) mode=${DATABASE_URL##*[?\&]sslmode=}; export PGSSLMODE="${mode%%&*}" ;; esac
 "$@" && printf '\036[complete]\036'`
 
-// lingering is marking for a program without a terminal. After the mark, it waits for the end of its input. The connection
-// would else be closed while output is on its way to a slow reader, and the next ping would reset it, and drop that output.
+// lingering extends the marking script for commands that run without a terminal: after writing endMark, it waits until
+// its input is closed. Without this wait, the connection could be closed while output is still in transit to a slow
+// reader. The next keepalive ping would then reset the connection, and that output would be lost.
 const lingering = marking + ` && dd of=/dev/null 2>/dev/null`
 
-// heldOpen returns an input that has the content of another, which may be nil, and ends only with release.
+// heldOpen returns a reader that yields the content of in, but does not report EOF until release is called. The in
+// argument may be nil.
 func heldOpen(in io.Reader) (_ io.Reader, release func()) {
 	r, w := io.Pipe()
 	if in != nil {
-		go func() { _, _ = io.Copy(w, in) }() // frame reports an input that fails
+		// The error can be ignored, because frame reports failures to read the user's input.
+		go func() { _, _ = io.Copy(w, in) }()
 	}
-	return r, func() { _ = w.Close() } // it never fails
+	// Closing a pipe never fails.
+	return r, func() { _ = w.Close() }
 }
 
-// unframing is a script that runs its arguments with the input that frame has written. If that ends early, the program is
-// killed before it sees the end.
+// unframing is a shell script that decodes the stream written by [frame], and runs its arguments as a command with the
+// decoded data on stdin. If the stream is truncated, the script kills the command before it can see EOF and treat the
+// partial input as complete.
 const unframing = `input=$HOME/input
 mkfifo "$input" || exit
 exec 3<&0
@@ -46,15 +53,16 @@ exec 3<&0
 } <&3 >"$input" 2>/dev/null &
 exec "$@" <"$input" 3<&-`
 
-// script returns the command that runs a script with arguments.
+// script returns the command line that runs a shell script with the given arguments.
 func script(text string, args ...string) []string {
 	return append([]string{"sh", "-c", text, "sh"}, args...)
 }
 
-// markedWriter passes on all but an endMark at the end.
+// markedWriter forwards everything that is written to it, except for an endMark at the very end of the stream.
 type markedWriter struct {
 	out io.Writer
-	// held is the end of the data so far, if it may be or become the mark.
+	// held contains the last bytes of the stream if they match endMark or its beginning. They are not forwarded until
+	// more data shows that they are ordinary output.
 	held []byte
 }
 
@@ -74,7 +82,7 @@ func (w *markedWriter) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
-// releasingWriter calls release when the mark has arrived.
+// releasingWriter is a markedWriter that calls release as soon as endMark has been received or a write has failed.
 type releasingWriter struct {
 	*markedWriter
 	release func()
@@ -90,7 +98,7 @@ func (w releasingWriter) Write(data []byte) (int, error) {
 
 func (w *markedWriter) isComplete() bool { return string(w.held) == endMark }
 
-// The comments with which a dump in plain text begins and ends.
+// These are the SQL comments that pg_dump writes at the beginning and the end of a plain-text dump.
 const (
 	dumpHeader  = "-- PostgreSQL database dump"
 	dumpTrailer = dumpHeader + " complete"
@@ -102,8 +110,9 @@ var (
 		"Without --single-transaction, its first statements have taken effect")
 )
 
-// frame copies the input in pieces that each follow a line with their size. It ends them with a line "end", unless the
-// input is incomplete.
+// frame copies in to out as a series of chunks, each preceded by a line that contains its size. After the last chunk,
+// it writes the line "end" to mark the input as complete. It returns an error instead if the input cannot be read, is a
+// truncated pg_dump file, or is empty although mayBeEmpty is false.
 func frame(out io.Writer, in io.Reader, mayBeEmpty bool) error {
 	var check dumpCheck
 	buffer := make([]byte, 1<<20)
@@ -130,7 +139,8 @@ func frame(out io.Writer, in io.Reader, mayBeEmpty bool) error {
 	}
 }
 
-// dumpCheck finds out whether a stream begins as a dump, and lacks the end of one.
+// dumpCheck detects a truncated pg_dump file: a stream that begins with the dump header but does not contain the
+// trailer.
 type dumpCheck struct {
 	head, tail []byte
 	hasTrailer bool

@@ -1,7 +1,9 @@
-// Package oneoff runs a command in a pod of its own, beside the processes of an Application.
+// Package oneoff runs a one-off command, such as a console, psql or pg_dump, in a separate pod next to the processes of
+// an Application. Start reading at [Runner.Run] and at inPod in session.go.
 //
-// The pod belongs to a Job whose deadline is a lease: the plugin moves it on while it runs. If the plugin vanishes, Kubernetes
-// stops the pod at the deadline, and later deletes the Job. That needs nothing of the image, and nothing of the operator.
+// The pod belongs to a Job whose activeDeadlineSeconds acts as a lease: the plugin keeps extending the deadline while
+// it runs. If the plugin crashes or loses its connection, Kubernetes stops the pod at the deadline and later deletes
+// the Job. This cleanup depends on neither the container image nor the operator.
 package oneoff
 
 import (
@@ -25,30 +27,37 @@ import (
 )
 
 const (
-	// lease is how long a Job runs after the last sign of life of the plugin.
+	// lease is how long the Job of a command keeps running after the plugin last extended its deadline.
 	lease = 90 * time.Second
-	// keepEnded is how long a Job stays after its end if nobody deletes it, and keepDetached the same for one that was detached.
+	// keepEnded is how long Kubernetes keeps a finished Job that the plugin did not delete. keepDetached is how long it
+	// keeps the finished Job of a detached command.
 	keepEnded    = 5 * time.Minute
 	keepDetached = 24 * time.Hour
-	// grace is the time between SIGTERM and SIGKILL.
+	// grace is the termination grace period of the pod: the time between SIGTERM and SIGKILL.
 	grace = 10 * time.Second
-	// neverReady is a readiness gate that nobody opens, so that no Service sends traffic, whatever it selects.
+	// neverReady is a readiness gate whose condition is never set. The pod therefore never becomes ready, and receives
+	// no traffic even from a Service whose selector matches it.
 	neverReady = steward.Domain + "/serves"
 )
 
-// Command is what Run runs.
+// Command describes a one-off command for [Runner.Run].
 type Command struct {
+	// Args is the command line to run. The kubelet does not expand $(NAME) references in it.
 	Args []string
-	// KeepEntrypoint passes Args to the command of the workload or the entrypoint of its image, in place of replacing it.
+	// KeepEntrypoint passes Args as arguments to the workload's command, or to the image's entrypoint if the workload
+	// sets no command. By default, Args replaces the command.
 	KeepEntrypoint bool
-	// TTY needs Stdin.
+	// Stdin connects the user's input to the command. TTY allocates a terminal, and requires Stdin. Detach leaves the
+	// command running in the background once it has started.
 	Stdin, TTY, Detach bool
 }
 
-// job returns the Job for a pod whose first container is the command. kind is run, psql or dump.
+// job returns the Job that runs a one-off command. The first container of the template is the command, and kind is
+// "run", "psql" or "dump".
 //
-// The pod has the labels by which NetworkPolicies admit a process, and by which the operator keeps the data that it uses.
-// It lacks the one that Services, ReplicaSets, autoscalers and disruption budgets select.
+// The pod carries the labels of the Application's processes, so NetworkPolicies allow its traffic and the operator does
+// not remove the data that it uses. It omits the label that Services, ReplicaSets, autoscalers and PodDisruptionBudgets
+// select on.
 func job(app *steward.Application, kind, suffix string, template *corev1.PodTemplateSpec, limit time.Duration) *batchv1.Job {
 	own := map[string]string{steward.LabelProcessOf: app.Name, steward.LabelCommand: kind}
 	podLabels := spec.OwnPods(app)
@@ -65,10 +74,13 @@ func job(app *steward.Application, kind, suffix string, template *corev1.PodTemp
 	owner := metav1.OwnerReference{APIVersion: steward.SchemeGroupVersion.String(), Kind: "Application", Name: app.Name, UID: app.UID}
 	return &batchv1.Job{
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace:       app.Namespace,
-			Name:            fmt.Sprintf("%s.%s-%s", app.Name, kind, suffix), // alerts take no name with a dot for that of a process
-			Labels:          own,
-			OwnerReferences: []metav1.OwnerReference{owner}, // not as its controller, or the operator would prune it
+			Namespace: app.Namespace,
+			// The name contains a dot so that alerting rules never mistake this Job for a Job of one of the
+			// Application's processes.
+			Name:   fmt.Sprintf("%s.%s-%s", app.Name, kind, suffix),
+			Labels: own,
+			// The Application is an owner but not the controller. Otherwise the operator would prune the Job.
+			OwnerReferences: []metav1.OwnerReference{owner},
 		},
 		Spec: batchv1.JobSpec{
 			BackoffLimit:            ptr.To[int32](0),
@@ -84,7 +96,8 @@ func job(app *steward.Application, kind, suffix string, template *corev1.PodTemp
 
 func seconds(d time.Duration) int64 { return int64(math.Ceil(d.Seconds())) }
 
-// commandPod returns the template of a workload with a command in place of its program. shared is the ConfigMap of the Application.
+// commandPod returns a copy of the workload's pod template in which the main container runs a one-off command instead
+// of the service. The shared argument is the ConfigMap that has the same name as the Application.
 func commandPod(
 	app *steward.Application, workload *corev1.PodTemplateSpec, shared *corev1.ConfigMap, command Command,
 ) (*corev1.PodTemplateSpec, error) {
@@ -97,7 +110,8 @@ func commandPod(
 	pod.Containers[0], pod.Containers[i] = pod.Containers[i], pod.Containers[0]
 	pod.TopologySpreadConstraints = nil
 	live.SetStopGate(pod, false)
-	// A sidecar may probe the program that does not run here. It keeps its startup probe, for which the command waits.
+	// Remove all readiness and liveness probes, because even a sidecar's probe may check the service, which does not
+	// run in this pod. Sidecars keep their startup probes, so that the command does not start before they are up.
 	for _, containers := range [][]corev1.Container{pod.InitContainers, pod.Containers} {
 		for j := range containers {
 			containers[j].ReadinessProbe = nil
@@ -121,7 +135,7 @@ func commandPod(
 	return template, nil
 }
 
-// verbatim returns arguments in which the kubelet replaces neither $(NAME) nor $$.
+// verbatim escapes every "$" in args, so that the kubelet does not expand $(NAME) or reduce $$ to $.
 func verbatim(args []string) (escaped []string) {
 	for _, arg := range args {
 		escaped = append(escaped, strings.ReplaceAll(arg, "$", "$$"))

@@ -16,16 +16,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/podstate"
 )
 
-// This file follows the pod of a session, from its creation to its end.
+// This file tracks the pod of a one-off command from its creation until it terminates.
 
-// delay is why a command has not started.
+// delay describes why a command has not started yet.
 type delay struct {
 	text string
-	// isObstacle is true if it will hardly pass by itself.
+	// isObstacle is true if the problem is unlikely to resolve itself, so it is not worth waiting for long.
 	isObstacle bool
 }
 
-// awaitStart waits until the first container of the pod runs or has run.
+// awaitStart waits until the first container of the pod is running or has already terminated.
 func (s *session) awaitStart(ctx context.Context) error {
 	unhindered := time.Now()
 	for {
@@ -49,14 +49,16 @@ func (s *session) awaitStart(ctx context.Context) error {
 	}
 }
 
-// lookAtStart returns nil if the command has started, and an error if it never will.
+// lookAtStart checks once whether the command has started. It returns nil if it has, the reason for the delay if it is
+// still starting, and an error if it can never start.
 func (s *session) lookAtStart(ctx context.Context) (*delay, error) {
 	starting := &delay{text: "starting Job " + s.job.Name}
 	pods, err := s.pods(ctx)
 	switch {
 	case apierrors.IsForbidden(err):
 		return nil, err
-	case err != nil: // keepLease gives up in the end
+	// Keep waiting. If the API server remains unreachable, keepLease aborts the session.
+	case err != nil:
 		return &delay{text: "waiting for the API server"}, nil //nolint:nilerr // the next look may succeed
 	case len(pods) == 0 && s.pod != nil:
 		return nil, s.stopped(ctx, "was deleted")
@@ -66,7 +68,8 @@ func (s *session) lookAtStart(ctx context.Context) (*delay, error) {
 	s.pod = &pods[0]
 	state := s.state()
 	if ended := state.Terminated; ended != nil && (ended.Reason == "StartError" || ended.Reason == "ContainerCannotRun") {
-		cause := ended.Message[max(strings.Index(ended.Message, `exec: "`), 0):] // without the layers of the runtime
+		// Strip the prefixes that the container runtime adds to the message.
+		cause := ended.Message[max(strings.Index(ended.Message, `exec: "`), 0):]
 		return nil, fmt.Errorf("the command cannot start: check that the image has it: %s", cause)
 	}
 	if how := podstate.Stopped(s.pod); how != "" {
@@ -83,11 +86,13 @@ func (s *session) lookAtStart(ctx context.Context) (*delay, error) {
 	return &delay{text: cmp.Or(podstate.Unscheduled(s.pod), starting.text)}, nil
 }
 
-// refusal returns why the Job may not create its pod, or nil. Only an Event says so.
+// refusal returns the reason why the Job cannot create its pod, such as a quota or an admission policy. Kubernetes
+// reports this only in a FailedCreate Event. It returns nil if there is no such Event.
 func (s *session) refusal(ctx context.Context) *delay {
 	events := &corev1.EventList{}
 	ofJob := client.MatchingFields{"involvedObject.name": s.job.Name}
-	_ = s.Client.List(ctx, events, client.InNamespace(s.job.Namespace), ofJob) // without them, the start times out
+	// Ignore errors. If the Events cannot be listed, the wait for the pod eventually times out.
+	_ = s.Client.List(ctx, events, client.InNamespace(s.job.Namespace), ofJob)
 	i := slices.IndexFunc(events.Items, func(e corev1.Event) bool { return e.Reason == "FailedCreate" })
 	if i < 0 {
 		return nil
@@ -109,7 +114,8 @@ func (s *session) state() corev1.ContainerState {
 	return podstate.Container(s.pod, s.container().Name).State
 }
 
-// refresh reads the pod again. It returns an error only if the pod is known to have been stopped.
+// refresh reads the pod again. It returns an error only if the pod is known to have been deleted, evicted or otherwise
+// stopped from outside. A failed read is ignored.
 func (s *session) refresh(ctx context.Context) error {
 	attempt, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -126,12 +132,15 @@ func (s *session) refresh(ctx context.Context) error {
 	return nil
 }
 
-// stopped returns the error for a pod that something else has stopped.
+// stopped returns the error for a pod that was stopped from outside. If the Application has been suspended or is being
+// deleted, the error reports that as the cause.
 func (s *session) stopped(ctx context.Context, how string) error {
 	return cmp.Or(s.suspension(ctx), fmt.Errorf("the command has not ended: pod %s %s", s.pod.Name, how))
 }
 
-// awaitEnd waits until the pod shows the end of the command, after its stream has ended with an error or nil.
+// awaitEnd is called after the stream to the command has closed. It waits until the pod's status shows that the command
+// has terminated. If that does not happen in time, it reports a broken connection, with streamErr as the cause if that
+// is not nil.
 func (s *session) awaitEnd(ctx context.Context, streamErr error) error {
 	for since := time.Now(); time.Since(since) < settling; {
 		if err := s.refresh(ctx); err != nil || s.state().Terminated != nil {
@@ -144,7 +153,7 @@ func (s *session) awaitEnd(ctx context.Context, streamErr error) error {
 	return s.broken(ctx, streamErr)
 }
 
-// outcome returns the result of a command that has ended.
+// outcome converts the container status of a terminated command into an error. It returns nil if the command succeeded.
 func (s *session) outcome() error {
 	switch ended := s.state().Terminated; {
 	case ended.Reason == "OOMKilled":

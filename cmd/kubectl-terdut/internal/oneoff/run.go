@@ -22,8 +22,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// Run runs a command with the image, variables, files and volume of the running revision. The command is that of the
-// container, because an image may have nothing else to run, not even a shell.
+// Run runs a one-off command with the image, environment variables, files and volume of the Application's running
+// revision. The command is started as the container's main process instead of with exec, because the image may not
+// contain a shell or any other program that could keep the container alive.
 func (r *Runner) Run(ctx context.Context, command Command) error {
 	if err := checkRunning(r.App); err != nil {
 		return err
@@ -70,7 +71,9 @@ func (r *Runner) Run(ctx context.Context, command Command) error {
 	return err
 }
 
-// runningTemplate returns the template of the pods that serve. During a rollout, the Deployment already has the next one.
+// runningTemplate returns the pod template of the revision that is currently serving. During a rollout, the Deployment
+// already contains the template of the next revision, so the template is taken from the old ReplicaSet if that still
+// has pods.
 func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, error) {
 	app := r.App
 	d := &appsv1.Deployment{}
@@ -99,7 +102,8 @@ func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, 
 	return &d.Spec.Template, nil
 }
 
-// checkVolume returns an error if a pod would mount a claim that does not have its files. It would hold up their restore, or spoil it.
+// checkVolume returns an error if the pod would mount a PersistentVolumeClaim that is missing, being deleted or being
+// restored. A pod that mounts the claim before its files are restored would block or corrupt the restore.
 func (r *Runner) checkVolume(ctx context.Context, template *corev1.PodTemplateSpec) error {
 	name := template.Labels[steward.LabelVolume]
 	if name == "" {
@@ -123,7 +127,8 @@ func (r *Runner) checkVolume(ctx context.Context, template *corev1.PodTemplateSp
 		r.App.Name, state, resource.Application.Command("status", r.App))
 }
 
-// follow prints the log of the command until that has ended, and returns its result. It connects again as often as needed.
+// follow prints the log of the command until the command terminates, and returns its result. If the log stream breaks,
+// follow reconnects.
 func (s *session) follow(ctx context.Context) error {
 	var cursor logs.Cursor
 	worked := time.Now()
@@ -156,9 +161,11 @@ func (s *session) printLog(ctx context.Context, cursor *logs.Cursor, follow bool
 	})
 }
 
-// feedAndFollow is follow with input. The output still comes from the log, which has what was written before we attached.
+// feedAndFollow sends the user's input to the command while it prints the command's log. The output is read from the
+// log instead of the attached stream, because the log also contains the output from before the plugin attached.
 func (s *session) feedAndFollow(ctx context.Context) error {
-	own := *s // its pod is refreshed apart
+	// Give the goroutine its own copy of the session, because both sides update the pod field.
+	own := *s
 	fed := make(chan struct{})
 	go func() {
 		defer close(fed)
@@ -167,7 +174,9 @@ func (s *session) feedAndFollow(ctx context.Context) error {
 		}
 	}()
 	result := s.follow(ctx)
-	if s.state().Terminated != nil { // it may have taken a broken input for a whole one
+	// Wait briefly for the goroutine to report an error. If the input stream broke, the command may have mistaken that
+	// for the end of its input and exited normally.
+	if s.state().Terminated != nil {
 		select {
 		case <-fed:
 		case <-time.After(patience):
@@ -176,7 +185,7 @@ func (s *session) feedAndFollow(ctx context.Context) error {
 	return result
 }
 
-// console connects the terminal to the command.
+// console attaches the user's terminal to the command, and returns the command's result.
 func (s *session) console(ctx context.Context) error {
 	if s.state().Terminated != nil {
 		return s.follow(ctx)
@@ -201,7 +210,8 @@ func (s *session) console(ctx context.Context) error {
 	return s.outcome()
 }
 
-// attach connects the input to the command, until one of them ends. It returns false and nil if the command had ended before.
+// attach connects the user's input to the command until either of them ends, and reports whether it could attach. It
+// returns false without an error if the command had already terminated.
 func (s *session) attach(ctx context.Context, streams podstream.IO) (bool, error) {
 	input := &watchedReader{Reader: s.In}
 	streams.In = input
@@ -215,7 +225,7 @@ func (s *session) attach(ctx context.Context, streams podstream.IO) (bool, error
 	}
 }
 
-// watchedReader shows whether a stream has begun.
+// watchedReader records whether Read has been called, which shows that the stream to the container was established.
 type watchedReader struct {
 	io.Reader
 	wasRead atomic.Bool

@@ -27,56 +27,64 @@ import (
 
 const (
 	pollInterval = 500 * time.Millisecond
-	// renewInterval is the time between two renewals of the lease, and silence how long they may fail.
+	// renewInterval is how often the plugin extends the deadline of the Job. silence is how long these renewals, or
+	// attempts to read the log, may keep failing before the command is aborted.
 	renewInterval = 10 * time.Second
 	silence       = time.Minute
-	// patience is how long a problem may last that could be one of a moment, and how long a request may take that has a successor.
+	// patience is how long a problem that might be transient is tolerated. It is also the timeout for a single API
+	// request that is retried or has a fallback.
 	patience = 10 * time.Second
-	// settling is how long the cluster may take to show that a container or a pod has ended.
+	// settling is how long to wait for the API server to show that a container has terminated or that a pod is gone.
 	settling = 30 * time.Second
 )
 
 var (
-	// ErrInterrupted ends a command whose context was cancelled.
+	// ErrInterrupted is returned when the context of a command is cancelled, for example by Ctrl-C.
 	ErrInterrupted = errors.New("interrupted")
 	errBroken      = errors.New("the connection to the pod broke, and the command may have done only a part of its work")
 )
 
-// ExitError is the exit code of a command that has failed by itself.
+// ExitError reports that a command ran and exited with a non-zero exit code.
 type ExitError struct{ Code int }
 
 func (e *ExitError) Error() string {
 	return fmt.Sprintf("the command has ended with exit code %d", e.Code)
 }
 
-// Runner runs commands for an Application.
+// Runner runs one-off commands in temporary pods of an Application.
 type Runner struct {
-	Client  client.Client
+	// Client manages the Job of the command and reads the objects that it depends on.
+	Client client.Client
+	// Streams provides logs, attach and exec for the pod.
 	Streams podstream.Streams
-	App     *steward.Application
-	// Limit is the longest time for a command, and StartLimit for the start of its pod, which is a part of that.
+	// App is the Application whose settings and credentials the command uses.
+	App *steward.Application
+	// Limit is the maximum duration of a command, including the time that its pod needs to start. StartLimit is the
+	// maximum time to wait for the pod to start.
 	Limit, StartLimit time.Duration
 
+	// In, Out and Err are connected to the stdin, stdout and stderr of the command.
 	In       io.Reader
 	Out, Err io.Writer
-	// Status gets what the plugin says itself.
+	// Status receives the plugin's own messages, as opposed to the output of the command.
 	Status *terminal.Output
 }
 
-// session is one command, from the creation of its Job to the deletion.
+// session holds the state of one command, from the creation of its Job until the Job is deleted.
 type session struct {
 	*Runner
 	job     *batchv1.Job
 	created time.Time
-	// pod is the last that was seen of the pod.
+	// pod is the most recently observed state of the Job's pod. It is nil until the pod has been seen.
 	pod *corev1.Pod
-	// abort ends the context of the work, and sets its result.
+	// abort cancels the session's context. The cause that is passed to it becomes the error of the command.
 	abort context.CancelCauseFunc
-	// isDetached is set by a work that leaves the Job running.
+	// isDetached is set by the work function to leave the Job running after the session ends.
 	isDetached bool
 }
 
-// checkRunning returns an error if an Application is to have no pods.
+// checkRunning returns an error if the Application is suspended or being deleted, because it must not run any pods
+// then.
 func checkRunning(app *steward.Application) error {
 	switch {
 	case app.DeletionTimestamp != nil:
@@ -87,7 +95,8 @@ func checkRunning(app *steward.Application) error {
 	return nil
 }
 
-// inPod starts a pod, calls work when its first container has started, and removes the pod however that ends.
+// inPod starts a pod through a Job, and calls work once the pod's first container has started. It then deletes the Job,
+// whether or not work succeeded. The only exception is a command that was detached successfully.
 func (r *Runner) inPod(
 	parent context.Context, kind string, template *corev1.PodTemplateSpec, work func(context.Context, *session) error,
 ) error {
@@ -101,7 +110,9 @@ func (r *Runner) inPod(
 	defer timer.Stop()
 
 	err := r.Client.Create(ctx, s.job)
-	if refusal := apierrors.APIStatus(nil); errors.As(err, &refusal) { // after other errors, the Job may exist
+	// If the API server rejected the request, there is nothing to clean up. After any other error, the Job may have
+	// been created anyway.
+	if refusal := apierrors.APIStatus(nil); errors.As(err, &refusal) {
 		return fmt.Errorf("create the Job of the command: %w", err)
 	}
 	if err == nil {
@@ -113,14 +124,16 @@ func (r *Runner) inPod(
 	case ctx.Err() != nil:
 		err = context.Cause(ctx)
 	case err == nil && s.isDetached:
-		if err = s.extend(ctx, r.Limit+lease, keepDetached); err == nil { // the limit of the pod comes first, and leaves its log
+		// Extend the Job's deadline beyond the pod's own deadline. The pod then expires first, which preserves its log.
+		if err = s.extend(ctx, r.Limit+lease, keepDetached); err == nil {
 			return nil
 		}
 	}
 	return s.cleanUp(context.WithoutCancel(parent), err)
 }
 
-// whileLeased waits for the pod and does the work, and renews the lease meanwhile.
+// whileLeased waits for the pod to start and then calls work. During both steps, it keeps extending the deadline of the
+// Job in the background.
 func (s *session) whileLeased(ctx context.Context, work func(context.Context, *session) error) error {
 	leased, release := context.WithCancel(ctx)
 	var renewing sync.WaitGroup
@@ -134,7 +147,11 @@ func (s *session) whileLeased(ctx context.Context, work func(context.Context, *s
 	return work(ctx, s)
 }
 
-// keepLease renews the lease until the context ends. It aborts the work when that is not to go on.
+// keepLease periodically extends the deadline of the Job until the context ends. It aborts the session in these cases:
+//   - The Application is suspended or being deleted.
+//   - The Job was deleted or suspended.
+//   - The user has no permission to patch the Job.
+//   - Renewals have been failing for too long.
 func (s *session) keepLease(ctx context.Context) {
 	renewed := time.Now()
 	for pause(ctx, renewInterval) == nil {
@@ -158,7 +175,8 @@ func (s *session) keepLease(ctx context.Context) {
 	}
 }
 
-// extend lets the Job run for a time from now, and stay for another after its end.
+// extend patches the Job so that it may keep running for the duration run, counted from now, and is kept for the
+// duration stay after it finishes. It aborts the session if the Job has been suspended.
 func (s *session) extend(ctx context.Context, run, stay time.Duration) error {
 	const format = `{"spec":{"activeDeadlineSeconds":%d,"ttlSecondsAfterFinished":%d}}`
 	patch := fmt.Appendf(nil, format, seconds(time.Since(s.created)+run), seconds(stay))
@@ -172,7 +190,8 @@ func (s *session) extend(ctx context.Context, run, stay time.Duration) error {
 	return nil
 }
 
-// suspension returns an error if the Application is known to have stopped since the command began.
+// suspension returns an error if the Application has been suspended or marked for deletion since the command started.
+// It returns nil if the Application cannot be read.
 func (s *session) suspension(ctx context.Context) error {
 	app := &steward.Application{}
 	if s.Client.Get(ctx, client.ObjectKeyFromObject(s.App), app) == nil {
@@ -181,7 +200,8 @@ func (s *session) suspension(ctx context.Context) error {
 	return nil
 }
 
-// cleanUp deletes the Job, and returns the result of the command. After an abrupt end, it waits for the pod to go, and says so.
+// cleanUp deletes the Job and returns result unchanged. If the command did not exit by itself, cleanUp also waits for
+// the pod to disappear, and tells the user whether it is still running.
 func (s *session) cleanUp(ctx context.Context, result error) error {
 	exit := &ExitError{}
 	hasEnded := result == nil || errors.As(result, &exit)
@@ -221,7 +241,8 @@ func (s *session) container() podstream.Container {
 	return podstream.Container{Namespace: s.pod.Namespace, Pod: s.pod.Name, Name: s.job.Spec.Template.Spec.Containers[0].Name}
 }
 
-// output returns Out as a writer whose first error aborts the work. client-go would go on, and drop the rest.
+// output returns a writer for Out that aborts the session on the first write error. Without this, client-go would
+// continue and silently discard the remaining output.
 func (s *session) output() io.Writer {
 	return writerFunc(func(data []byte) (int, error) {
 		n, err := s.Out.Write(data)
@@ -236,7 +257,8 @@ type writerFunc func([]byte) (int, error)
 
 func (f writerFunc) Write(data []byte) (int, error) { return f(data) }
 
-// broken returns why a stream has ended early. err may be nil.
+// broken returns an error that explains why a stream to the pod ended early. The err argument is the error of the
+// stream, and may be nil.
 func (s *session) broken(ctx context.Context, err error) error {
 	if apierrors.IsForbidden(err) {
 		return err
@@ -244,7 +266,8 @@ func (s *session) broken(ctx context.Context, err error) error {
 	if stopped := s.refresh(ctx); stopped != nil || err == nil {
 		return cmp.Or(stopped, errBroken)
 	}
-	return fmt.Errorf("%w (%s)", errBroken, err.Error()) // not wrapped: the advice for a request would hide this message
+	// Do not wrap err. The plugin replaces recognized API errors with general advice, which would hide this message.
+	return fmt.Errorf("%w (%s)", errBroken, err.Error())
 }
 
 func pause(ctx context.Context, d time.Duration) error {

@@ -12,8 +12,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// checkSwitch returns an error for run and psql while the service is stopped for a switch of databases: their pod could stay on
-// the old database. If the pods and the spec have different databases, it says which the command gets.
+// checkSwitch guards one-off commands during a cutover to another database. While the workload is stopped for the
+// cutover, it rejects the run and psql commands, because their pod could stay connected to the old database. If the
+// workload's pods use a different database than the spec selects, it tells the user which of the two the command
+// connects to.
 func (r *Runner) checkSwitch(ctx context.Context, kind string) error {
 	app := r.App
 	if app.Spec.Workload == nil {
@@ -21,7 +23,8 @@ func (r *Runner) checkSwitch(ctx context.Context, kind string) error {
 	}
 	workload := &appsv1.Deployment{}
 	err := r.Client.Get(ctx, client.ObjectKeyFromObject(app), workload)
-	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) { // psql and dump need no right for Deployments
+	// Ignore Forbidden, because the psql and dump commands must work without permission to read Deployments.
+	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 		return err
 	}
 	ofPods := spec.DatabaseSecretOf(&workload.Spec.Template.Spec)

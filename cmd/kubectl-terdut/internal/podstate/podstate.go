@@ -1,4 +1,4 @@
-// Package podstate says what the status of a pod means for somebody who waits for it.
+// Package podstate interprets the status of a pod for commands that wait for the pod to start or finish.
 package podstate
 
 import (
@@ -10,7 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Container returns the status of a container, which is empty before the kubelet has reported one.
+// Container returns the status of the named container. It returns an empty status if the kubelet has not reported one
+// yet.
 func Container(pod *corev1.Pod, name string) corev1.ContainerStatus {
 	for _, status := range Containers(pod) {
 		if status.Name == name {
@@ -20,12 +21,13 @@ func Container(pod *corev1.Pod, name string) corev1.ContainerStatus {
 	return corev1.ContainerStatus{}
 }
 
-// Containers returns the status of each container, with the init containers and sidecars.
+// Containers returns the statuses of all containers of a pod, including init containers and sidecars.
 func Containers(pod *corev1.Pod) []corev1.ContainerStatus {
 	return slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 }
 
-// Obstacle returns what keeps a container of a pod from running and will hardly pass by itself, or "".
+// Obstacle describes a problem that prevents a container of the pod from running and is unlikely to resolve itself,
+// such as an image that cannot be pulled. It returns "" if there is no such problem.
 func Obstacle(pod *corev1.Pod) string {
 	for _, status := range Containers(pod) {
 		switch waiting := status.State.Waiting; {
@@ -39,7 +41,8 @@ func Obstacle(pod *corev1.Pod) string {
 	return ""
 }
 
-// Unscheduled returns why a pod cannot be scheduled, or "". A node may still come.
+// Unscheduled returns the reason why a pod cannot be scheduled, or "" if the scheduler has not reported a problem. The
+// problem may be temporary, because a suitable node can still be added.
 func Unscheduled(pod *corev1.Pod) string {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
@@ -49,7 +52,8 @@ func Unscheduled(pod *corev1.Pod) string {
 	return ""
 }
 
-// Stopped returns how the cluster or a person has stopped a pod, or "".
+// Stopped describes how a pod was stopped from outside, for example by an eviction or a deletion. It returns "" if the
+// pod was not stopped in this way.
 func Stopped(pod *corev1.Pod) string {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.DisruptionTarget && c.Status == corev1.ConditionTrue {

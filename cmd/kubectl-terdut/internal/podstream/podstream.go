@@ -1,4 +1,4 @@
-// Package podstream connects to containers through the API server: to their logs, their streams, and new processes in them.
+// Package podstream connects to containers through the API server in order to read logs, attach, and exec commands.
 package podstream
 
 import (
@@ -21,22 +21,26 @@ import (
 	"k8s.io/streaming/pkg/httpstream"
 )
 
-// Container names a container.
+// Container identifies a container by its namespace, pod name and container name.
 type Container struct{ Namespace, Pod, Name string }
 
-// IO are the local ends of the streams of a process. In may be nil.
+// IO contains the local streams that are connected to the stdin, stdout and stderr of a process in a container.
 type IO struct {
+	// In is the input of the process. It may be nil.
 	In       io.Reader
 	Out, Err io.Writer
-	// TTY gives the process a terminal, which follows that of this program. All output then goes to Out.
+	// TTY allocates a terminal for the remote process and keeps it the same size as the local terminal. Both stdout and
+	// stderr are then written to Out.
 	TTY bool
 }
 
-// Streams are the connections to containers. Attach and Exec may return nil after a connection that has broken.
+// Streams opens connections to containers. Attach and Exec may return nil even though the connection broke, so a nil
+// error does not prove that the process finished.
 type Streams interface {
 	Logs(ctx context.Context, c Container, options corev1.PodLogOptions) (io.ReadCloser, error)
 	Attach(ctx context.Context, c Container, streams IO) error
-	// Exec returns an ExitError of k8s.io/client-go/util/exec if the command fails.
+	// Exec runs a command in the container. If the command fails, Exec returns an ExitError from
+	// k8s.io/client-go/util/exec.
 	Exec(ctx context.Context, c Container, command []string, streams IO) error
 }
 
@@ -45,7 +49,7 @@ type server struct {
 	core   corev1client.CoreV1Interface
 }
 
-// New returns the Streams of an API server. They have no timeout.
+// New returns a Streams implementation that uses the API server in config. Its connections never time out.
 func New(config *rest.Config) (Streams, error) {
 	config = rest.CopyConfig(config)
 	config.Timeout = 0
@@ -72,7 +76,8 @@ func (s *server) Exec(ctx context.Context, c Container, command []string, stream
 	options := &corev1.PodExecOptions{
 		Container: c.Name, Command: command, Stdin: streams.In != nil, Stdout: true, Stderr: !streams.TTY, TTY: streams.TTY,
 	}
-	// A WebSocket of client-go fails when one end does not read for a minute, as psql does while it builds an index.
+	// Prefer SPDY unless the session is interactive. A client-go WebSocket connection fails if one side does not read
+	// for a minute, which happens while psql builds an index.
 	executor, err := s.executor(s.url(c, "exec", options), !streams.TTY)
 	if err != nil {
 		return err
@@ -85,7 +90,8 @@ func (s *server) url(c Container, subresource string, options runtime.Object) *u
 		VersionedParams(options, scheme.ParameterCodec).URL()
 }
 
-// executor returns one that tries both protocols, because some proxies pass only one.
+// executor returns an Executor that falls back from WebSocket to SPDY, or the reverse if prefersSPDY is set. Both
+// protocols are tried because some proxies support only one of them.
 func (s *server) executor(address *url.URL, prefersSPDY bool) (remotecommand.Executor, error) {
 	spdy, err := remotecommand.NewSPDYExecutor(s.config, http.MethodPost, address)
 	if err != nil {
@@ -101,16 +107,18 @@ func (s *server) executor(address *url.URL, prefersSPDY bool) (remotecommand.Exe
 	return remotecommand.NewFallbackExecutor(websocket, spdy, isNotUpgraded)
 }
 
-// isNotUpgraded reports whether a connection has failed before a process started. SPDY has no type for that.
+// isNotUpgraded reports whether err means that the protocol upgrade failed, so the remote process has not started. It
+// also matches the error text, because the SPDY client has no error type for this failure.
 func isNotUpgraded(err error) bool {
 	text := strings.ToLower(err.Error())
 	return httpstream.IsUpgradeFailure(err) || httpstream.IsHTTPSProxyError(err) ||
 		strings.HasPrefix(text, "unable to upgrade connection") || strings.HasPrefix(text, "upgrade request required")
 }
 
-// stream copies until the process or the context ends.
+// stream copies data between the local streams and the remote process until the process exits or the context ends.
 func stream(ctx context.Context, executor remotecommand.Executor, streams IO) error {
-	ctx, cancel := context.WithCancel(klog.NewContext(ctx, logr.Discard())) // the caller says what has happened
+	// Discard the log messages of client-go, because the caller reports errors to the user.
+	ctx, cancel := context.WithCancel(klog.NewContext(ctx, logr.Discard()))
 	defer cancel()
 	options := remotecommand.StreamOptions{Stdin: streams.In, Stdout: streams.Out, Stderr: streams.Err}
 	if streams.TTY {
@@ -119,13 +127,15 @@ func stream(ctx context.Context, executor remotecommand.Executor, streams IO) er
 		if err != nil {
 			return err
 		}
-		defer func() { _ = term.Restore(keyboard, before) }() // it fails if the terminal is gone
+		// Restoring fails if the terminal no longer exists, so the error is ignored.
+		defer func() { _ = term.Restore(keyboard, before) }()
 		options.Tty = true
 		options.Stderr = nil
 		options.TerminalSizeQueue = &sizes{done: ctx.Done()}
 	}
 	ended := make(chan error, 1)
-	go func() { ended <- executor.StreamWithContext(ctx, options) }() // closing a dead connection may block
+	// Stream in a goroutine so that cancellation returns immediately. Closing a dead connection can block.
+	go func() { ended <- executor.StreamWithContext(ctx, options) }()
 	select {
 	case err := <-ended:
 		return err

@@ -8,10 +8,12 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 )
 
-// sizeInterval is the time between two looks at the terminal. Not all systems have a signal for a new size.
+// sizeInterval is how often the size of the local terminal is polled. Polling is used because not every operating
+// system sends a signal when the terminal is resized.
 const sizeInterval = 250 * time.Millisecond
 
-// sizes reports the size of the terminal, and each change of it.
+// sizes is a remotecommand.TerminalSizeQueue that reports the initial size of the local terminal and every later
+// change.
 type sizes struct {
 	done <-chan struct{}
 	last remotecommand.TerminalSize

@@ -1,7 +1,8 @@
-// Package restart replaces the pods of the workload and the workers of an Application.
+// Package restart replaces the pods of an Application's workload and workers.
 //
-// It annotates their templates, as kubectl rollout restart does. The operator keeps what others add to a child, and Git has
-// no Deployments, so nothing undoes it. The Application does not change, and so gets no revision.
+// Like `kubectl rollout restart`, it sets an annotation on the pod template of each Deployment. Nothing reverts the
+// annotation: the operator preserves fields that others add to its Deployments, and GitOps tools do not manage these
+// Deployments. The Application itself is not modified, so a restart does not create a revision.
 package restart
 
 import (
@@ -25,7 +26,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Request starts the rollouts, and returns the names of their Deployments.
+// Request starts a rolling restart of the Application's workload and workers, and returns the names of the Deployments
+// that it restarted.
 func Request(ctx context.Context, c client.Client, app *steward.Application) (names []string, _ error) {
 	if app.Spec.Suspended {
 		return nil, fmt.Errorf("%s is suspended, and has no pods to restart: %s", app.Name, spec.ResumeAdvice(app))
@@ -50,7 +52,7 @@ func Request(ctx context.Context, c client.Client, app *steward.Application) (na
 	return names, nil
 }
 
-// deployments returns those of the workload and the workers, by name.
+// deployments returns the Deployments of the Application's workload and workers, sorted by name.
 func deployments(ctx context.Context, c client.Reader, app *steward.Application) ([]appsv1.Deployment, error) {
 	list := &appsv1.DeploymentList{}
 	if err := c.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(spec.OwnPods(app))); err != nil {
@@ -63,7 +65,8 @@ func deployments(ctx context.Context, c client.Reader, app *steward.Application)
 	return all, nil
 }
 
-// check returns an error if there are no pods, or if a restart would not reach those that serve.
+// check returns an error if the Application has no Deployments to restart, or if a new revision is still rolling out.
+// During a rollout, a restart would not affect the old pods that are still serving.
 func check(app *steward.Application, all []appsv1.Deployment) error {
 	if len(all) == 0 {
 		return fmt.Errorf("%s has no workload that runs: see %s", app.Name, resource.Application.Command("status", app))
@@ -77,7 +80,7 @@ func check(app *steward.Application, all []appsv1.Deployment) error {
 	return nil
 }
 
-// Await waits until the workload and the workers have only new pods, which are ready.
+// Await waits until all pods of the Application's workload and workers have been replaced and the new pods are ready.
 func Await(ctx context.Context, c client.Reader, app *steward.Application, timeout time.Duration, out *terminal.Output) error {
 	look := func(ctx context.Context) (string, error) { return progress(ctx, c, app) }
 	pending, err := status.Await(ctx, out, status.Interval, timeout, look)
@@ -87,7 +90,7 @@ func Await(ctx context.Context, c client.Reader, app *steward.Application, timeo
 	return err
 }
 
-// progress describes the rollouts that have not ended, or returns "".
+// progress describes the Deployment rollouts that are still in progress. It returns "" when all of them have finished.
 func progress(ctx context.Context, c client.Reader, app *steward.Application) (string, error) {
 	all, err := deployments(ctx, c, app)
 	if err != nil {

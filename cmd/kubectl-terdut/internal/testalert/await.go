@@ -19,7 +19,8 @@ import (
 
 const pollInterval = 2 * time.Second
 
-// Await waits until terdut-server has notified somebody of the alert, and returns a sentence that says so.
+// Await waits until terdut-server has notified someone of the test alert, and returns a sentence that reports who was
+// notified. The begin argument is the time that [Request] returned.
 func Await(
 	ctx context.Context, c client.Reader, app *steward.Application, begin time.Time, timeout time.Duration, out *terminal.Output,
 ) (string, error) {
@@ -48,13 +49,16 @@ func Await(
 		return outcome(seen)
 	case ctx.Err() != nil:
 		return "", fmt.Errorf("stopped %s. The alert goes on, and ends by itself", stage(seen))
-	case pending != stage(seen): // an outage, or an obstacle in the Application
+	// The wait did not end at a normal stage: either the API server was unreachable, or a problem with the Application
+	// blocks the alert.
+	case pending != stage(seen):
 		return "", fmt.Errorf("it is not known whether the alert has arrived: %s", pending)
 	}
 	return "", fmt.Errorf("after %s, %s", timeout, silence(app, seen))
 }
 
-// awaited returns the obstacle or the stage of an alert, or "" once terdut-server has tried to notify somebody.
+// awaited describes what the test alert is waiting for: a problem with the Application if there is one, and otherwise
+// the current stage of delivery. It returns "" once terdut-server has attempted a notification.
 func awaited(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 	if seen != nil && len(seen.Notified)+len(seen.NotifyFailed) > 0 {
 		return ""
@@ -65,7 +69,7 @@ func awaited(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 	return stage(seen)
 }
 
-// stage says what the command waits for.
+// stage returns a progress message that identifies the component that has to handle the test alert next.
 func stage(seen *v1alpha1.TestAlertStatus) string {
 	switch {
 	case seen == nil:
@@ -78,7 +82,8 @@ func stage(seen *v1alpha1.TestAlertStatus) string {
 	return fmt.Sprintf("waiting for a notification of incident %d", seen.IncidentID)
 }
 
-// silence says how far the alert was seen, and what to check.
+// silence returns the message for a test alert that timed out. It explains how far the alert got and what the user
+// should check.
 func silence(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 	switch {
 	case seen == nil:
@@ -99,7 +104,8 @@ func silence(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 		seen.IncidentID, app.Namespace)
 }
 
-// outcome describes the notifications. One that has failed is an error, unless a later attempt has succeeded.
+// outcome describes the notifications that terdut-server sent for the test alert. It returns an error if a notification
+// failed and no other attempt to notify the same user succeeded.
 func outcome(seen *v1alpha1.TestAlertStatus) (string, error) {
 	text := fmt.Sprintf("terdut-server has opened incident %d", seen.IncidentID)
 	if len(seen.Notified) > 0 {

@@ -1,7 +1,9 @@
-// Package testalert asks for a test alert of an Application, and follows it to the notification.
+// Package testalert triggers a test alert for an Application and tracks it until someone is notified.
 //
-// The request is an annotation, since people may not write rules. The operator adds the rule, and reports in the status of the
-// alert source what terdut-server says about the incident. Without a team, nothing after the rule can be seen.
+// The alert is requested with an annotation on the Application, because users may lack permission to write
+// PrometheusRules. The operator adds the alerting rule, looks up the resulting incident on terdut-server, and reports
+// it in the status of the TerdutAlertSource. If the Application does not reference a TerdutTeam, the alert can only be
+// tracked until the rule exists.
 package testalert
 
 import (
@@ -21,7 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// Check returns an error if the Application itself shows that an alert would page nobody.
+// Check returns an error if the Application's metadata, spec or status shows that an alert would not page anyone.
 func Check(app *steward.Application) error {
 	onCall := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionOnCallReady)
 	switch {
@@ -35,15 +37,17 @@ func Check(app *steward.Application) error {
 			app.Name, app.Namespace)
 	case onCall == nil:
 		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s", app.Name, resource.Application.Command("status", app))
-	case onCall.Reason == v1alpha1.ReasonOperatorKeyRejected, onCall.Reason == v1alpha1.ReasonNobodyToPage: // the page may arrive
+	// With these reasons, the page may be delivered even though the condition is not True.
+	case onCall.Reason == v1alpha1.ReasonOperatorKeyRejected, onCall.Reason == v1alpha1.ReasonNobodyToPage:
 	case onCall.Status != metav1.ConditionTrue:
 		return fmt.Errorf("the alerts of %s reach nobody: %s: %s", app.Name, onCall.Reason, onCall.Message)
 	}
 	return nil
 }
 
-// CheckPath returns an error if the team appears to have nobody to page, or doctor finds that Prometheus or Alertmanager would
-// not pass the alert on. What the user may not read is no obstacle: the test shows it.
+// CheckPath checks the delivery path of an alert. It returns an error if the team appears to have nobody to page, or if
+// the checks of `kubectl terdut doctor` find that Prometheus or Alertmanager would not forward the alert. Objects that
+// the user has no permission to read do not cause an error, because the test alert itself reveals whether they work.
 func CheckPath(ctx context.Context, c client.Client, app *steward.Application) error {
 	onCall := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionOnCallReady)
 	if onCall != nil && onCall.Reason == v1alpha1.ReasonNobodyToPage {
@@ -71,15 +75,17 @@ func CheckPath(ctx context.Context, c client.Client, app *steward.Application) e
 	return nil
 }
 
-// Request asks for an alert, and returns when it begins. That is the time of the API server: with the clock of this machine,
-// the alert could be over before it has begun.
+// Request annotates the Application to trigger a test alert, and returns the time at which the alert begins. That time
+// comes from the API server's clock. If it came from a local clock that runs behind, the alert could expire before it
+// fires.
 func Request(ctx context.Context, c client.Client, app *steward.Application, manager string) (time.Time, error) {
 	annotate := func(value string, options ...client.PatchOption) (*steward.Application, error) {
 		changed := app.DeepCopy()
 		metav1.SetMetaDataAnnotation(&changed.ObjectMeta, steward.AnnotationTestAlert, value)
 		return changed, c.Patch(ctx, changed, client.MergeFrom(app), append(options, client.FieldOwner(manager))...)
 	}
-	// The API server notes the time of each change, also of one that it does not store.
+	// Use a dry-run patch to read the API server's clock. The API server records the time of each change in
+	// managedFields, even for a dry run.
 	tried, err := annotate("dry run at "+time.Now().Format(time.RFC3339Nano), client.DryRunAll)
 	if err != nil {
 		return time.Time{}, err
@@ -87,7 +93,9 @@ func Request(ctx context.Context, c client.Client, app *steward.Application, man
 	i := slices.IndexFunc(tried.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
 		return e.Manager == manager && e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == "" && e.Time != nil
 	})
-	begin := time.Now().UTC().Truncate(time.Second) // an object whose managed fields were cleared gets no new ones
+	// Fall back to the local clock. The API server does not add managedFields entries to an object whose managedFields
+	// were cleared.
+	begin := time.Now().UTC().Truncate(time.Second)
 	if i >= 0 {
 		begin = tried.ManagedFields[i].Time.UTC()
 	}

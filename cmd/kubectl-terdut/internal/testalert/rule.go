@@ -20,11 +20,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// AwaitRule waits until the PrometheusRule of the Application has the alert.
+// AwaitRule waits until the operator has added the test alert to the Application's PrometheusRule.
 func AwaitRule(
 	ctx context.Context, c client.Reader, app *steward.Application, begin time.Time, timeout time.Duration, out *terminal.Output,
 ) error {
-	timeout = min(timeout, alerts.TestDuration) // a later rule would never fire
+	// There is no point in waiting longer than the test alert lasts, because a rule that is added later would never
+	// fire.
+	timeout = min(timeout, alerts.TestDuration)
 	pending, err := status.Await(ctx, out, pollInterval, timeout, func(ctx context.Context) (string, error) {
 		if found, err := hasAlert(ctx, c, app, v1alpha1.TestAlertName(app.Name, begin)); found || err != nil {
 			return "", err
