@@ -1,45 +1,48 @@
 package v1alpha1
 
-// Condition types. Ready is computed from the others. Those of a block are present while the
-// spec has the block; Reconciling, Stalled, Paused and Degraded only while they are True.
+// These are the condition types of an Application. Ready is computed from the other conditions. A condition for one
+// block of the spec, such as DatabaseReady, is present while the spec contains that block. Reconciling, Stalled, Paused
+// and Degraded are present only while they are True.
 const (
 	ConditionReady       = "Ready"
 	ConditionReconciling = "Reconciling"
 	ConditionStalled     = "Stalled"
 	ConditionPaused      = "Paused"
-	// ConditionDegraded: a part serves with fewer pods than it should have, or a deletion does not end.
+	// ConditionDegraded is True if a part of the Application is serving with fewer pods than desired, or if the
+	// deletion of the Application is stuck.
 	ConditionDegraded = "Degraded"
 
 	ConditionWorkloadReady  = "WorkloadReady"
 	ConditionMigrationReady = "MigrationReady"
 	ConditionWorkersReady   = "WorkersReady"
-	// ConditionJobsReady does not count for Ready if a run has failed or cannot start.
+	// ConditionJobsReady reports on the scheduled jobs. A run that failed or cannot start does not affect Ready.
 	ConditionJobsReady     = "JobsReady"
 	ConditionVolumeReady   = "VolumeReady"
 	ConditionDatabaseReady = "DatabaseReady"
-	// ConditionBackupReady does not count for Ready.
+	// ConditionBackupReady reports on the database backups. It does not affect Ready.
 	ConditionBackupReady = "BackupReady"
 	ConditionCacheReady  = "CacheReady"
 	ConditionQueueReady  = "QueueReady"
 	ConditionRouteReady  = "RouteReady"
-	// ConditionRestoreVerified is the result of the last restore drill. It does not count for Ready.
+	// ConditionRestoreVerified reports the result of the last restore drill. It does not affect Ready.
 	ConditionRestoreVerified = "RestoreVerified"
-	// ConditionMonitoringReady does not count for Ready.
+	// ConditionMonitoringReady reports on the Prometheus monitors and alert rules. It does not affect Ready.
 	ConditionMonitoringReady = "MonitoringReady"
-	// ConditionOnCallReady does not count for Ready if only the team cannot page.
+	// ConditionOnCallReady reports on paging. It does not affect Ready if the only problem is that the on-call team
+	// cannot be paged.
 	ConditionOnCallReady  = "OnCallReady"
 	ConditionNetworkReady = "NetworkReady"
-	// ConditionVolumeBackupReady does not count for Ready.
+	// ConditionVolumeBackupReady reports on the volume backups. It does not affect Ready.
 	ConditionVolumeBackupReady = "VolumeBackupReady"
 )
 
-// Reasons of conditions. docs/troubleshooting.md has an entry for each. Those of pods are the
-// same as for a TerdutServer.
+// These are the reasons of an Application's conditions. docs/troubleshooting.md explains each reason that indicates a
+// problem. Problems with pods are reported with the same reasons as for a TerdutServer.
 const (
 	ReasonReady       = "Ready"
 	ReasonProgressing = "Progressing"
 	ReasonSuspended   = "Suspended"
-	// ReasonDependencyNotInstalled: an operator or API that a block needs is missing.
+	// ReasonDependencyNotInstalled means that the spec requires a third-party operator or API that is not installed.
 	ReasonDependencyNotInstalled = "DependencyNotInstalled"
 	ReasonSecretNotFound         = "SecretNotFound"
 	ReasonSecretKeyMissing       = "SecretKeyMissing"
@@ -50,74 +53,89 @@ const (
 	ReasonRouteNotAccepted       = "RouteNotAccepted"
 	ReasonCertificateMissing     = "CertificateMissing"
 	ReasonDeletionStuck          = "DeletionStuck"
-	// ReasonIdle: an external autoscaler has scaled the workload to zero.
+	// ReasonIdle means that an external autoscaler has scaled the workload to zero.
 	ReasonIdle = "Idle"
-	// ReasonSuspensionOverridden: somebody starts what the spec stops.
+	// ReasonSuspensionOverridden means that a user or another controller restarts something that should be stopped
+	// according to the spec.
 	ReasonSuspensionOverridden = "SuspensionOverridden"
-	// ReasonConfigMissing: the pods need a ConfigMap, or a key of one, that does not exist.
+	// ReasonConfigMissing means that the pods need a ConfigMap, or a key in a ConfigMap, that does not exist.
 	ReasonConfigMissing = "ConfigMissing"
-	// ReasonInvalid: a field asks for a change that the existing data does not permit.
+	// ReasonInvalid means that a value passed validation but cannot be used, for example because the existing data does
+	// not permit the change.
 	ReasonInvalid = "Invalid"
-	// ReasonMigrationInProgress: the migration runs, and the pods keep the previous version.
+	// ReasonMigrationInProgress means that the migration is running. The pods keep running the previous revision.
 	ReasonMigrationInProgress = "MigrationInProgress"
-	// ReasonMigrationFailed: the pods keep the previous version.
+	// ReasonMigrationFailed means that the migration has failed. The pods keep running the previous revision.
 	ReasonMigrationFailed = "MigrationFailed"
-	// ReasonRolloutFailed: a Deployment has made no progress within its timeout.
+	// ReasonRolloutFailed means that a Deployment has made no progress within its timeout.
 	ReasonRolloutFailed = "RolloutFailed"
-	// ReasonRolledBack: the processes run an earlier revision in place of the wanted one.
+	// ReasonRolledBack means that the processes run an earlier revision instead of the one that the spec describes.
 	ReasonRolledBack = "RolledBack"
-	// ReasonRollbackRefused: the earlier revision cannot run, and the processes stay as they are.
+	// ReasonRollbackRefused means that the target revision of a rollback cannot run. The processes are left unchanged.
 	ReasonRollbackRefused = "RollbackRefused"
-	// ReasonJobFailed: the last run of a scheduled job has not succeeded.
+	// ReasonJobFailed means that the last run of a scheduled job did not succeed.
 	ReasonJobFailed = "JobFailed"
-	// ReasonJobNotStarted: a run of a scheduled job is due, and has no Job or no running pod.
+	// ReasonJobNotStarted means that a run of a scheduled job is due, but its Job does not exist or has no running pod.
 	ReasonJobNotStarted = "JobNotStarted"
-	// ReasonDiskFull: an instance of the database has stopped, because its volume is full.
+	// ReasonDiskFull means that a database instance has stopped because its volume is full.
 	ReasonDiskFull = "DiskFull"
-	// ReasonDataLost: a database or volume is gone, and is not replaced by an empty one.
+	// ReasonDataLost means that a database or volume has disappeared. The operator does not replace it with an empty
+	// one.
 	ReasonDataLost = "DataLost"
-	// ReasonKeyLost: a generated key is missing, and data may be encrypted with it.
+	// ReasonKeyLost means that a generated key is missing, and that existing data may be encrypted with that key.
 	ReasonKeyLost = "KeyLost"
-	// ReasonBackupFailed: the last backup of the volume has failed, or cannot start.
+	// ReasonBackupFailed means that the last backup of the volume failed or cannot start.
 	ReasonBackupFailed = "BackupFailed"
-	// ReasonRestartRequired: backups of the volume wait until the workload has restarted with its SELinux level.
+	// ReasonRestartRequired means that volume backups are waiting until the workload has been restarted with its
+	// SELinux level.
 	ReasonRestartRequired = "RestartRequired"
-	// ReasonRestoreFailed: the database or the volume cannot be filled from its backup.
+	// ReasonRestoreFailed means that the database or the volume cannot be restored from its backup.
 	ReasonRestoreFailed = "RestoreFailed"
-	// ReasonRestoreIgnored: the service does not move to its database, because that exists with other data than the restore names.
+	// ReasonRestoreIgnored means that the spec moves the service back to its managed database with a restore, but that
+	// database already exists and contains other data. The service keeps using its current database.
 	ReasonRestoreIgnored = "RestoreIgnored"
-	// ReasonArchiveIncomplete: the restore of a drill has ended before the WAL file that was archived last.
+	// ReasonArchiveIncomplete means that a restore drill did not reach the last WAL file that the database had
+	// archived.
 	ReasonArchiveIncomplete = "ArchiveIncomplete"
-	// ReasonQueryFailed: the query of a drill has not returned true in the restored copy.
+	// ReasonQueryFailed means that the query of a restore drill did not return true in the restored database.
 	ReasonQueryFailed = "QueryFailed"
-	// ReasonDrillFailed: a drill could not be carried out, or not within its timeout.
+	// ReasonDrillFailed means that a restore drill could not be carried out, or did not finish within its timeout.
 	ReasonDrillFailed = "DrillFailed"
-	// ReasonUpgradeFailed: the data cannot be brought to the major version of the spec.
+	// ReasonUpgradeFailed means that the database cannot be upgraded to the major version in the spec.
 	ReasonUpgradeFailed = "UpgradeFailed"
-	// ReasonNodeLost: a node with a pod of the part does not answer.
+	// ReasonNodeLost means that one of the pods is on a node that is not responding.
 	ReasonNodeLost = "NodeLost"
-	// ReasonKeySourceChanged: a key would get its value from another place, and data may be encrypted with the old one.
+	// ReasonKeySourceChanged means that a key in workload.generate would be read from a different source than before.
+	// Existing data may be encrypted with the old value.
 	ReasonKeySourceChanged = "KeySourceChanged"
-	// ReasonDataNotRestored: the namespace is being restored, and new data would take the place of the saved.
+	// ReasonDataNotRestored means that the namespace appears to be in the middle of a restore from a backup. The
+	// operator waits, because a new, empty database, queue or volume would take the place of the saved one.
 	ReasonDataNotRestored = "DataNotRestored"
-	// ReasonPeersUnknown: spec.network would cut off a program of the cluster whose pods the operator does not know.
+	// ReasonPeersUnknown means that the NetworkPolicies for spec.network would block a cluster component, such as
+	// Prometheus, because the site settings do not identify its pods.
 	ReasonPeersUnknown = "PeersUnknown"
 )
 
-// Reasons of Events.
+// These are the reasons of the Events that the operator records for an Application.
 const (
+	// EventDriftCorrected reports that the operator reverted an outside change to one of its objects.
 	EventDriftCorrected = "DriftCorrected"
-	EventFieldConflict  = "FieldConflict"
-	EventDriftDetected  = "InfrastructureDriftDetected"
-	EventRetained       = "Retained"
-	EventTakenBack      = "TakenBack"
-	EventDataDeleted    = "DataDeleted"
-	// EventSpecWarning: a field has no effect, or one that its author may not expect.
+	// EventFieldConflict reports that another controller keeps changing a field that the operator sets.
+	EventFieldConflict = "FieldConflict"
+	// EventDriftDetected reports a manual change to a database, queue or volume. The operator keeps the change.
+	EventDriftDetected = "InfrastructureDriftDetected"
+	// EventRetained reports that the operator kept data that the Application no longer uses.
+	EventRetained = "Retained"
+	// EventTakenBack reports that the Application uses previously retained data again.
+	EventTakenBack = "TakenBack"
+	// EventDataDeleted reports that the operator deletes data because of its deletion policy.
+	EventDataDeleted = "DataDeleted"
+	// EventSpecWarning reports that a field has no effect, or has an effect that the user may not expect.
 	EventSpecWarning = "SpecWarning"
-	// EventMigrated: a migration has succeeded.
+	// EventMigrated reports that a migration has succeeded.
 	EventMigrated = "Migrated"
-	// EventRescheduled: a pod that waited for the node of the volume was replaced.
+	// EventRescheduled reports that the operator replaced a Pending pod that was waiting for the node of the volume.
 	EventRescheduled = "Rescheduled"
-	// EventAdopted: a running Deployment or Service was brought under the Application.
+	// EventAdopted reports that the Application has taken over an existing Deployment or Service.
 	EventAdopted = "Adopted"
 )

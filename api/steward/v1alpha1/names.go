@@ -3,82 +3,95 @@ package v1alpha1
 import "strings"
 
 const (
-	// Domain is the prefix of the finalizer, and of all labels and annotations.
+	// Domain is the prefix of the steward module's finalizer, labels and annotations.
 	Domain = "platform.steward.sh"
 
-	// LabelApplication, LabelTeam, LabelOwner and LabelTier stand on everything that an
-	// Application makes. Characters that a label cannot have are replaced by "_".
+	// LabelApplication, LabelTeam, LabelOwner and LabelTier identify the objects that the operator creates for an
+	// Application. Pods carry only LabelApplication, so that changing the team, owner or tier does not restart them.
+	// Characters that are not valid in a label value are replaced with "_".
 	LabelApplication = Domain + "/application"
 	LabelTeam        = Domain + "/team"
 	LabelOwner       = Domain + "/owner"
 	LabelTier        = Domain + "/tier"
-	// LabelProcessOf names the Application on the pods of its migration, workers and jobs. Their
-	// LabelApplication is <application>.<name>.
+	// LabelProcessOf contains the name of the Application on the pods of its migration, workers and jobs. On these
+	// pods, LabelApplication has the value <application>.<process>.
 	LabelProcessOf = Domain + "/process-of"
-	// LabelDrillOf names the Application on all that a restore drill creates.
+	// LabelDrillOf contains the name of the Application on every object that a restore drill creates.
 	LabelDrillOf = Domain + "/drill-of"
-	// LabelCommand is run, psql or dump on the Job and the pod of a one-off command. They have LabelProcessOf, and no LabelApplication.
+	// LabelCommand marks the Job and the pod of a one-off command from the kubectl plugin. Its value is run, psql or
+	// dump. These objects carry LabelProcessOf, but not LabelApplication.
 	LabelCommand = Domain + "/command"
-	// LabelVolume names the claim on the pods that mount it.
+	// LabelVolume contains the name of the Application's PersistentVolumeClaim on the pods that mount the claim.
 	LabelVolume = Domain + "/volume"
 
-	// AnnotationStartEmpty on an Application has the UIDs of lost data that may be replaced by
-	// empty data, separated by commas.
+	// AnnotationStartEmpty on an Application allows the operator to replace a lost database or volume with an empty
+	// one. Its value is a comma-separated list of the UIDs of the lost objects.
 	AnnotationStartEmpty = Domain + "/start-empty"
-	// AnnotationReconcile on an Application asks for one more attempt at what has failed, whenever its value changes.
+	// AnnotationReconcile on an Application requests a retry. Whenever its value changes, the operator makes one more
+	// attempt at each operation that has failed.
 	AnnotationReconcile = Domain + "/reconcile"
-	// AnnotationBackup on an Application backs up its database and its volume whenever its value changes.
+	// AnnotationBackup on an Application requests a backup of the database and the volume whenever its value changes.
 	AnnotationBackup = Domain + "/backup"
-	// AnnotationDrill on an Application starts a restore drill whenever its value changes.
+	// AnnotationDrill on an Application requests a restore drill whenever its value changes.
 	AnnotationDrill = Domain + "/drill"
-	// AnnotationTestAlert on an Application with onCall has a time in RFC 3339. A test alert fires for five minutes from then.
+	// AnnotationTestAlert requests a test alert for an Application that has spec.onCall. Its value is a time in RFC
+	// 3339 format, and the alert fires for five minutes from that time.
 	AnnotationTestAlert = Domain + "/test-alert"
-	// AnnotationTakeDefaults on an Application names a release, such as 0.4. Children with older
-	// defaults get those of today, which restarts them. Those of later releases are not asked for.
+	// AnnotationTakeDefaults on an Application contains an operator version, such as 0.4. Objects that still use
+	// defaults from before that version are updated to the current defaults, which restarts their pods. The annotation
+	// does not trigger another restart when a later operator version changes the defaults again.
 	AnnotationTakeDefaults = Domain + "/take-defaults"
-	// AnnotationRollback on an Application runs an earlier revision while the spec describes a certain one. Its value
-	// is "from=<status.revision.wanted>,id=<status.revision.id>,to=<number>".
+	// AnnotationRollback on an Application requests a rollback to an earlier revision. Its value is
+	// "from=<status.revision.wanted>,id=<status.revision.id>,to=<number>". The rollback applies only as long as the
+	// spec describes the revision that from and id identify.
 	AnnotationRollback = Domain + "/rollback"
-	// AnnotationRevision has the number of a revision: on its record, and on the Deployments and CronJobs that run it.
+	// AnnotationRevision contains the number of a revision. It is set on the ControllerRevision that stores the
+	// revision, and on the Deployments and CronJobs that run it.
 	AnnotationRevision = Domain + "/revision"
-	// AnnotationMigration identifies a migration: on its Job, and after its success on the Deployment. There it has
-	// the suffix "-tolerated" if a revert has gone ahead after an error.
+	// AnnotationMigration contains the ID of a migration. It is set on the migration Job, and on the workload's
+	// Deployment once the migration has succeeded. If a revert to an earlier image proceeded although its migration
+	// failed, the value on the Deployment has the suffix "-tolerated".
 	AnnotationMigration = Domain + "/migration"
-	// AnnotationKeys on the Deployment and on data lists the generated keys that were in use with them.
+	// AnnotationKeys lists the generated keys that the Application was using. It is set on the workload's Deployment
+	// and on the objects that store data.
 	AnnotationKeys = Domain + "/keys"
 
-	// AnnotationDeletionPolicy stands on a database or queue: what happens to it when its
-	// block or its Application goes.
+	// AnnotationDeletionPolicy records the deletion policy on a database, queue or PersistentVolumeClaim. The policy
+	// applies when the object's block is removed from the spec, or when the Application is deleted.
 	AnnotationDeletionPolicy = Domain + "/deletion-policy"
-	// AnnotationRetained stands on a database or queue that was kept, with the time. An
-	// Application of the same name takes it back.
+	// AnnotationRetained marks a database, queue or PersistentVolumeClaim that the operator kept after its Application
+	// stopped using it. Its value is the time at which that happened. An Application with the same name can reuse the
+	// object.
 	AnnotationRetained = Domain + "/retained"
-	// AnnotationSecretsHash stands on the pods. It changes with any value that they read
-	// from a Secret or ConfigMap, which restarts them.
+	// AnnotationSecretsHash on a pod template is a hash of the values that the pods read from Secrets and ConfigMaps.
+	// When one of these values changes, the new hash restarts the pods.
 	AnnotationSecretsHash = Domain + "/secrets-hash"
-	// AnnotationFilesHash is the same for the files of the spec.
+	// AnnotationFilesHash on a pod template is a hash of the inline files in the spec. When a file changes, the new
+	// hash restarts the pods.
 	AnnotationFilesHash = Domain + "/files-hash"
-	// AnnotationDefaults stands on pods, databases and queues: the number of the defaults that
-	// they were rendered with. An upgrade of the operator does not change it.
+	// AnnotationDefaults records which numbered set of operator defaults a pod template, database or queue was rendered
+	// with. Upgrading the operator does not change the number.
 	AnnotationDefaults = Domain + "/defaults"
 
-	// AnnotationKeySources on the Deployment and on data says where the value of each key of
-	// workload.generate comes from, as in SECRET_KEY=Secret/shop.
+	// AnnotationKeySources records where the value of each key in workload.generate comes from, for example
+	// SECRET_KEY=Secret/shop. It is set on the workload's Deployment and on the objects that store data.
 	AnnotationKeySources = Domain + "/key-sources"
-	// AnnotationAcceptKeys on an Application permits new sources of keys. It has the format of AnnotationKeySources.
+	// AnnotationAcceptKeys on an Application confirms that keys in workload.generate may be read from new sources. Its
+	// value has the same format as AnnotationKeySources.
 	AnnotationAcceptKeys = Domain + "/accept-keys"
-	// AnnotationSecretFilled is "true" on the Deployment and on data if the Secret with the name of the
-	// Application had keys when it was last seen.
+	// AnnotationSecretFilled is "true" if the Secret named after the Application contained keys when the operator last
+	// saw it. It is set on the workload's Deployment and on the objects that store data.
 	AnnotationSecretFilled = Domain + "/secret-filled"
-	// AnnotationAdopt is "true" on an Application that may adopt the Deployment and the Service of its name.
+	// AnnotationAdopt, when set to "true" on an Application, allows the operator to take over an existing Deployment
+	// and Service that have the same name as the Application.
 	AnnotationAdopt = Domain + "/adopt"
 )
 
-// DatabaseName is the CloudNativePG Cluster of an Application.
+// DatabaseName returns the name of an Application's CloudNativePG Cluster.
 func DatabaseName(app string) string { return app + "-db" }
 
-// DrillName is the Cluster that a restore drill creates. It is shorter for the longest names of Applications, because
-// CloudNativePG names a Job after it.
+// DrillName returns the name of the temporary CloudNativePG Cluster that a restore drill creates. CloudNativePG derives
+// a Job name from it, which must fit into 63 characters, so very long Application names use a shorter suffix.
 func DrillName(app string) string {
 	if name := DatabaseName(app) + "-drill"; len(name+"-1-full-recovery") <= 63 {
 		return name
@@ -86,22 +99,23 @@ func DrillName(app string) string {
 	return app + "-drill"
 }
 
-// QueueName is the RabbitmqCluster of an Application.
+// QueueName returns the name of an Application's RabbitmqCluster.
 func QueueName(app string) string { return app + "-queue" }
 
-// CacheName is the Deployment, Service and Secret of the cache of an Application.
+// CacheName returns the name of the Deployment, Service and Secret of an Application's cache.
 func CacheName(app string) string { return app + "-cache" }
 
-// VolumeName is the PersistentVolumeClaim of the volume of an Application.
+// VolumeName returns the name of the PersistentVolumeClaim for an Application's volume.
 func VolumeName(app string) string { return app + "-data" }
 
-// MigrationName is the Job of the migration of an Application.
+// MigrationName returns the name of an Application's migration Job.
 func MigrationName(app string) string { return app + "-migration" }
 
-// CertificateSecretName is the Secret with the certificate of an Ingress. With two dots, it is that of no generated key.
+// CertificateSecretName returns the name of the Secret that contains the certificate of an Application's Ingress. The
+// name contains two dots, so it cannot collide with a name from KeySecretName, which contains only one.
 func CertificateSecretName(app string) string { return app + ".route.tls" }
 
-// KeySecretName is the Secret of a generated key, such as shop.secret-key for SECRET_KEY.
+// KeySecretName returns the name of the Secret that stores a generated key, such as shop.secret-key for SECRET_KEY.
 func KeySecretName(app, key string) string {
 	return app + "." + strings.ToLower(strings.ReplaceAll(key, "_", "-"))
 }

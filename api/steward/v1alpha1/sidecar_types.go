@@ -6,17 +6,18 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// The schema has a sidecar four times, twice in a list of lists. Its types are therefore smaller than those of
-// Kubernetes, and the operator checks what a CEL rule could not afford.
+// The Sidecar type appears four times in the CRD schema, and twice it is a list nested in another list. To keep the
+// schema small, sidecars use reduced versions of the Kubernetes types. Checks that would exceed the cost limit for CEL
+// rules are done by the operator instead.
 
-// Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
-// and scratch.
+// Sidecar is an additional container that starts before the main container of its process, and stops after it. It
+// shares the pod's network, the Application's volume and the scratch directories.
 type Sidecar struct {
-	// name of the container, such as proxy.
+	// name is the name of the sidecar container, such as proxy.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// image of the container, such as nginx:1.29.
+	// image is the container image of the sidecar, such as nginx:1.29.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^\S+$`
 	Image string `json:"image"`
@@ -32,132 +33,140 @@ type Sidecar struct {
 	// +kubebuilder:validation:items:MaxLength=32768
 	// +listType=atomic
 	Args []string `json:"args,omitempty"`
-	// env are its variables. It inherits none, and gets a credential only if env, command or args name it, as in $(PGHOST).
+	// env lists the sidecar's environment variables. A sidecar does not inherit any variables from its process. It
+	// receives a credential only if env, command or args refer to it, as in $(PGHOST).
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=64
 	Env []Variable `json:"env,omitempty"`
-	// resources of the container. Default: requests of 25m CPU, and of the memory limit or 32Mi.
+	// resources sets the requests and limits of the sidecar. The CPU request defaults to 25m. The memory request
+	// defaults to the memory limit, or to 32Mi if there is no limit.
 	// +optional
 	Resources *Resources `json:"resources,omitempty"`
-	// ports that it listens on. The Service has them after those of the process.
+	// ports lists the ports that the sidecar listens on. The Service lists them after the ports of the main container.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=4
 	Ports []Port `json:"ports,omitempty"`
-	// healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
-	// first port accepts connections.
+	// healthCheck must pass before the next container in the pod starts. Without a health check, the next container
+	// does not wait, and the sidecar is ready when its first port accepts connections.
 	// +optional
 	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
-	// files are mounted into it: a path, and the content. They are visible to everybody who can read ConfigMaps.
+	// files maps paths to the content of files that are mounted into the sidecar. Anyone who can read ConfigMaps can
+	// read these files.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	Files map[string]string `json:"files,omitempty"`
-	// secretFiles mount Secrets as directories: a path, and the name of the Secret.
+	// secretFiles maps paths to the names of Secrets. Each Secret is mounted into the sidecar as a directory.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	SecretFiles map[string]string `json:"secretFiles,omitempty"`
-	// runAsUser is the ID of the user. Default: runAsUser of the process, else that of the image.
+	// runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
+	// specified in the image.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=2147483647
 	RunAsUser int64 `json:"runAsUser,omitempty"`
-	// readOnlyRootFilesystem replaces the value of the process.
+	// readOnlyRootFilesystem makes the root filesystem of the sidecar read-only. Defaults to the setting of its
+	// process.
 	// +optional
 	ReadOnlyRootFilesystem *bool `json:"readOnlyRootFilesystem,omitempty"`
 }
 
-// Variable is an environment variable.
+// Variable is an environment variable of a sidecar.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.valueFrom)",message="a variable has value or valueFrom: remove one"
 type Variable struct {
-	// name of the variable, such as LOG_LEVEL.
+	// name is the name of the variable, such as LOG_LEVEL.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[-._A-Za-z][-._A-Za-z0-9]*$`
 	Name string `json:"name"`
-	// value of the variable. $(NAME) stands for an earlier variable or a credential.
+	// value is the literal value of the variable. $(NAME) expands to an earlier variable or to a credential.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32768
 	Value string `json:"value,omitempty"`
-	// valueFrom is where the value is read.
+	// valueFrom reads the value from a Secret, a ConfigMap or a field of the pod.
 	// +optional
 	ValueFrom *VariableSource `json:"valueFrom,omitempty"`
 }
 
-// VariableSource is where the value of a variable is read. It has one field.
+// VariableSource specifies where the value of a variable comes from. Exactly one field must be set.
 //
 // +kubebuilder:validation:MinProperties=1
 // +kubebuilder:validation:MaxProperties=1
 type VariableSource struct {
-	// secretKeyRef is a key of a Secret.
+	// secretKeyRef selects a key of a Secret.
 	// +optional
 	SecretKeyRef *KeyRef `json:"secretKeyRef,omitempty"`
-	// configMapKeyRef is a key of a ConfigMap.
+	// configMapKeyRef selects a key of a ConfigMap.
 	// +optional
 	ConfigMapKeyRef *KeyRef `json:"configMapKeyRef,omitempty"`
-	// fieldRef is a field of the pod.
+	// fieldRef selects a field of the pod.
 	// +optional
 	FieldRef *FieldRef `json:"fieldRef,omitempty"`
 }
 
-// KeyRef names a key of a Secret or ConfigMap.
+// KeyRef selects a key of a Secret or ConfigMap.
 type KeyRef struct {
-	// name of the object.
+	// name is the name of the Secret or ConfigMap.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// key in it.
+	// key is the key to read from the Secret or ConfigMap.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Key string `json:"key"`
-	// optional lets the pods start without it.
+	// optional allows the pods to start even if the object or the key does not exist.
 	// +optional
 	Optional bool `json:"optional,omitempty"`
 }
 
-// FieldRef names a field of a pod.
+// FieldRef selects a field of a pod.
 type FieldRef struct {
-	// fieldPath is such as status.podIP.
+	// fieldPath is the path of the pod field to read, such as status.podIP.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	FieldPath string `json:"fieldPath"`
 }
 
-// Resources are the requests and limits of a container.
+// Resources contains the resource requests and limits of a container.
 type Resources struct {
-	// requests are reserved for it.
+	// requests are the amounts of resources that are reserved for the container.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=8
 	Requests corev1.ResourceList `json:"requests,omitempty"`
-	// limits are the most that it gets.
+	// limits are the maximum amounts of resources that the container may use.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=8
 	Limits corev1.ResourceList `json:"limits,omitempty"`
 }
 
-// Scratch is a directory that is empty in each new pod.
+// Scratch is a temporary directory that starts empty in each new pod.
 type Scratch struct {
-	// name of the directory, such as tmp.
+	// name identifies the scratch directory, such as tmp.
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// path at which all containers of the pod have it, such as /tmp.
+	// path is where the directory is mounted in all containers of the pod, such as /tmp.
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^/[^:]+$`
 	Path string `json:"path"`
-	// memory keeps it in memory, where it counts for the limit of the container that writes. Default: on the disk of the node.
+	// memory stores the directory in memory, where its files count toward the memory limit of the container that writes
+	// them. By default, the directory is stored on the node's disk.
 	// +optional
 	Memory bool `json:"memory,omitempty"`
-	// size is its limit, such as 512Mi. A pod that exceeds it on a disk is evicted. Default: none.
+	// size limits the size of the directory, such as 512Mi. If a directory on disk exceeds the limit, the pod is
+	// evicted. By default, there is no limit.
 	// +optional
 	// +kubebuilder:validation:MaxLength=8
 	// +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,5}[MG]i?$`
 	Size string `json:"size,omitempty"`
 }
 
-// AllPorts returns the ports of the workload, and then those of its sidecars. It leaves out one whose name or number is taken.
+// AllPorts returns the ports of the workload, followed by the ports of its sidecars. It skips a sidecar port if an
+// earlier port already uses the same name or number.
 func (w *Workload) AllPorts() []Port {
 	ports := slices.Clip(w.Ports)
 	for i := range w.Sidecars {
