@@ -13,8 +13,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/crds"
 )
 
-// upgradeCRDs runs before the manager starts, in every replica: the leader may be of an
-// older version.
+// upgradeCRDs upgrades the operator's CRDs to the versions embedded in this binary. Every replica runs it before its
+// manager starts, without waiting for leader election, because the current leader may be an older operator version.
 func upgradeCRDs(ctx context.Context, cfg *rest.Config, modules []string) error {
 	definitions, err := crd.All()
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// settings are the flags.
+// settings holds the values of the operator's command-line flags.
 type settings struct {
 	resync      time.Duration
 	modules     string
@@ -80,7 +80,7 @@ func parse() settings {
 	return s
 }
 
-// bodies is the log level from which the Kubernetes client logs whole requests.
+// bodies is the log verbosity at which the Kubernetes client starts to log request and response bodies.
 const bodies = 8
 
 // moduleNames returns the modules to run.
@@ -92,7 +92,7 @@ func (s settings) servesProfiles() bool { return s.pprof != "" && s.pprof != "0"
 // leaseName returns the name of the leader lease.
 func (s settings) leaseName() string { return lease.Name(s.moduleNames(), s.leaseSuffix) }
 
-// check returns an error for a value that cannot be used.
+// check validates the flags, and returns an error for the first invalid value.
 func (s settings) check() error {
 	if s.resync < time.Second {
 		return fmt.Errorf("--resync is %s: give at least 1s", s.resync)
@@ -119,7 +119,7 @@ func (s settings) check() error {
 	return nil
 }
 
-// namespaces returns the namespaces to watch; none means all.
+// namespaces returns the namespaces to watch. An empty list means all namespaces.
 func (s settings) namespaces() ([]string, error) {
 	watched, err := parseNamespaces(s.watch)
 	if err != nil {
@@ -131,8 +131,8 @@ func (s settings) namespaces() ([]string, error) {
 	return watched, nil
 }
 
-// proxyURL parses the address of the proxy. Its errors do not contain it: it may have a
-// password.
+// proxyURL parses the --server-proxy flag, and returns nil if the flag is not set. Its errors do not quote the URL,
+// which may contain a password.
 func (s settings) proxyURL() (*url.URL, error) {
 	if s.proxy == "" {
 		return nil, nil //nolint:nilnil // no proxy is a valid choice

@@ -1,4 +1,5 @@
-// Command terdut-operator runs the operator.
+// Command terdut-operator runs the operator. It also has two subcommands: `release` removes the operator's finalizers
+// after an uninstall, and `wait` waits for TCP addresses before a migration or job starts.
 package main
 
 import (
@@ -11,7 +12,8 @@ import (
 	"runtime/debug"
 
 	"k8s.io/client-go/metadata"
-	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for release with a kubeconfig that has auth-provider
+	// Register kubectl's auth providers, so that the `release` command works with a kubeconfig that uses one.
+	_ "k8s.io/client-go/plugin/pkg/client/auth"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
@@ -21,8 +23,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 )
 
-// gcPercent is the default of GOGC. Most of the heap is the cache, which lives long; with Go's
-// default of 100, as much again would be kept for garbage.
+// gcPercent is the garbage collection target that is used if GOGC is not set. Most of the heap is the long-lived
+// informer cache. With Go's default of 100, garbage could take up as much memory again as that cache.
 const gcPercent = 40
 
 func main() {
@@ -56,7 +58,8 @@ func command(args []string) error {
 
 func run(s settings) error {
 	if !s.servesProfiles() {
-		runtime.MemProfileRate = 0 // The table of sampled allocations takes memory.
+		// Disable memory profiling, because its table of sampled allocations uses memory.
+		runtime.MemProfileRate = 0
 	}
 	proxy, err := s.proxyURL()
 	if err != nil {
@@ -98,7 +101,8 @@ func run(s settings) error {
 	options.LeaderElection = s.leaderElect
 	options.LeaderElectionID = s.leaseName()
 	options.LeaderElectionNamespace = s.namespace
-	// The process ends when the manager does, so the next one need not wait for the lease to run out.
+	// Releasing the lease is safe, because the process exits when the manager stops. The next leader then does not have
+	// to wait for the lease to expire.
 	options.LeaderElectionReleaseOnCancel = true
 	mgr, err := controllers.NewManager(cfg, options)
 	if err != nil {
@@ -117,8 +121,9 @@ func run(s settings) error {
 	return runUntilChange(ctx, mgr, namespaces, unreadable)
 }
 
-// runUntilChange runs the manager until a namespace is lost or returns. The check runs beside the manager, which starts nothing
-// before its caches have filled.
+// runUntilChange runs the manager until ctx is canceled, or until the operator loses or regains access to a watched
+// namespace. In the second case it returns an error, so that the operator restarts. The namespace check runs in its own
+// goroutine, because the manager would not start it until its caches have synced.
 func runUntilChange(ctx context.Context, mgr ctrl.Manager, namespaces *controllers.NamespaceCheck, unreadable []string) error {
 	running, stop := context.WithCancel(ctx)
 	changed := make(chan error, 1)

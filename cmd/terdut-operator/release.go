@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/release"
 )
 
-// releaseAll is the command release, which removes finalizers when the operator is gone.
+// releaseAll implements the `release` subcommand, which removes the operator's finalizers after the operator has been
+// uninstalled.
 func releaseAll(args []string) error {
 	flags := flag.NewFlagSet("terdut-operator release", flag.ExitOnError)
 	flags.Usage = func() {

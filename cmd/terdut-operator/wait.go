@@ -14,13 +14,14 @@ import (
 )
 
 const (
-	// attemptTimeout ends an attempt whose packets a network plugin has dropped.
+	// attemptTimeout limits each connection attempt, which would otherwise hang if a network plugin drops its packets.
 	attemptTimeout = 2 * time.Second
 	attemptPause   = 100 * time.Millisecond
 )
 
-// waitForAddresses is the command wait, which runs before a migration or job. It ends when each address has accepted a
-// connection, or at the timeout. That is no error: the program that follows knows whether it needs the address.
+// waitForAddresses implements the `wait` subcommand, which runs before a migration or job starts. It returns when every
+// address has accepted a TCP connection, or when the timeout expires. A timeout is not an error, because the program
+// that runs next may not need the address.
 func waitForAddresses(ctx context.Context, args []string, out io.Writer) error {
 	flags := flag.NewFlagSet("terdut-operator wait", flag.ExitOnError)
 	flags.Usage = func() {
@@ -49,12 +50,14 @@ func waitForAddresses(ctx context.Context, args []string, out io.Writer) error {
 	}
 	all.Wait()
 	for _, result := range results {
-		_, _ = fmt.Fprintln(out, result) // the log is not worth a failed job
+		// A failure to write the log must not fail the job.
+		_, _ = fmt.Fprintln(out, result)
 	}
 	return nil
 }
 
-// waitForAddress connects until it succeeds or the context ends, and returns a line for the log.
+// waitForAddress tries to connect to address until it succeeds or ctx is done. It returns a log line that describes the
+// outcome.
 func waitForAddress(ctx context.Context, address string) string {
 	dialer := net.Dialer{Timeout: attemptTimeout}
 	attempts := 0
@@ -63,7 +66,8 @@ func waitForAddress(ctx context.Context, address string) string {
 		attempts++
 		connection, err := dialer.DialContext(ctx, "tcp", address)
 		if err == nil {
-			_ = connection.Close() // nothing was sent
+			// Nothing was sent, so an error on close does not matter.
+			_ = connection.Close()
 		} else if failure == nil || ctx.Err() == nil {
 			failure = err
 		}

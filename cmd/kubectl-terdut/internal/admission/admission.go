@@ -1,5 +1,9 @@
-// Package admission defaults and validates custom resources without a cluster, with the code of the API server
-// and the definitions of this version. From these definitions, it also says what to write in place of each mistake.
+// Package admission defaults and validates the operator's custom resources without a cluster. It runs the API server's
+// validation code against the CRDs that are embedded in this version of the plugin. It then rewrites each validation
+// error as advice on how to correct the manifest, using the types, descriptions and examples in the CRD schema.
+//
+// Start reading at [Admit]. In this package, a "block" is a YAML object whose fields are declared in the schema.
+// Messages must not quote a value from the manifest, because the value may be a secret.
 package admission
 
 import (
@@ -30,17 +34,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/config/crd"
 )
 
-// originRule marks the errors of CEL rules.
+// originRule is the Origin of validation errors that come from a CEL rule.
 const originRule = "rule"
 
-// definition is the schema of a kind. Its CEL rules are compiled when they are first needed.
+// definition holds the schema and the validators of one CRD version. The CEL rules are compiled on first use.
 type definition struct {
 	schema    *structural.Structural
 	validator validation.SchemaValidator
 	rules     func() *cel.Validator
 }
 
-// definitions returns the embedded definitions. An error in them is a fault of the build.
+// definitions returns the schemas of the embedded CRDs by kind. It panics if an embedded CRD is invalid, because that
+// is a bug in the build.
 var definitions = sync.OnceValue(func() map[schema.GroupVersionKind]definition {
 	all, err := crd.All()
 	utilruntime.Must(err)
@@ -65,11 +70,13 @@ func newDefinition(external *apiextensionsv1.JSONSchemaProps) definition {
 	return definition{s, validator, sync.OnceValue(func() *cel.Validator { return cel.NewValidator(s, true, celconfig.PerCallLimit) })}
 }
 
-// Schema returns the schema of a kind, or nil.
+// Schema returns the structural schema of a kind from the embedded CRDs. It returns nil if the operator does not define
+// the kind.
 func Schema(kind schema.GroupVersionKind) *structural.Structural { return definitions()[kind].schema }
 
-// Admit adds the defaults to a new object, and returns its mistakes by field. Unlike the API server, it also
-// checks the CEL rules of an object with other mistakes.
+// Admit defaults and validates o in place, as the API server does when an object is created. It returns the validation
+// errors sorted by field. Unlike the API server, it evaluates the CEL rules even if the object already fails schema
+// validation.
 func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	d, known := definitions()[o.GroupVersionKind()]
 	if !known {
@@ -99,12 +106,14 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	}
 	slices.SortStableFunc(errs, func(a, b *field.Error) int { return strings.Compare(a.Field, b.Field) })
 	o.SetGeneration(1)
-	return slices.CompactFunc(errs, func(a, b *field.Error) bool { // a wrong type fails several checks
+	// A value of the wrong type fails several checks, so report only one error for its field.
+	return slices.CompactFunc(errs, func(a, b *field.Error) bool {
 		return a.Field == b.Field && (a.Type == field.ErrorTypeTypeInvalid || b.Type == field.ErrorTypeTypeInvalid)
 	})
 }
 
-// root returns the location of a copy of a manifest, which keeps the unknown fields.
+// root returns the location of the top level of a manifest. The location refers to a copy of o, so unknown fields
+// remain visible after they have been pruned from o.
 func (d definition) root(o *unstructured.Unstructured) *location {
 	s := *d.schema
 	s.Properties = maps.Clone(s.Properties)
@@ -112,7 +121,8 @@ func (d definition) root(o *unstructured.Unstructured) *location {
 	return &location{schema: &s, value: o.DeepCopy().Object}
 }
 
-// withoutContentOfWrongTypes removes the errors within a value of the wrong type: each key of a map that should be a list is unknown.
+// withoutContentOfWrongTypes removes the errors for fields nested inside a value of the wrong type. For example, if a
+// map is written where a list is expected, each key of the map would otherwise be reported as an unknown field.
 func withoutContentOfWrongTypes(errs field.ErrorList) field.ErrorList {
 	wrong := map[string]bool{}
 	for _, err := range errs {
@@ -128,8 +138,9 @@ func withoutContentOfWrongTypes(errs field.ErrorList) field.ErrorList {
 	})
 }
 
-// withRuleErrors adds the errors of CEL rules to those of the schema. A rule that could not read its own
-// field still has the best advice, such as that a version is 16 and not 16.4.
+// withRuleErrors adds the errors of CEL rules to the schema validation errors. If a rule on a scalar field could not be
+// evaluated, its message is still the most helpful advice, for example that a version must be 16 and not 16.4. That
+// message is merged into the existing error for the field, if there is one.
 func withRuleErrors(errs, broken field.ErrorList) field.ErrorList {
 	for _, err := range broken {
 		_, message, unread := strings.Cut(err.Detail, " evaluating rule: ")
@@ -145,7 +156,8 @@ func withRuleErrors(errs, broken field.ErrorList) field.ErrorList {
 	return errs
 }
 
-// withRuleMessage adds the message of the first rule to the advice for a field. If both have an example, the rule's stays.
+// withRuleMessage appends the message of a CEL rule to the advice for a field, unless the advice already has a second
+// clause, such as the message of an earlier rule. If both texts contain an example, only the rule's example is kept.
 func withRuleMessage(detail, message string) string {
 	if strings.Contains(detail, "; ") {
 		return detail
@@ -156,26 +168,30 @@ func withRuleMessage(detail, message string) string {
 	return detail + "; " + message
 }
 
-// isFollowUp reports whether an error only says that a check failed on a value that is missing or of another type.
+// isFollowUp reports whether a validation error is only a consequence of another error: a check failed because the
+// value that it reads is missing or has the wrong type.
 func isFollowUp(err *field.Error) bool {
 	return slices.ContainsFunc([]string{"evaluating rule", "no such overload", "must validate at least one schema", "Checked value must be"},
 		func(text string) bool { return strings.Contains(err.Detail, text) })
 }
 
-// Describe returns the field and what is wrong with it. It leaves out the value, which may be a secret.
+// Describe formats a validation error as the field path followed by the problem. It omits the value, which may be a
+// secret.
 func Describe(err *field.Error) string {
 	return strings.TrimPrefix(err.Field+": ", "<nil>: ") + cmp.Or(err.Detail, strings.ToLower(err.Type.String()))
 }
 
-// Explain describes the mistakes of an object that the API server names in its refusal. It leaves out all others: the
-// cluster may have newer definitions, and accepts a value that is stored already.
+// Explain returns more helpful messages for an object that the API server has rejected. It validates the object
+// locally, and describes only the errors that the rejection also mentions. Other local errors may not be real problems,
+// because the cluster may have newer CRDs, and the API server accepts an invalid value that is already stored.
 func Explain(ctx context.Context, o *unstructured.Unstructured, refusal error) []string {
 	if Schema(o.GroupVersionKind()) == nil {
 		return nil
 	}
 	var mistakes []string
 	for _, err := range Admit(ctx, o) {
-		named, _, _ := strings.Cut(err.Field, "[") // a server-side apply names the entries of a list by their keys
+		// Compare the path only up to the first list index, because server-side apply identifies list entries by key.
+		named, _, _ := strings.Cut(err.Field, "[")
 		if err.Origin == originRule {
 			named = err.Detail
 		}

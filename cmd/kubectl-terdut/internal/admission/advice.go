@@ -15,16 +15,17 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 )
 
-// metadataSchema has the fields of metadata that people write. Definitions leave them out.
+// metadataSchema lists the metadata fields that users write in manifests. CRD schemas do not describe them.
 var metadataSchema = structural.Structural{
 	Generic:    structural.Generic{Type: "object"},
 	Properties: map[string]structural.Structural{"annotations": {}, "labels": {}, "name": {}, "namespace": {}},
 }
 
-// quotedPattern matches the pattern that Kubernetes appends to its example of a name.
+// quotedPattern matches the regular expression that Kubernetes appends to the error for an invalid name.
 var quotedPattern = regexp.MustCompile(`,? *regex used for validation is '.*'`)
 
-// advice returns what to write in place of a value that the schema refuses. root is the manifest as it was written.
+// advice turns a schema validation error into a message that explains how to correct the value. root is the manifest as
+// the user wrote it, before pruning and defaulting.
 func advice(ctx context.Context, root *location, err *field.Error) string {
 	detail := strings.TrimPrefix(err.Detail, err.Field+" in body ")
 	l, rest := root.find(err.Field)
@@ -51,17 +52,20 @@ func advice(ctx context.Context, root *location, err *field.Error) string {
 	return detail
 }
 
-// missing describes a required field.
+// missing returns the advice for a required field that is not set. It quotes the first sentence of the field's
+// description.
 func (l *location) missing() string {
 	sentence, _, _ := strings.Cut(l.description(), ". ")
-	sentence, _, _ = strings.Cut(sentence, ", such as ") // the form has the example
+	// Drop the example from the description, because l.form() already includes it.
+	sentence, _, _ = strings.Cut(sentence, ", such as ")
 	if sentence == "" {
 		return "is required: add " + l.form()
 	}
 	return fmt.Sprintf("is required: add %s (%s)", l.form(), strings.TrimSuffix(sentence, "."))
 }
 
-// wrongType says which type a value needs, and whether quotes are all that is wrong.
+// wrongType returns the advice for a value of the wrong type. It names the expected type, and points out if adding or
+// removing quotes would fix the value.
 func (l *location) wrongType(ctx context.Context) string {
 	must := "must be " + l.form()
 	switch s := l.schema; {
@@ -85,7 +89,7 @@ func (l *location) wrongType(ctx context.Context) string {
 	return must
 }
 
-// wrongBlock says what to write in place of a value that is no block.
+// wrongBlock returns the advice for a scalar or a list that was written where the schema expects an object.
 func (l *location) wrongBlock(ctx context.Context) string {
 	fields := strings.Join(fieldsOf(l), ", ")
 	switch {
@@ -99,7 +103,8 @@ func (l *location) wrongBlock(ctx context.Context) string {
 	return fmt.Sprintf("must be %s; it has %s", l.form(), fields)
 }
 
-// accepts reports whether a text or an empty block would pass at a location, so that no advice leads to the next refusal.
+// accepts reports whether value, a string or an empty object, would pass validation at this location. Callers use it to
+// avoid suggesting a correction that would be rejected as well.
 func (l *location) accepts(ctx context.Context, value any) bool {
 	text, isText := value.(string)
 	if isText && (!l.matches(text) || len(l.choices()) > 0 && !slices.Contains(l.choices(), text)) {
@@ -114,7 +119,8 @@ func (l *location) accepts(ctx context.Context, value any) bool {
 	return len(broken) == 0
 }
 
-// wrongChoice lists the values of an enumeration, the nearest first.
+// wrongChoice returns the advice for a value that is not in an enum. It suggests the most similar allowed value, if
+// there is one, and lists all allowed values.
 func (l *location) wrongChoice() string {
 	text := fmt.Sprint(l.value)
 	if strings.HasSuffix(l.path, ".size") && l.hasSibling("storage") && strings.ContainsAny(text, "0123456789") {
@@ -126,7 +132,8 @@ func (l *location) wrongChoice() string {
 	return "must be " + l.form()
 }
 
-// wrongPattern gives an example in place of the pattern, and names the characters that have to go.
+// wrongPattern returns the advice for a string that does not match the field's pattern. It shows an example instead of
+// the regular expression, and names the characters that must be removed.
 func (l *location) wrongPattern() string {
 	text, _ := l.value.(string)
 	if strings.HasSuffix(l.path, ".name") && l.hasSibling("namespace") && strings.Contains(text, "/") {
@@ -138,7 +145,7 @@ func (l *location) wrongPattern() string {
 	return "must be " + l.form()
 }
 
-// duplicate says what the entries of a list have to differ in.
+// duplicate returns the advice for a duplicate list entry. If the list has key fields, it names them.
 func (l *location) duplicate() string {
 	if l.parent != nil && len(l.parent.schema.XListMapKeys) > 0 {
 		return fmt.Sprintf("an earlier entry has the same %s: change or remove one", strings.Join(l.parent.schema.XListMapKeys, " and "))
@@ -146,8 +153,9 @@ func (l *location) duplicate() string {
 	return "an earlier entry is the same: remove one"
 }
 
-// isDuplicateWithoutKey reports whether an error calls a list entry a duplicate only because it lacks its key, like an
-// earlier entry. The missing key is reported separately. The receiver is the root of the manifest.
+// isDuplicateWithoutKey reports whether err flags a list entry as a duplicate only because this entry and an earlier
+// one both omit a required key field. The missing key is reported in a separate error. The receiver must be the root of
+// the manifest.
 func (l *location) isDuplicateWithoutKey(err *field.Error) bool {
 	if err.Type != field.ErrorTypeDuplicate {
 		return false

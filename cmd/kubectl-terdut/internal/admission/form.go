@@ -11,7 +11,8 @@ import (
 	"unicode"
 )
 
-// form says in words what the schema expects at a location, with an example if there is one.
+// form describes the value that the schema expects at this location, such as "a whole number". It includes an example
+// if one is available.
 func (l *location) form() string {
 	switch s := l.schema; {
 	case len(l.limits().Enum) > 0:
@@ -43,12 +44,13 @@ func suchAs(example string) string {
 	return " such as " + example
 }
 
-// isQuantity reports whether the value is a quantity of Kubernetes. Most of these have no description.
+// isQuantity reports whether the field is a Kubernetes resource quantity. It checks the field's pattern, because most
+// quantity fields have no description.
 func (l *location) isQuantity() bool {
 	return l.schema.XIntOrString && strings.Contains(l.limits().Pattern, "KMGTPE")
 }
 
-// choices returns the values of an enumeration, except for the empty one.
+// choices returns the allowed values of an enum field, except for the empty string.
 func (l *location) choices() []string {
 	var choices []string
 	for _, value := range l.limits().Enum {
@@ -59,7 +61,8 @@ func (l *location) choices() []string {
 	return choices
 }
 
-// bounds returns the range of a number, without the limits that only say that it has 32 bits.
+// bounds describes the allowed range of a number, such as ", from 1 up to 10". It omits limits that are only those of a
+// 32-bit integer.
 func (l *location) bounds() string {
 	text := ""
 	if least := l.limits().Minimum; least != nil && *least > math.MinInt32 {
@@ -74,7 +77,8 @@ func (l *location) bounds() string {
 	return "," + text
 }
 
-// example returns a value in YAML, or "" if the schema has none. Within a list or a block, ... stands for such a value.
+// example returns an example value for the field in YAML. It returns "" if the schema provides no example. Inside an
+// object, "..." stands for a nested value that has no example.
 func (l *location) example() string {
 	switch s := l.schema; {
 	case s.Items != nil:
@@ -91,7 +95,8 @@ func (l *location) example() string {
 	return l.describedExample()
 }
 
-// exampleBlock returns a block with its required fields. A variable also gets its value.
+// exampleBlock returns an example of an object with its required fields. It also includes an optional field named
+// value, so that the example of an environment variable is complete.
 func (l *location) exampleBlock() string {
 	var fields []string
 	for _, name := range fieldsOf(l) {
@@ -105,14 +110,15 @@ func (l *location) exampleBlock() string {
 	return "{" + strings.Join(fields, ", ") + "}"
 }
 
-// These match the examples in descriptions and in the messages of rules.
+// These patterns find example values in field descriptions and in the messages of CEL rules.
 var (
 	exampleInText = regexp.MustCompile(`such as ("[^"]+"|[^\s"<\[{]+?)[.,:;]?(?: |$)`)
 	listInText    = regexp.MustCompile(`\[\S+, [^]]+\]`)
 	mapInText     = regexp.MustCompile(`\{\S+: [^}]+\}`)
 )
 
-// describedExample returns the first value after "such as" that fits the pattern, in the description or in a rule.
+// describedExample looks for an example in the field's description and in the messages of its CEL rules. It returns the
+// first value that follows "such as" and matches the field's pattern.
 func (l *location) describedExample() string {
 	texts := []string{l.description()}
 	for _, rule := range l.schema.XValidations {
@@ -127,16 +133,18 @@ func (l *location) describedExample() string {
 	return ""
 }
 
-// matches reports whether a text fits the pattern, if there is one.
+// matches reports whether text matches the field's pattern. Any text matches if the field has no pattern.
 func (l *location) matches(text string) bool {
-	matches, _ := regexp.MatchString(l.limits().Pattern, text) // the API server has compiled it too
+	// The pattern is valid, because the API server compiles it too.
+	matches, _ := regexp.MatchString(l.limits().Pattern, text)
 	return matches
 }
 
 // punctuation matches a short run of punctuation, such as the :// of a URL.
 var punctuation = regexp.MustCompile(`^[[:punct:]]{1,3}`)
 
-// stray names the first characters of a text that a pattern permits nowhere, or returns "".
+// stray describes the first characters in text that are not allowed anywhere in the pattern, such as "spaces" or
+// "capital letters". It returns "" if it cannot identify any.
 func stray(pattern, text string) string {
 	parsed, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil || !strings.HasSuffix(pattern, "$") {
@@ -161,7 +169,7 @@ func stray(pattern, text string) string {
 	return ""
 }
 
-// permits reports whether a character occurs anywhere in a pattern.
+// permits reports whether any part of a regular expression can match the character r.
 func permits(pattern *syntax.Regexp, r rune) bool {
 	switch pattern.Op {
 	case syntax.OpAnyChar, syntax.OpAnyCharNotNL:

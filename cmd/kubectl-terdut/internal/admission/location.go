@@ -8,7 +8,8 @@ import (
 	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
 )
 
-// location is a place in a manifest, with its schema and the value that was written there.
+// location is a position in a manifest, together with the schema for that position and the value that the user wrote
+// there.
 type location struct {
 	path   string
 	schema *structural.Structural
@@ -16,11 +17,13 @@ type location struct {
 	parent *location
 }
 
-// find follows the path of an error as far as the schema goes. It returns that location, and the rest of the path.
+// find follows the field path of a validation error for as long as the schema declares its elements. It returns the
+// last location that it reached, and the remainder of the path.
 func (l *location) find(path string) (*location, string) {
 	path = strings.TrimPrefix(path, ".")
 	fields, _ := l.value.(map[string]any)
-	_, isKey := fields[path] // a key may have dots
+	// The whole remaining path may be a single key, because keys can contain dots.
+	_, isKey := fields[path]
 	name := path
 	if end := strings.IndexAny(path, ".["); end >= 0 && !isKey {
 		name = path[:end]
@@ -40,13 +43,13 @@ func (l *location) find(path string) (*location, string) {
 	return l, path
 }
 
-// field returns the location of a field of a block.
+// field returns the location of the named field of this object.
 func (l *location) field(name string) *location {
 	fields, _ := l.value.(map[string]any)
 	return &location{strings.TrimPrefix(l.path+"."+name, "."), new(l.schema.Properties[name]), fields[name], l}
 }
 
-// entry returns the location of an entry of a list.
+// entry returns the location of the entry of this list at the given index.
 func (l *location) entry(index string) *location {
 	entry := &location{path: l.path + "[" + index + "]", schema: l.schema.Items, parent: l}
 	entries, _ := l.value.([]any)
@@ -56,7 +59,7 @@ func (l *location) entry(index string) *location {
 	return entry
 }
 
-// hasSibling reports whether the block of a field has another field.
+// hasSibling reports whether the schema of the enclosing object declares a field with the given name.
 func (l *location) hasSibling(name string) bool {
 	if l.parent == nil {
 		return false
@@ -65,15 +68,16 @@ func (l *location) hasSibling(name string) bool {
 	return found
 }
 
-// name returns the path for a message.
+// name returns the field path for use in a message, or "the manifest" for the top level.
 func (l *location) name() string { return cmp.Or(l.path, "the manifest") }
 
-// limits returns the constraints of the value, which may be empty.
+// limits returns the schema's constraints on the value. It never returns nil.
 func (l *location) limits() *structural.ValueValidation {
 	return cmp.Or(l.schema.ValueValidation, &structural.ValueValidation{})
 }
 
-// description returns the description in one line. An entry of a list may have only the list's.
+// description returns the field's description on a single line. A list entry without its own description uses the
+// description of the list.
 func (l *location) description() string {
 	if l.schema.Description == "" && l.parent != nil && l.parent.schema.Items != nil {
 		return l.parent.description()

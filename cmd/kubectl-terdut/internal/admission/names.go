@@ -10,19 +10,23 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// counterparts are fields for which Deployments, claims and Compose files have another name.
+// counterparts maps field names from Deployments, PersistentVolumeClaims and Compose files to the equivalent fields of
+// the operator's resources.
 var counterparts = map[string]string{
 	"containers": "workload", "template": "workload", "ingress": "route", "size": "storage", "entrypoint": "command",
 	"readinessProbe": "healthCheck", "livenessProbe": "healthCheck", "startupProbe": "healthCheck",
 }
 
-// optionalBlocks are the parts of an Application that are on if they are written. Helm charts have a field enabled for that.
+// optionalBlocks are the sections of an Application spec that enable a feature by being present. Users who are used to
+// Helm charts may add an `enabled` field to them, which does not exist.
 var optionalBlocks = []string{
 	"spec.database", "spec.cache", "spec.queue", "spec.volume",
 	"spec.route", "spec.scaling", "spec.migration", "spec.network", "spec.onCall",
 }
 
-// effects say what a suggested field stops, by the end of its path. Other tools use similar names for something else.
+// effects are warnings that accompany the suggestion of a field that turns something off. They are matched by the end
+// of the field path. Other tools use similar names with a different meaning, so a user might follow the suggestion
+// without expecting its effect.
 var effects = []struct{ suffix, text string }{
 	{"spec.suspended", "spec.suspended stops all pods. To keep them running and only hold back changes, use kubectl terdut pause."},
 	{"backup.enabled", "With false, that field turns off the backups."},
@@ -41,7 +45,8 @@ var prometheusKeys = map[string]string{
 	"rules":           "alerts has no groups: list each rule directly under alerts",
 }
 
-// unknownField says what to write in place of a field that a block does not have.
+// unknownField returns the advice for a field that the schema of the enclosing object does not declare. It suggests
+// fields that the user may have meant, and lists the valid fields.
 func unknownField(block *location, name string) string {
 	fields := fieldsOf(block)
 	if first, rest, isPath := strings.Cut(name, "."); isPath && slices.Contains(fields, first) {
@@ -83,13 +88,15 @@ func unknownField(block *location, name string) string {
 	return text
 }
 
-// fieldsOf returns the fields that people write in a block.
+// fieldsOf returns the sorted names of the fields that users can set in an object. It omits the top-level status.
 func fieldsOf(block *location) []string {
 	fields := slices.Sorted(maps.Keys(block.schema.Properties))
 	return slices.DeleteFunc(fields, func(field string) bool { return block.parent == nil && field == "status" })
 }
 
-// placesOf returns where a field belongs if it is indented too much or too little. Of the inner blocks, the largest is first.
+// placesOf returns the paths at which a wrongly indented field would be valid. It looks in the objects directly below
+// block, and lists those with the most fields first. If none of them declares the field, it looks in the enclosing
+// objects.
 func placesOf(block *location, name string) []string {
 	has := func(l *location) bool { return slices.Contains(fieldsOf(l), name) }
 	var inner []*location
@@ -104,7 +111,7 @@ func placesOf(block *location, name string) []string {
 		places = append(places, l.field(name).path)
 	}
 	for outer := block.parent; outer != nil && len(places) == 0; outer = outer.parent {
-		// A field that is set there already, such as the kind, was not meant.
+		// If the outer object already sets the field, as with kind, the user did not mean that field.
 		if has(outer) && outer.field(name).value == nil {
 			places = append(places, outer.field(name).path)
 		}
@@ -112,7 +119,7 @@ func placesOf(block *location, name string) []string {
 	return places
 }
 
-// unknownKind says what to write in place of a kind that its API version does not have.
+// unknownKind returns the advice for a kind that does not exist in the manifest's API version.
 func unknownKind(written schema.GroupVersionKind) string {
 	versions := map[string]string{}
 	for kind := range definitions() {
@@ -126,8 +133,8 @@ func unknownKind(written schema.GroupVersionKind) string {
 	return fmt.Sprintf("%s: the operator has %s", problem, strings.Join(kinds, ", "))
 }
 
-// nearest returns the name that a word most likely stands for, or "" if none is near. A name is near if a third of the
-// letters at most differ, or if one of the two contains the other.
+// nearest returns the name that word is most likely a misspelling of, or "" if no name is similar. A name is similar if
+// at most about a third of its letters differ, or if one string contains the other and has at least three letters.
 func nearest(word string, names []string) string {
 	word = strings.ToLower(word)
 	best := ""

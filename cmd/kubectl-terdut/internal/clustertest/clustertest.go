@@ -1,4 +1,4 @@
-// Package clustertest is a cluster in memory for the tests of the plugin.
+// Package clustertest provides a fake in-memory cluster for the plugin's tests.
 package clustertest
 
 import (
@@ -24,29 +24,30 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// Cluster is a client that serves the kinds of Kubernetes and those that were installed.
+// Cluster is a fake client. It serves the built-in Kubernetes kinds, and the custom kinds that the test has installed.
 type Cluster struct {
 	client.Client
-	// Forbidden are the kinds that the user may not read.
+	// Forbidden lists the kinds for which Get and List return a Forbidden error.
 	Forbidden []string
 
 	t      *testing.T
 	served map[schema.GroupKind]bool
 }
 
-// New returns a cluster without the operator.
+// New returns an empty cluster in which the operator's CRDs are not installed.
 func New(t *testing.T) *Cluster {
 	types := runtime.NewScheme()
 	if err := scheme.AddToScheme(types); err != nil {
 		t.Fatal(err)
 	}
-	// The default tracker also manages fields, which costs most of the time of a test.
+	// Use a plain object tracker. The default one also tracks managed fields, which would take most of a test's run
+	// time.
 	tracker := clienttesting.NewObjectTracker(types, serializer.NewCodecFactory(types).UniversalDecoder())
 	api := fake.NewClientBuilder().WithScheme(types).WithObjectTracker(tracker).WithReturnManagedFields().Build()
 	return &Cluster{Client: api, t: t, served: map[schema.GroupKind]bool{}}
 }
 
-// WithDefinitions installs the kinds of the operator.
+// WithDefinitions makes the cluster serve the operator's kinds, as if their CRDs were installed. It returns c.
 func (c *Cluster) WithDefinitions() *Cluster {
 	for _, k := range resource.Kinds {
 		c.Serve(k.GroupVersion().String(), k.Kind)
@@ -54,14 +55,15 @@ func (c *Cluster) WithDefinitions() *Cluster {
 	return c
 }
 
-// Serve installs kinds.
+// Serve makes the cluster serve the given kinds, as if their CRDs were installed.
 func (c *Cluster) Serve(apiVersion string, kinds ...string) {
 	for _, kind := range kinds {
 		c.served[schema.FromAPIVersionAndKind(apiVersion, kind).GroupKind()] = true
 	}
 }
 
-// Put creates or replaces objects, with their status, and installs their kinds.
+// Put creates or replaces objects from YAML manifests, including their status. It also makes the cluster serve their
+// kinds.
 func (c *Cluster) Put(manifests ...string) *Cluster {
 	c.t.Helper()
 	for _, manifest := range manifests {
@@ -71,7 +73,8 @@ func (c *Cluster) Put(manifests ...string) *Cluster {
 		err := errors.Join(client.IgnoreNotFound(c.Delete(c.t.Context(), o)), c.Create(c.t.Context(), o))
 		if err == nil && status != nil {
 			o.Object["status"] = status
-			err = client.IgnoreNotFound(c.Status().Update(c.t.Context(), o)) // only kinds of Kubernetes have the subresource
+			// Ignore NotFound, because the fake client has a status subresource only for built-in kinds.
+			err = client.IgnoreNotFound(c.Status().Update(c.t.Context(), o))
 		}
 		if err != nil {
 			c.t.Fatal(err)
@@ -80,7 +83,7 @@ func (c *Cluster) Put(manifests ...string) *Cluster {
 	return c
 }
 
-// Parse returns the object of a manifest. A kind of the operator needs no apiVersion.
+// Parse decodes a YAML manifest into an object. The apiVersion can be omitted for the operator's kinds.
 func Parse(t *testing.T, manifest string) *unstructured.Unstructured {
 	t.Helper()
 	raw, err := yaml.YAMLToJSON([]byte(strings.ReplaceAll(manifest, "\t", " ")))
@@ -128,7 +131,7 @@ func (c *Cluster) admit(o runtime.Object) error {
 	return nil
 }
 
-// RESTMapper implements client.Client. The mapper only knows whether a kind is served.
+// RESTMapper implements client.Client. The returned mapper can only report whether a kind is served.
 func (c *Cluster) RESTMapper() meta.RESTMapper { return discovery{served: c.served} }
 
 type discovery struct {

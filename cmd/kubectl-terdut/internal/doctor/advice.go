@@ -6,8 +6,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// advice returns what could be better although everything works. Unlike a finding, it does not change the exit code, so a new
-// check of healthy resources belongs here.
+// advice returns suggestions for improving resources that work. Unlike findings, advice does not affect the exit code
+// of doctor, so add new checks of healthy resources here.
 func (s *cluster) advice() []Finding {
 	out := append(s.selinux(), s.unselectedAmong(isExtraMonitor)...)
 	if !s.pagesSomebody() {
@@ -24,7 +24,7 @@ func (s *cluster) advice() []Finding {
 	return sorted(out)
 }
 
-// pagesSomebody reports whether an Application has onCall, and so depends on an Alertmanager.
+// pagesSomebody reports whether any Application sets spec.onCall, and therefore depends on an Alertmanager.
 func (s *cluster) pagesSomebody() bool {
 	return len(s.others["AlertmanagerConfig"]) > 0 || slices.ContainsFunc(s.resources, isRoutedBySite)
 }

@@ -15,7 +15,7 @@ import (
 
 const monitoringGroup = "monitoring.coreos.com"
 
-// delivery finds what keeps alerts from firing: Prometheus and kube-state-metrics.
+// delivery checks that Prometheus and kube-state-metrics are running, because alerts cannot fire without them.
 func (s *cluster) delivery() []Finding {
 	if len(s.others["PrometheusRule"]) == 0 {
 		return nil
@@ -28,7 +28,9 @@ func (s *cluster) delivery() []Finding {
 	return append(out, require("Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform)...)
 }
 
-// otherRuler says what may evaluate the PrometheusRules and send their alerts if no Prometheus does. Otherwise it returns "".
+// otherRuler returns the name of a program other than Prometheus, such as Thanos Ruler, that may evaluate the
+// PrometheusRules and send their alerts. It returns "" if there is no sign of one, if a Prometheus sends alerts, or if
+// the user cannot list Prometheus objects.
 func (s *cluster) otherRuler() string {
 	switch {
 	case s.isForbidden("Prometheus"), slices.ContainsFunc(s.others["Prometheus"], sendsAlerts):
@@ -43,18 +45,21 @@ func (s *cluster) otherRuler() string {
 	return ""
 }
 
-// mayHaveOtherAlertmanager reports whether alerts may reach an Alertmanager although there is no object of that kind.
+// mayHaveOtherAlertmanager reports whether the cluster has no Alertmanager custom resource, but alerts may still reach
+// an Alertmanager that is deployed in another way.
 func (s *cluster) mayHaveOtherAlertmanager() bool {
 	switch {
 	case alertmanager(s) != No:
 		return false
-	case api(monitoringGroup, "Alertmanager")(s) == No, vmalert(s) == Yes: // VictoriaMetrics reads AlertmanagerConfigs too
+	// VictoriaMetrics also reads AlertmanagerConfig objects.
+	case api(monitoringGroup, "Alertmanager")(s) == No, vmalert(s) == Yes:
 		return true
 	}
 	return len(s.others["AlertmanagerConfig"]) == 0 && (s.otherRuler() != "" || image("alertmanager")(s) == Yes)
 }
 
-// deliveryGaps returns the parts of the way of an alert that other programs may provide.
+// deliveryGaps returns a message for each stage of alert delivery that doctor cannot check, because a program other
+// than the Prometheus operator may provide it.
 func (s *cluster) deliveryGaps() []string {
 	if len(s.others["PrometheusRule"])+len(s.others["AlertmanagerConfig"]) == 0 {
 		return nil
@@ -69,12 +74,13 @@ func (s *cluster) deliveryGaps() []string {
 	return out
 }
 
-// paging finds what is missing on the way of an alert from Prometheus to Alertmanager.
+// paging checks that an Alertmanager is running, and that Prometheus is configured to send its alerts to one.
 func (s *cluster) paging() []Finding {
 	hasRules := len(s.others["PrometheusRule"]) > 0
 	hasReceivers := len(s.others["AlertmanagerConfig"]) > 0
 	var out []Finding
-	// The routes to terdut-server need an Alertmanager of this cluster. Other alerts may go to any.
+	// The AlertmanagerConfigs that route alerts to terdut-server require an Alertmanager in this cluster. Other alerts
+	// can also go to an external Alertmanager.
 	mayBeExternal := s.isForbidden("Prometheus") || slices.ContainsFunc(s.others["Prometheus"], hasExternalAlertmanager)
 	if (hasReceivers || hasRules && !mayBeExternal) && !s.mayHaveOtherAlertmanager() {
 		out = require("Alertmanager", alertmanager(s), "alerts page nobody", "kubectl get alertmanager -A"+forPlatform)
@@ -88,7 +94,7 @@ func (s *cluster) paging() []Finding {
 	return out
 }
 
-// require returns a finding if a program is missing or does not run. without says what follows from that.
+// require returns a finding if the named program is missing or not running. without describes the consequence.
 func require(name string, found Presence, without, command string) []Finding {
 	switch found {
 	case No:
@@ -108,14 +114,15 @@ func hasExternalAlertmanager(prometheus unstructured.Unstructured) bool {
 	return resource.At(&prometheus, "spec", "additionalAlertManagerConfigs") != nil
 }
 
-// isRoutedBySite reports whether a resource has onCall without a team.
+// isRoutedBySite reports whether a resource sets spec.onCall without a teamRef. The routing of its alerts then depends
+// on the cluster's own Alertmanager configuration.
 func isRoutedBySite(r *resource.Resource) bool {
 	return resource.At(r.Object, "spec", "onCall") != nil && resource.At(r.Object, "spec", "onCall", "teamRef") == nil
 }
 
 const siteLabels = ". Its labels are modules.steward.site.monitoringLabels of the chart"
 
-// selections are objects that have no effect until another object selects them by their labels.
+// selections lists the monitoring kinds that take effect only if a Prometheus or an Alertmanager selects them by label.
 var selections = []struct{ kind, by, selector, without string }{
 	{"PrometheusRule", "Prometheus", "rule", "its alerts never fire" + siteLabels},
 	{"ServiceMonitor", "Prometheus", "serviceMonitor", "there are no metrics" + siteLabels},
@@ -124,18 +131,21 @@ var selections = []struct{ kind, by, selector, without string }{
 	{"AlertmanagerConfig", "Alertmanager", "alertmanagerConfig", "its alerts do not reach the team"},
 }
 
-// unselected finds the objects that must be selected and are not.
+// unselected returns a finding for each required monitoring object that no Prometheus or Alertmanager selects.
 func (s *cluster) unselected() []Finding {
 	return s.unselectedAmong(func(name string) bool { return !isExtraMonitor(name) })
 }
 
-// isExtraMonitor reports whether a name belongs to the monitor of a queue or a worker. These get only advice, because an upgrade adds
-// them to Applications that work.
+// isExtraMonitor reports whether name is the name of the monitor for a queue or a worker. If such a monitor is not
+// selected, doctor gives advice instead of a finding, because an operator upgrade adds these monitors to Applications
+// that already work.
 func isExtraMonitor(name string) bool {
 	return strings.HasSuffix(name, ".queue") || strings.Contains(name, ".worker.")
 }
 
-// unselectedAmong finds objects that are ignored without a word. That nothing could select them is left to delivery.
+// unselectedAmong returns a finding for each monitoring object that is silently ignored because no Prometheus or
+// Alertmanager selects it. It checks only objects whose name passes includes. If the selecting kind has no objects at
+// all, it reports nothing, because the delivery and paging checks cover that case.
 func (s *cluster) unselectedAmong(includes func(name string) bool) []Finding {
 	var out []Finding
 	for _, c := range selections {
@@ -160,8 +170,9 @@ func (s *cluster) unselectedAmong(includes func(name string) bool) []Finding {
 	return out
 }
 
-// selects reports whether an object is selected by its labels and its namespace. A selector that is missing selects
-// nothing, or only the own namespace; an empty one selects everything.
+// selects reports whether by, such as a Prometheus, selects the object o with both its label selector and its namespace
+// selector. A missing label selector matches nothing, and a missing namespace selector matches only the namespace of
+// by. An empty selector matches everything.
 func (s *cluster) selects(by *unstructured.Unstructured, selector string, o *unstructured.Unstructured) bool {
 	if !selectorOf(by, selector+"Selector").Matches(labels.Set(o.GetLabels())) {
 		return false

@@ -18,15 +18,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 )
 
-// The comments behind a command. One that the role edit does not permit names the platform team. One that changes a spec names
-// the manifest, from which a GitOps tool would put the old value back.
+// These are the shell comments that doctor appends to a suggested command. forPlatform marks a command that the
+// built-in edit role does not permit. orManifest marks a command that changes a spec, because a GitOps tool would
+// revert the change unless the manifest is updated too.
 const (
 	forPlatform = "   # for the platform team"
 	orManifest  = "; under GitOps, change the manifest"
 )
 
-// commands are what to do about the reason of a condition, if it is not to read more about the resource. A reason without
-// a command is no mistake: it ends by itself, or the spec asks for it.
+// commands maps the reason of a condition to the command that doctor suggests for it. For a reason that is not listed,
+// doctor normally suggests kubectl describe. An empty command means that the reason is not a problem, because the state
+// is temporary or the spec requests it.
 var commands = map[string]string{
 	v1alpha1.ReasonProgressing: "", v1alpha1.ReasonRolloutInProgress: "", steward.ReasonMigrationInProgress: "", v1alpha1.ReasonPaused: "",
 	steward.ReasonSuspended: "", steward.ReasonIdle: "",
@@ -55,7 +57,7 @@ var commands = map[string]string{
 	tend.ReasonForeignPolicy:        "kubectl -n tend-app-NAME get networkpolicies",
 }
 
-// reported returns what the operator says about a resource.
+// reported returns findings for the problems that the operator reports in the conditions of a resource.
 func (s *cluster) reported(r *resource.Resource) []Finding {
 	var out []Finding
 	var reasons []string
@@ -79,13 +81,14 @@ const (
 	editLevels = "kubectl -n NS edit tesc NAME   # spec.levels" + orManifest
 )
 
-// isGood reports whether a condition is True, and that is good news.
+// isGood reports whether a condition is True, and True indicates a healthy state for that condition.
 func isGood(r *resource.Resource, c metav1.Condition) bool {
 	isBad := c.Type == v1alpha1.ConditionDegraded || c.Type == v1alpha1.ConditionCannotPage && r.CannotPage() != nil
 	return c.Status == metav1.ConditionTrue && !isBad
 }
 
-// serverCommand returns the command for a reason that depends on the server or its database, or "".
+// serverCommand returns the command to suggest for a condition reason that points to a problem with terdut-server or
+// its database. It returns "" for other reasons.
 func serverCommand(r *resource.Resource, reason string) string {
 	switch {
 	case reason == v1alpha1.ReasonUnexpectedAnswer && r.Kind == "TerdutServer":
@@ -98,7 +101,8 @@ func serverCommand(r *resource.Resource, reason string) string {
 	return ""
 }
 
-// waits reports whether a resource only waits for one that has findings of its own.
+// waits reports whether reason only means that r is waiting for its server or team, and doctor checks that server or
+// team too. The problem is then reported for the server or team instead.
 func (s *cluster) waits(r *resource.Resource, reason string) bool {
 	if reason != v1alpha1.ReasonWaitingForServer && reason != v1alpha1.ReasonWaitingForTeam {
 		return false
@@ -106,7 +110,7 @@ func (s *cluster) waits(r *resource.Resource, reason string) bool {
 	return slices.ContainsFunc(s.resources, func(o *resource.Resource) bool { return o.Key() == r.Parent() })
 }
 
-// fill writes the names of a resource into a command.
+// fill replaces the placeholders in a command, such as NS, KIND and NAME, with the values for the given resource.
 func fill(command string, r *resource.Resource) string {
 	if r.Namespace == "" {
 		command = strings.ReplaceAll(command, "-n NS ", "")
@@ -116,7 +120,8 @@ func fill(command string, r *resource.Resource) string {
 		"KIND", resource.KindOf(r.Kind).Short, "NAME", r.Name, "NS", r.Namespace).Replace(command)
 }
 
-// unreported returns what the operator has no opinion about, but people who are on call have.
+// unreported returns findings for problems that the operator does not report in the status, but that matter to the
+// people on call.
 func (s *cluster) unreported(r *resource.Resource) []Finding {
 	var out []Finding
 	check := func(isWrong bool, problem, command string) {
@@ -146,7 +151,7 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 	return out
 }
 
-// scales reports whether an Application has an autoscaler, for its workload or a worker.
+// scales reports whether an Application configures autoscaling for its workload or for any worker.
 func scales(app *resource.Resource) bool {
 	workers, _ := resource.At(app.Object, "spec", "workers").([]any)
 	return resource.At(app.Object, "spec", "scaling") != nil || slices.ContainsFunc(workers, func(worker any) bool {
@@ -155,7 +160,7 @@ func scales(app *resource.Resource) bool {
 	})
 }
 
-// storage finds a storage class that the site names, and that does not exist.
+// storage returns a finding for each operator that is configured with a StorageClass that does not exist.
 func (s *cluster) storage() []Finding {
 	classes, known := s.others["StorageClass"]
 	var out []Finding
@@ -169,14 +174,16 @@ func (s *cluster) storage() []Finding {
 	return out
 }
 
-// isDefaultClass reports whether a StorageClass has one of the two annotations that Kubernetes accepts.
+// isDefaultClass reports whether a StorageClass is marked as the default, with either the current or the beta
+// annotation.
 func isDefaultClass(class unstructured.Unstructured) bool {
 	annotations := class.GetAnnotations()
 	return annotations["storageclass.kubernetes.io/is-default-class"] == "true" ||
 		annotations["storageclass.beta.kubernetes.io/is-default-class"] == "true"
 }
 
-// databases finds the Clusters that wait for a volume.
+// databases returns a finding for each CloudNativePG Cluster that cannot start because it specifies no StorageClass and
+// there is no default one.
 func (s *cluster) databases() []Finding {
 	classes, known := s.others["StorageClass"]
 	lacksClass := known && !slices.ContainsFunc(classes, isDefaultClass)
@@ -185,7 +192,8 @@ func (s *cluster) databases() []Finding {
 		o := &s.others["Cluster"][i]
 		name := resource.Key("Cluster", o.GetNamespace(), o.GetName())
 		database := &cnpg.Cluster{}
-		_ = decode.Readable(o.Object, database) // the API server has checked its types
+		// The API server has already validated the types of the fields.
+		_ = decode.Readable(o.Object, database)
 		if lacksClass && database.Spec.Storage.StorageClass == "" && !cnpg.HasStarted(database) {
 			const problem = "it waits for a volume: the cluster has no default StorageClass, and the site sets none"
 			out = append(out, Finding{name, problem, "kubectl get storageclasses" + forPlatform})

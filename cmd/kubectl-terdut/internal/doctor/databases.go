@@ -18,19 +18,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// retainedDatabase is a Cluster that runs although no Application manages it.
+// retainedDatabase is a CloudNativePG Cluster that is still running although no Application manages it. The operator
+// kept it when it was removed from the spec or its Application was deleted.
 type retainedDatabase struct {
 	cluster *unstructured.Unstructured
-	// users are the kinds and names of what uses its credentials.
+	// users lists the kind and name of each object that uses the credentials of the database.
 	users []string
-	// mayHaveMoreUsers is true if you may not read all that could use it.
+	// mayHaveMoreUsers is true if users may be incomplete, because some Applications or Deployments could not be read.
 	mayHaveMoreUsers bool
 }
 
-// secret returns the Secret with the credentials of the database.
+// secret returns a reference to the Secret that holds the credentials of the database.
 func (d retainedDatabase) secret() kinds.Ref { return kinds.Secret.Named(d.cluster.GetName() + "-app") }
 
-// readRetained finds the retained databases that run, and their users.
+// readRetained finds the databases that the operator has retained and that are not hibernated. For each of them, it
+// also finds the objects that use it.
 func (s *cluster) readRetained(ctx context.Context, c client.Reader) error {
 	for i := range s.others["Cluster"] {
 		d := retainedDatabase{cluster: &s.others["Cluster"][i]}
@@ -46,8 +48,9 @@ func (s *cluster) readRetained(ctx context.Context, c client.Reader) error {
 	return nil
 }
 
-// findUsers notes the Applications that name the Secret of a database, as the operator does before it deletes data. If there are
-// none, it looks at the Deployments: a switch that waits and a rollback keep pods on a database that the spec has left.
+// findUsers records the Applications whose spec refers to the Secret of a retained database. The operator makes the
+// same check before it deletes data. If there are no such Applications, findUsers checks the Deployments too: during a
+// pending cutover or a rollback, pods still use a database that the spec no longer refers to.
 func (s *cluster) findUsers(ctx context.Context, c client.Reader, d *retainedDatabase) error {
 	namespace := d.cluster.GetNamespace()
 	for _, r := range s.resources {
@@ -76,7 +79,8 @@ func (s *cluster) findUsers(ctx context.Context, c client.Reader, d *retainedDat
 	return s.tolerate("Deployment in "+namespace, err)
 }
 
-// unmanaged returns a finding for each retained database that runs. It advises to stop only a database without users.
+// unmanaged returns a finding for each retained database that is still running. It suggests stopping the database only
+// if nothing uses it.
 func (s *cluster) unmanaged() []Finding {
 	var out []Finding
 	for _, d := range s.retained {
@@ -102,8 +106,9 @@ func (s *cluster) unmanaged() []Finding {
 	return out
 }
 
-// howToManage returns a sentence on how a database gets its Application back, or "" if that Application still exists. Giving
-// it the block back would move its service to the old data.
+// howToManage returns a sentence that explains how to make a retained database managed again, by recreating its
+// Application. It returns "" if that Application still exists or may exist, because adding spec.database back to it
+// would move its service to the old data.
 func (s *cluster) howToManage(d retainedDatabase) string {
 	owner := spec.Provider(d.secret().Name)
 	key := resource.Key(resource.Application.Kind, d.cluster.GetNamespace(), owner)

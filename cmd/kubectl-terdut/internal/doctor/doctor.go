@@ -1,4 +1,11 @@
-// Package doctor looks for mistakes in resources and in the installation, and for the projects that features need.
+// Package doctor implements `kubectl terdut doctor`. It looks for problems in the custom resources and in the
+// operator's installation, and detects the third-party projects that features depend on.
+//
+// Start reading at [Examine], which reads the cluster once and then runs all checks on the result. The checks produce
+// three kinds of output:
+//   - A finding is a problem, and makes the command exit with code 2.
+//   - Advice is a suggestion for a resource that works.
+//   - A gap is something that could not be checked, for example for lack of permissions.
 package doctor
 
 import (
@@ -12,7 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// Finding is a mistake, with the command that mends it or shows more.
+// Finding is a problem that doctor has found, with a command that fixes it or helps to investigate it.
 type Finding struct {
 	Resource string `json:"resource"`
 	Problem  string `json:"problem"`
@@ -21,18 +28,21 @@ type Finding struct {
 
 // Report is the result of all checks.
 type Report struct {
+	// Features lists the dependencies of each feature, and whether they are installed.
 	Features []Feature
-	// Findings is not nil.
+	// Findings are the problems that were found. The slice is never nil.
 	Findings []Finding
-	// Advice is about resources that work. It is neither in the output for programs nor in the exit code.
+	// Advice holds suggestions for resources that work. It is not part of JSON or YAML output, and does not affect the
+	// exit code.
 	Advice []Finding
-	// Gaps say what was not checked, and why.
+	// Gaps are messages that explain what could not be checked, and why.
 	Gaps []string
-	// IsBlind is true if neither a resource, an operator nor a mistake was seen.
+	// IsBlind is true if doctor saw no custom resource and no operator, and has no findings.
 	IsBlind bool
 }
 
-// Examine checks the installation, and a namespace or all. version is that of the plugin.
+// Examine checks the operator's installation and the custom resources in a namespace, or in all namespaces if namespace
+// is "". version is the version of the plugin.
 func Examine(ctx context.Context, c client.Client, namespace, version string) (*Report, error) {
 	s, err := observe(ctx, c, namespace)
 	if err != nil {
@@ -68,7 +78,8 @@ func sorted(findings []Finding) []Finding {
 	return slices.Compact(findings)
 }
 
-// gaps returns what could not be checked, so that no findings do not pass for health.
+// gaps returns messages about everything that could not be checked, so that users do not mistake a lack of findings for
+// a healthy cluster.
 func (s *cluster) gaps(version string) []string {
 	var out []string
 	if len(s.resources) == 0 && s.hasDefinitions {

@@ -14,51 +14,53 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// Presence is what was seen of a project.
+// Presence describes whether a dependency, such as CloudNativePG, was found in the cluster.
 type Presence string
 
-// The presences.
+// The possible results of looking for a dependency.
 const (
 	Yes        Presence = "yes"
 	No         Presence = "no"
 	NotRunning Presence = "not running"
-	// APIOnly means that its kinds are served, and its program was not seen.
+	// APIOnly means that the dependency's CRDs are installed, but its controller was not found.
 	APIOnly Presence = "API only"
-	// Configured is for what runs outside of the cluster.
+	// Configured means that a dependency that runs outside the cluster is configured.
 	Configured Presence = "configured"
-	// Unknown means that you may not look.
+	// Unknown means that doctor cannot tell, for example because the user lacks a permission.
 	Unknown Presence = "unknown"
 )
 
-// Feature is a row of the table.
+// Feature is a row in doctor's table of dependencies: a feature, a project that it requires, and whether that project
+// was found.
 type Feature struct {
 	Name, Project string
 	Found         Presence
-	// Source says where to get the project.
+	// Source is the URL or documentation page that explains how to install the project.
 	Source string
 }
 
-// project is something that a feature needs.
+// project is a dependency that one of the operator's features requires.
 type project struct {
 	feature, name, source string
 	find                  detector
-	// neededBy reports whether an Application depends on it.
+	// neededBy reports whether the given Application depends on the project.
 	neededBy func(*resource.Resource) bool
 }
 
-// detector looks for a project.
+// detector determines whether a dependency is present in the cluster.
 type detector func(*cluster) Presence
 
-// The detectors that checks use too.
+// These detectors are used by individual checks as well as by the table of dependencies.
 var (
 	prometheus       = objects("Prometheus", hasAvailablePod)
 	alertmanager     = objects("Alertmanager", hasAvailablePod)
 	kubeStateMetrics = image("kube-state-metrics")
 	vmalert          = image("vmalert")
-	metricsServer    = api("metrics.k8s.io", "PodMetrics") // it is served by the program itself
+	// metrics-server serves this API itself, so the API is available only while it runs.
+	metricsServer = api("metrics.k8s.io", "PodMetrics")
 )
 
-// projects are the rows of the table.
+// projects lists the dependencies that doctor looks for, in the order of its table.
 var projects = []project{
 	{"on-call", "module terdut", "docs/operate/install.md", module(resource.Server), none},
 	{"Applications", "module steward", "docs/operate/install.md", module(resource.Application), none},
@@ -107,7 +109,8 @@ func (s *cluster) features() []Feature {
 	return out
 }
 
-// Table returns the features for people. It says where to get what was not found.
+// Table formats the dependencies as a human-readable table. For each dependency that was not found, it shows where to
+// get it.
 func (r *Report) Table() string {
 	var rows [][]string
 	for _, f := range r.Features {
@@ -119,7 +122,8 @@ func (r *Report) Table() string {
 	return terminal.Table([]string{"FEATURE", "PROJECT", "FOUND", "WHERE TO GET IT"}, rows)
 }
 
-// stopped finds projects that Applications depend on, and that do not run. The status of their objects stays as it was.
+// stopped returns a finding for each dependency that Applications need and that is installed but not running. The
+// statuses of the dependency's objects do not reveal this, because nothing updates them any more.
 func (s *cluster) stopped() []Finding {
 	var out []Finding
 	for _, p := range projects {
@@ -135,10 +139,12 @@ func (s *cluster) uses(p project) bool {
 	return slices.ContainsFunc(s.resources, func(r *resource.Resource) bool { return r.Is(resource.Application) && p.neededBy(r) })
 }
 
-// none is for a project that has a check of its own, or whose absence the status reports.
+// none is the neededBy function for a project that has a dedicated check, or whose absence the operator already reports
+// in the status.
 func none(*resource.Resource) bool { return false }
 
-// manages matches Applications that have a data service which is not their own.
+// manages returns a predicate that matches Applications for which the operator runs the given data service, such as
+// "database". It does not match if the Application uses an existing service through secretRef.
 func manages(block string) func(*resource.Resource) bool {
 	return func(app *resource.Resource) bool {
 		return resource.At(app.Object, "spec", block) != nil && resource.At(app.Object, "spec", block, "secretRef") == nil
@@ -149,12 +155,13 @@ func enables(block, field string) func(*resource.Resource) bool {
 	return func(app *resource.Resource) bool { return resource.At(app.Object, "spec", block, field) == true }
 }
 
-// relies matches Applications for which a condition is True.
+// relies returns a predicate that matches Applications whose given condition is True.
 func relies(condition string) func(*resource.Resource) bool {
 	return func(app *resource.Resource) bool { return app.TrueCondition(condition) != nil }
 }
 
-// api looks for a kind. The discovery of a group fails while the server behind it is down.
+// api returns a detector that checks whether the cluster serves a kind. A discovery error counts as NotRunning, because
+// discovery of an aggregated API fails while its server is down.
 func api(group, kind string) detector {
 	return func(s *cluster) Presence {
 		switch _, err := s.discovery.RESTMapping(schema.GroupKind{Group: group, Kind: kind}); {
@@ -167,7 +174,8 @@ func api(group, kind string) detector {
 	}
 }
 
-// image looks for a Deployment or StatefulSet with an image of a name, in any registry.
+// image returns a detector that looks for a Deployment or StatefulSet that uses an image with the given name, from any
+// registry.
 func image(name string) detector {
 	pattern := regexp.MustCompile(`(^|/)` + name + `(-testing)?([:@][^/]*)?$`)
 	return func(s *cluster) Presence {
@@ -188,7 +196,8 @@ func image(name string) detector {
 	}
 }
 
-// program looks for a kind, and for the image of its controller. Definitions outlive their program.
+// program returns a detector that looks for both a CRD and the image of its controller. The CRD alone is not
+// sufficient, because CRDs remain after their controller is uninstalled.
 func program(group, kind, imageName string) detector {
 	return both(api(group, kind), image(imageName))
 }
@@ -205,14 +214,16 @@ func both(definitions, controller detector) detector {
 	}
 }
 
-// module looks for the definitions and the operator of a kind.
+// module returns a detector that looks for the CRD of one of the operator's kinds, and for an operator that reconciles
+// that kind.
 func module(kind *resource.Kind) detector {
 	return both(api(kind.Group, kind.Kind), func(s *cluster) Presence {
 		return among(operators.Of(s.operators, kind, ""), func(o operators.Operator) bool { return o.Status.AvailableReplicas > 0 })
 	})
 }
 
-// objects looks for an object of one of the other kinds that works.
+// objects returns a detector that looks for an object of a third-party kind, such as Gateway, for which works returns
+// true.
 func objects(kind string, works func(unstructured.Unstructured) bool) detector {
 	return func(s *cluster) Presence {
 		if s.isForbidden(kind) {
@@ -242,7 +253,8 @@ func isProgrammed(gateway unstructured.Unstructured) bool {
 	return resource.New(&gateway).TrueCondition("Programmed") != nil
 }
 
-// storageClass looks for the class that the site names, or else for a default one.
+// storageClass checks that the StorageClass in the operator's site settings exists. If the settings name none, it looks
+// for a default StorageClass.
 func storageClass(s *cluster) Presence {
 	if s.isForbidden("StorageClass") {
 		return Unknown
@@ -257,7 +269,8 @@ func storageClass(s *cluster) Presence {
 	return No
 }
 
-// ntfy looks at what the servers are told. Those that no team of the namespace refers to are not read.
+// ntfy checks whether any TerdutServer is configured with an ntfy server. When doctor checks a single namespace, it
+// reads servers in other namespaces only if a team refers to them. Finding no server can therefore result in Unknown.
 func ntfy(s *cluster) Presence {
 	var found []Presence
 	for _, r := range s.resources {

@@ -17,7 +17,8 @@ import (
 
 const findOperators = "kubectl get deployments -A -l " + operators.Label + forPlatform
 
-// unavailable finds operators that do not run, or whose upgrade has not ended.
+// unavailable returns a finding for each operator Deployment that has no available pod, or whose rollout has not
+// finished.
 func (s *cluster) unavailable() []Finding {
 	var out []Finding
 	for _, o := range s.operators {
@@ -35,7 +36,7 @@ func (s *cluster) unavailable() []Finding {
 	return out
 }
 
-// outdated finds definitions that are older than the operator.
+// outdated returns a finding for each of the operator's CRDs that is older than the newest installed operator version.
 func (s *cluster) outdated() []Finding {
 	newest := ""
 	for _, o := range s.operators {
@@ -58,7 +59,8 @@ func (s *cluster) outdated() []Finding {
 	return out
 }
 
-// unattended finds a cluster without the operator, and modules that have resources and no operator.
+// unattended returns a finding if the operator is not installed, and for each module that has custom resources but no
+// operator to reconcile them.
 func (s *cluster) unattended() []Finding {
 	const name = "Deployment " + v1alpha1.ManagedBy
 	switch {
@@ -82,7 +84,8 @@ func (s *cluster) unattended() []Finding {
 	return out
 }
 
-// conflicts finds pairs of operators that share a lease, or run the same module in the same namespace.
+// conflicts returns a finding for each pair of operators that run the same module for the same namespace, or that share
+// a leader election lease.
 func (s *cluster) conflicts() []Finding {
 	running := slices.DeleteFunc(slices.Clone(s.operators), func(o operators.Operator) bool { return ptr.Deref(o.Spec.Replicas, 1) == 0 })
 	var out []Finding

@@ -22,43 +22,45 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// cluster is what the checks look at.
+// cluster holds the cluster state that doctor has read. All checks work on this state.
 type cluster struct {
-	// namespace is the one that is checked, or "" for all.
+	// namespace is the namespace being checked, or "" for all namespaces.
 	namespace string
-	// discovery says which kinds are served. Everybody may ask it.
+	// discovery is used to find out which kinds the cluster serves. It requires no special permissions.
 	discovery meta.RESTMapper
-	// hasDefinitions is true if a kind of the operator is served.
+	// hasDefinitions is true if at least one of the operator's CRDs is installed.
 	hasDefinitions bool
 	resources      []*resource.Resource
-	// others are objects of other kinds. A kind that is not served, or may not be read, is missing.
+	// others holds the objects of built-in and third-party kinds, by kind. It has no entry for a kind that is not
+	// installed, or that the user has no permission to list.
 	others map[string][]unstructured.Unstructured
-	// definitions are the metadata of all custom resource definitions.
+	// definitions holds the metadata of all CRDs in the cluster.
 	definitions metav1.PartialObjectMetadataList
 	operators   []operators.Operator
-	// images has the images of all Deployments and StatefulSets: true if one with the image has an available pod.
+	// images contains the images of all Deployments and StatefulSets. The value is true if at least one of those that
+	// use the image has an available pod.
 	images map[string]bool
-	// retained are the retained databases that run.
+	// retained lists the databases that are still running although no Application manages them.
 	retained []retainedDatabase
-	// hasBottlerocket is true if a node is known to run that system.
+	// hasBottlerocket is true if at least one node is known to run the Bottlerocket operating system.
 	hasBottlerocket bool
-	// forbidden are the kinds and the objects that you may not read.
+	// forbidden lists the kinds and objects that the user has no permission to read.
 	forbidden []string
 }
 
 func (s *cluster) isForbidden(kind string) bool { return slices.Contains(s.forbidden, kind) }
 
-// scope says which objects of a kind are read.
+// scope determines which objects of a kind doctor lists.
 type scope int
 
 const (
 	everywhere scope = iota
 	inNamespace
-	// children are those in the namespace that the operator has made.
+	// children selects the objects in the checked namespace that the operator has created.
 	children
 )
 
-// looked are the other kinds.
+// looked lists the built-in and third-party kinds that doctor reads.
 var looked = []struct {
 	apiVersion, kind string
 	scope            scope
@@ -79,7 +81,7 @@ var looked = []struct {
 	{"storage.k8s.io/v1", "StorageClass", everywhere},
 }
 
-// observe reads what the checks look at.
+// observe reads all cluster state that the checks need.
 func observe(ctx context.Context, c client.Client, namespace string) (*cluster, error) {
 	resources, forbidden, err := resource.List(ctx, c, namespace)
 	if err != nil && !errors.Is(err, resource.ErrNotInstalled) {
@@ -98,7 +100,8 @@ func observe(ctx context.Context, c client.Client, namespace string) (*cluster, 
 	return s, errors.Join(err, s.readWorkloads(ctx, c), s.addApp(ctx, c), s.addServers(ctx, c), s.readNodes(ctx, c), s.readRetained(ctx, c))
 }
 
-// tolerate returns the error of a read, unless the kind is not installed or forbidden. It records the latter.
+// tolerate filters the error from reading a kind. It returns nil if the kind is not installed or the user has no
+// permission to read it, and records the second case in s.forbidden. It returns other errors unchanged.
 func (s *cluster) tolerate(kind string, err error) error {
 	switch {
 	case apierrors.IsForbidden(err):
@@ -132,8 +135,8 @@ func (s *cluster) readOthers(ctx context.Context, c client.Reader) error {
 	return nil
 }
 
-// readWorkloads finds the operators, and the images that run. Projects are known by their image: labels depend on how they
-// were installed.
+// readWorkloads lists all Deployments and StatefulSets, to find the operators and the images in use. Dependencies are
+// recognized by their image, because their labels depend on how they were installed.
 func (s *cluster) readWorkloads(ctx context.Context, c client.Reader) error {
 	deployments := &appsv1.DeploymentList{}
 	statefulSets := &appsv1.StatefulSetList{}
@@ -154,7 +157,7 @@ func (s *cluster) readWorkloads(ctx context.Context, c client.Reader) error {
 	return err
 }
 
-// addApp adds the App of a namespace that is a sandbox.
+// addApp reads the App that owns the checked namespace, if that namespace is a sandbox.
 func (s *cluster) addApp(ctx context.Context, c client.Reader) error {
 	name, isSandbox := strings.CutPrefix(s.namespace, tend.NamespaceName(""))
 	if !isSandbox {
@@ -163,7 +166,7 @@ func (s *cluster) addApp(ctx context.Context, c client.Reader) error {
 	return s.add(ctx, c, resource.App.Object("", name), resource.App.Kind)
 }
 
-// addServers adds the servers that teams refer to in other namespaces.
+// addServers reads the TerdutServers in other namespaces that the checked teams refer to.
 func (s *cluster) addServers(ctx context.Context, c client.Reader) error {
 	seen := map[string]bool{}
 	for _, r := range s.resources {
@@ -181,7 +184,8 @@ func (s *cluster) addServers(ctx context.Context, c client.Reader) error {
 	return nil
 }
 
-// add adds a resource if it exists, or records under a name that you may not read it.
+// add reads a custom resource, and adds it to s.resources if it exists. If the user has no permission to read it, add
+// records name in s.forbidden instead.
 func (s *cluster) add(ctx context.Context, c client.Reader, identity *unstructured.Unstructured, name string) error {
 	r, err := resource.Get(ctx, c, identity)
 	if err == nil {

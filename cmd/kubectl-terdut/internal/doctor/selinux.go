@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// readNodes looks for Bottlerocket, which enforces SELinux. It reads no nodes unless a volume would be affected.
+// readNodes checks whether any node runs Bottlerocket, which enforces SELinux. It lists the nodes only if an
+// Application has a volume and its operator does not set SELinux levels.
 func (s *cluster) readNodes(ctx context.Context, c client.Reader) error {
 	if len(s.operatorsWithoutSELinux()) == 0 {
 		return nil
@@ -25,7 +26,8 @@ func (s *cluster) readNodes(ctx context.Context, c client.Reader) error {
 	return s.tolerate("Node", err)
 }
 
-// operatorsWithoutSELinux returns the operator of each Application with a volume, unless it sets SELinux levels.
+// operatorsWithoutSELinux returns the operators that reconcile an Application with a volume, and that are not
+// configured to set SELinux levels.
 func (s *cluster) operatorsWithoutSELinux() []operators.Operator {
 	var all []operators.Operator
 	for _, r := range s.resources {
@@ -36,7 +38,8 @@ func (s *cluster) operatorsWithoutSELinux() []operators.Operator {
 	return slices.DeleteFunc(all, func(o operators.Operator) bool { return o.SELinux })
 }
 
-// selinux finds operators whose pods can lock each other out of a volume.
+// selinux returns advice for each operator that should set SELinux levels, because the cluster has Bottlerocket nodes.
+// Without a common level, pods that share a volume can lock each other out of it.
 func (s *cluster) selinux() []Finding {
 	if !s.hasBottlerocket {
 		return nil

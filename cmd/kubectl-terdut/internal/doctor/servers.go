@@ -12,14 +12,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
-// asServer returns what can be read of a TerdutServer. The operator reports a value that cannot be read.
+// asServer decodes a TerdutServer as far as possible. It ignores values that cannot be decoded, because the operator
+// already reports them.
 func asServer(r *resource.Resource) *v1alpha1.TerdutServer {
 	server := &v1alpha1.TerdutServer{}
 	_ = decode.Readable(r.Object.Object, server)
 	return server
 }
 
-// ntfyOf returns what the spec of a server says about ntfy: No, Configured or Unknown.
+// ntfyOf determines from the spec of a TerdutServer whether it has an ntfy server. The result is No, Configured or
+// Unknown.
 func ntfyOf(r *resource.Resource) Presence {
 	switch server := asServer(r); {
 	case paging.LacksNtfy(server):
@@ -30,7 +32,8 @@ func ntfyOf(r *resource.Resource) Presence {
 	return Unknown
 }
 
-// signInOf returns what the spec of a server says about a way to sign in: No, Configured or Unknown.
+// signInOf determines from the spec of a TerdutServer whether users have a way to sign in. The result is No, Configured
+// or Unknown.
 func signInOf(r *resource.Resource) Presence {
 	spec := asServer(r).Spec
 	isAboutSignIn := func(v v1alpha1.ServerEnvVar) bool {
@@ -45,7 +48,8 @@ func signInOf(r *resource.Resource) Presence {
 	return No
 }
 
-// serverGaps returns what the spec of a server does not tell.
+// serverGaps returns a "not checked" message for each setting that cannot be determined from the spec of a
+// TerdutServer.
 func serverGaps(r *resource.Resource) []string {
 	because := "not checked, because its args or extraEnv may set it: "
 	if asServer(r).Spec.External != nil {

@@ -1,4 +1,9 @@
-// Package manifest reads manifests as kubectl apply does, and warns of what kubectl would drop without a word.
+// Package manifest reads manifests from files, URLs and kustomizations in the same way as kubectl apply. It also warns
+// about input that kubectl or the API server would silently drop, such as a duplicate key, and about valid settings
+// that probably do not do what their author intended.
+//
+// Start reading at [Input.Read] and [Manifest.Notes]. All input is checked against size limits before kubectl's decoder
+// sees it, so that a huge file or nested YAML aliases cannot exhaust memory.
 package manifest
 
 import (
@@ -31,34 +36,39 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// Input says where manifests are.
+// Input specifies where to read manifests from, like the -f, -R and -k flags of kubectl.
 type Input struct {
-	// Filenames are files, directories, patterns, URLs, or "-" for the standard input.
+	// Filenames are files, directories, glob patterns, URLs, or "-" for standard input.
 	Filenames []string
+	// Recursive also reads the subdirectories of the directories in Filenames.
 	Recursive bool
-	// Kustomize is a directory with a kustomization.
+	// Kustomize is a directory that contains a kustomization. It cannot be combined with Filenames or Recursive.
 	Kustomize string
 }
 
-// IsSet reports whether there is anything to read.
+// IsSet reports whether any file or a kustomization is specified.
 func (in Input) IsSet() bool { return len(in.Filenames) > 0 || in.Kustomize != "" }
 
-// Manifest is an object, and the file that it comes from.
+// Manifest is a Kubernetes object that was read from the user's input.
 type Manifest struct {
 	*unstructured.Unstructured
+	// Source is the file, URL or kustomization that the object was read from.
 	Source string
 }
 
-// IsOurs reports whether the object is in an API group of the operator.
+// IsOurs reports whether the object belongs to one of the operator's API groups.
 func (m Manifest) IsOurs() bool { return resource.IsOurGroup(m.GroupVersionKind().Group) }
 
-// Key returns kind, namespace and name.
+// Key returns the kind, namespace and name of the object, such as "Application payments/shop".
 func (m Manifest) Key() string { return resource.Key(m.GetKind(), m.GetNamespace(), m.GetName()) }
 
-// Place gives an object of the operator its namespace. If that was asked for by --namespace, it refuses another one.
+// Place sets the namespace of one of the operator's resources. A namespaced object that specifies no namespace is put
+// in the given one. If isRequired is true, the user has passed --namespace, and Place returns an error if the object
+// specifies a different namespace.
 func (m Manifest) Place(namespace string, isRequired bool) error {
 	switch {
-	case m.GroupVersionKind().Group == tend.Domain: // its kinds are cluster-scoped
+	// All kinds in this API group are cluster-scoped.
+	case m.GroupVersionKind().Group == tend.Domain:
 		m.SetNamespace("")
 	case m.GetNamespace() == "":
 		m.SetNamespace(namespace)
@@ -68,7 +78,7 @@ func (m Manifest) Place(namespace string, isRequired bool) error {
 	return nil
 }
 
-// AdviceForForeign says what to do about manifests of which none is a resource of the operator.
+// AdviceForForeign returns a suggestion for a user whose manifests contain none of the operator's resources.
 func AdviceForForeign(all []Manifest) string {
 	for _, m := range all {
 		if kind := resource.KindOf(m.GetKind()); kind != nil {
@@ -82,15 +92,16 @@ func AdviceForForeign(all []Manifest) string {
 	return "check its apiVersion"
 }
 
-// source is the text of a file, a URL or a kustomization.
+// source is the content of one file, URL or built kustomization.
 type source struct {
 	name    string
 	content []byte
-	// isBuilt is true for the output of Kustomize, whose lines are in no file.
+	// isBuilt is true if the content is the output of Kustomize, so its line numbers do not refer to any file.
 	isBuilt bool
 }
 
-// Read returns all objects, with the items of Lists, and the warnings about them. namespace is that of objects without one.
+// Read returns all objects in the input, with Lists expanded into their items, and the warnings about their YAML. When
+// it looks for duplicates, it assumes that objects without a namespace are in the given namespace.
 func (in Input) Read(ctx context.Context, namespace string) (all []Manifest, warnings []string, _ error) {
 	size := &budget{}
 	sources, err := in.sources(ctx, size)
@@ -116,7 +127,8 @@ func (in Input) Read(ctx context.Context, namespace string) (all []Manifest, war
 	return all, lint.warnings, nil
 }
 
-// ReadFile returns a file, or for "-" the standard input, as UTF-8. It has the limit of Read.
+// ReadFile returns the content of a file as UTF-8. The name "-" means standard input. It enforces the same size limits
+// as [Input.Read].
 func ReadFile(name string) ([]byte, error) {
 	size := &budget{}
 	content, err := readFile(name, size)
@@ -127,7 +139,8 @@ func ReadFile(name string) ([]byte, error) {
 	return content, err
 }
 
-// sources reads all text first, to refuse too much before anything is parsed.
+// sources reads the content of all files and URLs, or builds the kustomization. All content is read up front, so that
+// oversized input is rejected before any of it is parsed.
 func (in Input) sources(ctx context.Context, size *budget) ([]source, error) {
 	switch {
 	case !in.IsSet():
@@ -165,7 +178,7 @@ func (in Input) sources(ctx context.Context, size *budget) ([]source, error) {
 	return sources, nil
 }
 
-// expand returns the files of a directory or a pattern, or else the name itself.
+// expand returns the files that a directory or glob pattern refers to. Any other name is returned unchanged.
 func (in Input) expand(name string) (files []string, err error) {
 	paths := []string{name}
 	if _, missing := os.Stat(name); errors.Is(missing, os.ErrNotExist) {
@@ -197,14 +210,15 @@ func readFile(name string, size *budget) ([]byte, error) {
 	return readText(file, size)
 }
 
-// readText returns UTF-8, also for UTF-16.
+// readText reads UTF-8 or UTF-16 text, returns it as UTF-8, and counts its size against the budget.
 func readText(r io.Reader, size *budget) ([]byte, error) {
 	text := transform.NewReader(r, unicode.BOMOverride(unicode.UTF8.NewDecoder()))
 	content, err := io.ReadAll(io.LimitReader(text, MaxSize+1))
 	return content, cmp.Or(size.add(len(content)), err)
 }
 
-// download reads a URL. Like kubectl, it makes three attempts unless the server refuses.
+// download fetches the content of a URL. Like kubectl, it makes up to three attempts. It retries only if the request
+// fails or the server responds with a 5xx status.
 func download(ctx context.Context, address string, size *budget) (source, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
@@ -229,7 +243,7 @@ func download(ctx context.Context, address string, size *budget) (source, error)
 	return s, err
 }
 
-// build returns the output of a kustomization, in the order of kubectl.
+// build runs Kustomize on a directory, and returns the resulting YAML with the objects in the order that kubectl uses.
 func build(directory string, size *budget) ([]byte, error) {
 	options := krusty.MakeDefaultOptions()
 	options.Reorder = krusty.ReorderOptionLegacy
@@ -242,7 +256,7 @@ func build(directory string, size *budget) ([]byte, error) {
 	return content, cmp.Or(err, size.add(len(content)))
 }
 
-// decode returns the objects of a source, with the code of kubectl.
+// decode parses a source into objects, using kubectl's resource builder.
 func decode(s source) ([]Manifest, error) {
 	check := &headerCheck{}
 	infos, err := cliresource.NewLocalBuilder().Unstructured().Schema(check).Flatten().
@@ -257,7 +271,7 @@ func decode(s source) ([]Manifest, error) {
 	return out, nil
 }
 
-// header is what identifies an object or the items of a List.
+// header holds the fields that identify an object. For a List, it also holds the headers of the items.
 type header struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
@@ -266,7 +280,7 @@ type header struct {
 		GenerateName string `json:"generateName"`
 	} `json:"metadata"`
 	Items []header `json:"items"`
-	// Services is set in a Compose file.
+	// Services is the top-level key of a Docker Compose file. It is decoded to recognize such files.
 	Services any `json:"services"`
 }
 
@@ -275,10 +289,12 @@ func (h header) incomplete() bool {
 	return h.APIVersion == "" || h.Kind == "" || unnamed || slices.ContainsFunc(h.Items, header.incomplete)
 }
 
-// headerCheck checks the documents of a source, and counts them.
+// headerCheck verifies that each YAML document of a source identifies a Kubernetes object. It counts the documents, so
+// that errors can report the position of the faulty one.
 type headerCheck struct{ documents int }
 
-// ValidateBytes checks a document before the builder decodes it, whose errors would quote the content of a Secret.
+// ValidateBytes rejects a document that lacks apiVersion, kind or a name. It runs before kubectl's resource builder
+// decodes the document, because the builder's own error would quote the content, which may be a Secret.
 func (c *headerCheck) ValidateBytes(document []byte) error {
 	c.documents++
 	var h header
@@ -291,10 +307,12 @@ func (c *headerCheck) ValidateBytes(document []byte) error {
 	return nil
 }
 
-// wrongMetadata matches what the builder says about labels or annotations that are no map of text.
+// wrongMetadata matches the error that kubectl's resource builder returns if labels or annotations are not a map of
+// strings.
 var wrongMetadata = regexp.MustCompile(`^unable to decode (".*"): json: cannot unmarshal .*\bmetadata\.(labels|annotations)\b`)
 
-// explain adds the position to a syntax error of the builder, and removes its advice of a flag that only kubectl has.
+// explain rewrites an error from kubectl's resource builder. It adds the document number to a syntax error, explains
+// invalid labels and annotations, and removes the suggestion of a kubectl flag that the plugin does not have.
 func (c *headerCheck) explain(err error) error {
 	if strings.HasPrefix(err.Error(), "error parsing") {
 		return fmt.Errorf("document %d of the manifest: %w", c.documents+1, err)

@@ -16,14 +16,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// linter finds what is valid, and probably not what its author meant.
+// linter collects warnings about YAML that is valid but probably not what its author intended.
 type linter struct {
 	warnings []string
 
 	namespace string
-	// source is the one that is being checked.
+	// source is the file, URL or kustomization that is currently being checked.
 	source source
-	// places has the first place of each object.
+	// places records where each object first appeared, to detect duplicates.
 	places map[identity]string
 }
 
@@ -59,7 +59,7 @@ func (l *linter) check(s source, documents []document) {
 	}
 }
 
-// checkKeys warns of keys that replace an earlier one.
+// checkKeys warns about duplicate keys in a document, because the later value silently replaces the earlier one.
 func (l *linter) checkKeys(root *yaml.Node) {
 	for node := range nodes(root) {
 		repeated := repeatedKeys(node)
@@ -74,7 +74,8 @@ func (l *linter) checkKeys(root *yaml.Node) {
 	}
 }
 
-// repeatedKeys returns the pairs of equal keys in a mapping, the earlier one first.
+// repeatedKeys returns the duplicate keys of a YAML mapping. Each pair holds the earlier key, followed by the later
+// one.
 func repeatedKeys(node *yaml.Node) [][2]*yaml.Node {
 	if node.Kind != yaml.MappingNode {
 		return nil
@@ -91,7 +92,7 @@ func repeatedKeys(node *yaml.Node) [][2]*yaml.Node {
 	return out
 }
 
-// checkObject checks an object, or the items of a List.
+// checkObject collects the warnings for one object, or for each item if the object is a List.
 func (l *linter) checkObject(object *yaml.Node) {
 	if items := lookUp(object, "items"); items.Kind == yaml.SequenceNode {
 		for _, item := range items.Content {
@@ -116,7 +117,8 @@ func (l *linter) checkUnique(object *yaml.Node, id identity) {
 		id.namespace = ""
 	}
 	switch first, isRepeated := l.places[id]; {
-	case id.name == "": // generateName
+	// An object that uses generateName cannot be a duplicate.
+	case id.name == "":
 	case isRepeated:
 		l.warn(object, "%s %s is also at %s, and replaces it: remove or rename one", id.Kind, id.name, first)
 	default:
@@ -124,13 +126,18 @@ func (l *linter) checkUnique(object *yaml.Node, id identity) {
 	}
 }
 
-// ourWords matches an apiVersion that was probably meant to be one of the operator.
+// ourWords matches an apiVersion that is probably a misspelling of one of the operator's API groups.
 var ourWords = regexp.MustCompile(`(?i)terdut|ryuvia|steward|tendtech`)
 
-// meantVersion returns the apiVersion of the operator's kind with the name of a foreign object's, if the object looks
-// like one of that kind, or "". Other projects have an Application and an App too.
+// meantVersion detects an object that is meant for the operator but has the wrong apiVersion. It returns the correct
+// apiVersion, or "" if the object probably belongs to another project.
+//
+// A matching kind is not enough, because other projects also define kinds named Application and App. In addition, the
+// apiVersion must resemble one of the operator's, or the spec must contain all fields that the operator's kind
+// requires.
 func meantVersion(object *yaml.Node, kind schema.GroupVersionKind) string {
-	if resource.IsOurGroup(kind.Group) { // validation refuses it
+	// Validation already rejects an unknown kind or version in one of the operator's API groups.
+	if resource.IsOurGroup(kind.Group) {
 		return ""
 	}
 	for _, k := range resource.Kinds {
@@ -154,7 +161,8 @@ func required(s *structural.Structural) []string {
 	return s.ValueValidation.Required
 }
 
-// checkValue checks a value and all below it against its schema. path ends in the separator before a field.
+// checkValue walks a YAML value along its schema, and warns about empty objects and relative file paths. path is the
+// prefix for field names in warnings, including the trailing separator.
 func (l *linter) checkValue(path string, value *yaml.Node, s *structural.Structural) {
 	for _, e := range entries(value) {
 		property, known := s.Properties[e.key.Value]
@@ -175,9 +183,11 @@ func (l *linter) checkValue(path string, value *yaml.Node, s *structural.Structu
 	}
 }
 
-// checkNull warns of a block with nothing under it. The API server drops it, where {} would ask for its defaults.
+// checkNull warns about an object field that has a key but no value, such as a bare "database:". The API server drops
+// the null value, whereas {} would create the object with its defaults.
 func (l *linter) checkNull(field string, key *yaml.Node, s *structural.Structural) {
-	if len(s.Properties) == 0 || s.Default.Object != nil || key.Value == "resources" { // for these, {} means the same
+	// For these fields, null has the same effect as {}.
+	if len(s.Properties) == 0 || s.Default.Object != nil || key.Value == "resources" {
 		return
 	}
 	cure := fmt.Sprintf("write `%s: {}`", key.Value)
@@ -187,7 +197,7 @@ func (l *linter) checkNull(field string, key *yaml.Node, s *structural.Structura
 	l.warn(key, "%s has nothing under it, and counts as absent: %s, or remove the line", field, cure)
 }
 
-// checkPaths warns of files whose path is not absolute. Kubernetes admits them.
+// checkPaths warns about keys of a `files` map that are not absolute paths. Kubernetes does not reject them.
 func (l *linter) checkPaths(field string, files *yaml.Node) {
 	for _, e := range entries(files) {
 		if !strings.HasPrefix(e.key.Value, "/") {

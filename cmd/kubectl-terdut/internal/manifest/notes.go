@@ -16,7 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// process has the fields that say what the workload, the migration, a worker, a job or a sidecar runs.
+// process holds the fields that determine which command a container runs. The workload, the migration, workers, jobs
+// and sidecars of an Application are all decoded into this type.
 type process struct {
 	Name, Image   string
 	Command, Args []string
@@ -29,22 +30,29 @@ type process struct {
 type variable struct{ Name, Value string }
 
 var (
-	// shellVariable matches $NAME and ${NAME, and the escape $$. Names in lower case usually belong to a template language.
+	// shellVariable matches references to shell variables, written as $NAME or ${NAME}, and the escape sequence $$. It
+	// ignores lowercase names, which usually belong to a template language.
 	shellVariable = regexp.MustCompile(`\$\$|\$\{?([A-Z_][A-Z0-9_]+)\b`)
-	// portVariable matches $PORT without a default value.
+	// portVariable matches a reference to $PORT that does not specify a default value.
 	portVariable = regexp.MustCompile(`\$PORT\b|\$\{PORT\}`)
-	// scriptOption matches the option with which a shell takes a script, such as -c or -ec.
+	// scriptOption matches a shell option that is followed by a script, such as -c or -ec.
 	scriptOption = regexp.MustCompile(`^-[eilux]*c[eilux]*$`)
 
 	shells = []string{"sh", "ash", "bash", "dash", "ksh", "zsh"}
-	// shellOperators mean something only to a shell.
+	// shellOperators are words that only a shell interprets. Without a shell, they are passed as ordinary arguments.
 	shellOperators = []string{"&&", "||", "|", ";", "&", ">", ">>", "<", "2>", "2>&1"}
-	// deliberateEscapes removes $$$$ and $$(, whose authors know that Kubernetes reads $$ as $.
+	// deliberateEscapes removes the sequences $$$$ and $$( from a value. They need no warning, because they show that
+	// the author knows that Kubernetes turns $$ into $.
 	deliberateEscapes = strings.NewReplacer("$$$$", "", "$$(", "")
 )
 
-// Notes returns warnings about habits from Procfiles and Compose files that mean something else in an Application, and about
-// rules that depend on a schedule. Most are only hints, because an entrypoint or a full schedule can make them work.
+// Notes returns warnings about valid settings that probably do not do what their author intended:
+//   - In an Application, it mainly looks for conventions from Procfiles and Compose files that have a different meaning
+//     in Kubernetes, such as shell syntax in a command.
+//   - In an escalation rule, it checks whether paging depends entirely on the on-call schedule.
+//
+// Most of the warnings are only hints, because the image's entrypoint or a schedule without gaps can make the settings
+// work.
 func (m Manifest) Notes() []warning.Warning {
 	if advice := resource.ScheduleAdvice(m.Unstructured); advice != "" {
 		return []warning.Warning{warning.Hint("%s", advice)}
@@ -58,7 +66,8 @@ func (m Manifest) Notes() []warning.Warning {
 	}
 	raw, err := json.Marshal(m.Object["spec"])
 	if err != nil || json.Unmarshal(raw, &spec) != nil {
-		return nil // validation reports it
+		// Schema validation reports a spec that cannot be decoded.
+		return nil
 	}
 	notes := spec.Workload.notes("spec.workload", &process{})
 	notes = append(notes, spec.Migration.notes("spec.migration", &spec.Workload)...)
@@ -78,7 +87,8 @@ func (m Manifest) Notes() []warning.Warning {
 	return notes
 }
 
-// NewNotes returns the sorted notes of the manifest, without those that the stored object has too. stored may be nil.
+// NewNotes returns the sorted warnings of [Manifest.Notes], except for those that also apply to the object currently
+// stored in the cluster. stored is nil if the object does not exist yet.
 func (m Manifest) NewNotes(stored *unstructured.Unstructured) []warning.Warning {
 	notes := warning.Sort(m.Notes())
 	if stored == nil {
@@ -88,7 +98,8 @@ func (m Manifest) NewNotes(stored *unstructured.Unstructured) []warning.Warning 
 	return slices.DeleteFunc(notes, func(note warning.Warning) bool { return slices.Contains(existing, note) })
 }
 
-// evictionNotes returns a note if Sidekiq runs beside a cache without storage. Other job queues may use another broker.
+// evictionNotes returns a hint if a worker runs Sidekiq and the operator-managed cache has no persistent storage, so
+// queued jobs can be lost. It only looks for Sidekiq, because other job queues may use a different broker.
 func evictionNotes(cache *steward.Cache, workers []process) []warning.Warning {
 	runsSidekiq := func(p process) bool {
 		return strings.Contains(strings.Join(slices.Concat(p.Command, p.Args), " "), "sidekiq")
@@ -101,7 +112,9 @@ func evictionNotes(cache *steward.Cache, workers []process) []warning.Warning {
 		"spec.workers[%s] runs Sidekiq, whose jobs a full or restarted cache loses: set spec.cache.storage", workers[i].Name)}
 }
 
-// notesInList returns the notes of a worker or a job. Variables of its own may give the workload's program another role.
+// notesInList returns the warnings for a worker or a scheduled job. It adds a hint if the process would start the same
+// program as the workload. A process with its own environment variables is exempt from that hint, because the variables
+// may select a different role for the program.
 func (p *process) notesInList(list string, workload *process) []warning.Warning {
 	field := fmt.Sprintf("%s[%s]", list, p.Name)
 	notes := p.notes(field, workload)
@@ -112,7 +125,8 @@ func (p *process) notesInList(list string, workload *process) []warning.Warning 
 	return notes
 }
 
-// notes returns the notes of a process and its sidecars. It inherits command and variables from parent.
+// notes returns the warnings for a process and its sidecars. parent is the process from which p inherits its command
+// and environment variables.
 func (p *process) notes(field string, parent *process) []warning.Warning {
 	command := p.Command
 	if len(command) == 0 && p.Image == "" {
@@ -160,8 +174,9 @@ func (p *process) maySetPort() bool {
 	return len(p.EnvFrom) > 0 || slices.ContainsFunc(p.Env, func(v variable) bool { return v.Name == "PORT" })
 }
 
-// extendsCommandLine reports whether a process inherits a command that is complete without args, and adds more than options.
-// A command that ends in -- or -c expects a command line.
+// extendsCommandLine reports whether the process appends its args to an inherited command that is already a complete
+// command line. The author then probably meant to run a different program. It returns false if the args begin with an
+// option, or if the inherited command ends in -- or -c and so expects a command line to follow.
 func (p *process) extendsCommandLine(parent *process) bool {
 	inherits := p.Image == "" && len(p.Command) == 0
 	if !inherits || len(p.Args) == 0 || len(parent.Command) < 2 || len(parent.Args) > 0 {
@@ -171,7 +186,8 @@ func (p *process) extendsCommandLine(parent *process) bool {
 	return last != "--" && !scriptOption.MatchString(last) && !strings.HasPrefix(p.Args[0], "-")
 }
 
-// operatorNotes returns a note for the first item that only a shell would understand. find has its own use for a semicolon.
+// operatorNotes returns a hint for the first shell operator, such as && or |, in a command that runs without a shell. A
+// semicolon is allowed if the command contains -exec, because find uses it to terminate that option.
 func operatorNotes(field string, words []string) []warning.Warning {
 	for _, word := range words {
 		if slices.Contains(shellOperators, word) && (word != ";" || !slices.Contains(words, "-exec")) {
@@ -182,13 +198,14 @@ func operatorNotes(field string, words []string) []warning.Warning {
 	return nil
 }
 
-// hasShell reports whether a command line names a shell, or passes a script to an entrypoint that may be one.
+// hasShell reports whether a command line appears to run in a shell. That is the case if it names a shell, or if it
+// passes a script to the image's entrypoint, which may be a shell.
 func hasShell(words []string) bool {
 	isShell := func(word string) bool { return slices.Contains(shells, path.Base(word)) }
 	return slices.ContainsFunc(words, isShell) || len(words) > 0 && (scriptOption.MatchString(words[0]) || words[0] == "CMD-SHELL")
 }
 
-// programNotes returns a note if the first item of a command is probably not the name of a program.
+// programNotes returns a warning if the first item of a command is probably not the name of a program.
 func programNotes(field string, command []string) []warning.Warning {
 	switch {
 	case len(command) == 0:
@@ -206,7 +223,8 @@ func programNotes(field string, command []string) []warning.Warning {
 	return nil
 }
 
-// argumentNotes returns a note if the first argument is probably a whole command line. The value of an option may have spaces.
+// argumentNotes returns a hint if the first argument contains spaces, and so is probably a whole command line in one
+// string. It makes an exception for the value of an option, which may contain spaces.
 func argumentNotes(field string, command, args []string) []warning.Warning {
 	if len(args) == 0 {
 		return nil
@@ -221,7 +239,8 @@ func argumentNotes(field string, command, args []string) []warning.Warning {
 		"write each word as an item, as in [bundle, exec, puma]", field)}
 }
 
-// variableNotes returns a note for each variable that only a shell would expand. advice is a format for its name.
+// variableNotes returns a hint for each variable reference, such as $HOME, that is not expanded without a shell. advice
+// is a format string that receives the name of the variable.
 func variableNotes(field string, words []string, advice string) (notes []warning.Warning) {
 	for _, match := range shellVariable.FindAllStringSubmatch(strings.Join(words, " "), -1) {
 		name := match[1]

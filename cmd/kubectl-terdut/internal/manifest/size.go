@@ -8,14 +8,15 @@ import (
 	"sigs.k8s.io/kustomize/kyaml/filesys"
 )
 
-// MaxSize limits the input of one command, in bytes, with what its aliases expand to.
+// MaxSize is the maximum size in bytes of all input to one command, including the expansion of YAML aliases.
 const MaxSize = 32 << 20
 
-// nodeSize is what a value costs beside its text when an alias copies it.
+// nodeSize is the number of bytes charged for each value that a YAML alias copies, in addition to the value's text.
 const nodeSize = 100
 
-// maxIndicators limits the characters that can begin a YAML value. A parsed value takes several hundred bytes however short it
-// is, so MaxSize alone does not bound memory. Ordinary manifests reach both limits at about the same size.
+// maxIndicators limits the number of characters in the input that can start a YAML value, such as ":" and "-". MaxSize
+// alone does not bound memory use, because even a very short value takes several hundred bytes once it is parsed.
+// Typical manifests reach both limits at about the same size.
 const maxIndicators = 2_000_000
 
 var (
@@ -24,10 +25,12 @@ var (
 	errAliasesTooMany = fmt.Errorf("its aliases expand to more than %d MiB: use fewer, or pass fewer files at a time", MaxSize>>20)
 )
 
-// budget counts bytes up to MaxSize, and indicators up to maxIndicators.
+// budget tracks how much input has been read. It limits the bytes to MaxSize, and the estimated number of YAML values
+// to maxIndicators.
 type budget struct{ used, indicators int }
 
-// parse returns the documents of a text, unless its values or its aliases exceed the budget.
+// parse parses content into YAML documents. It returns an error if the number of values or the expanded size of the
+// aliases exceeds the budget.
 func (b *budget) parse(content []byte) ([]document, error) {
 	b.indicators += countValues(content)
 	if b.indicators > maxIndicators {
@@ -44,7 +47,8 @@ func (b *budget) add(bytes int) error {
 	return nil
 }
 
-// addAliases adds what the aliases of documents expand to, without expanding them.
+// addAliases counts the expanded size of each YAML alias against the budget. It computes the sizes without actually
+// expanding the aliases.
 func (b *budget) addAliases(documents []document) error {
 	sizes := expansion{}
 	for _, d := range documents {
@@ -57,17 +61,18 @@ func (b *budget) addAliases(documents []document) error {
 	return nil
 }
 
-// expansion remembers the expanded sizes of anchored values.
+// expansion caches the expanded size of each YAML value that has an anchor.
 type expansion map[*yaml.Node]int
 
-// of returns the size of a value with all its aliases, or just above MaxSize if it is more.
+// of returns the size of a YAML value with all its aliases expanded. The result is capped at MaxSize+1.
 func (e expansion) of(node *yaml.Node) int {
 	node = cmp.Or(node.Alias, node)
 	if size, known := e[node]; known {
 		return size
 	}
 	if node.Anchor != "" {
-		e[node] = MaxSize + 1 // that of a value which contains itself
+		// Count the value as too large while it is being measured, so that a value that contains itself is rejected.
+		e[node] = MaxSize + 1
 	}
 	size := nodeSize + len(node.Value)
 	for _, inner := range node.Content {
@@ -79,11 +84,13 @@ func (e expansion) of(node *yaml.Node) int {
 	return size
 }
 
-// boundedFiles keeps Kustomize from reading a file that is too large, or whose aliases are.
+// boundedFiles is a file system for Kustomize that rejects a file if the file itself, or the expansion of its YAML
+// aliases, is too large.
 type boundedFiles struct {
 	filesys.FileSystem
 	parsed budget
-	// refusal is the first error of that kind. Kustomize hides some errors, and wraps others many times.
+	// refusal is the first error for a file that exceeded a size limit. It is recorded here because Kustomize ignores
+	// some read errors and wraps others many times.
 	refusal error
 }
 

@@ -10,17 +10,19 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// document is a YAML document as it was written: with its lines, aliases and duplicate keys.
+// document is the syntax tree of a YAML document. It preserves line numbers, aliases and duplicate keys.
 type document struct {
 	root *yaml.Node
-	// isHidden is true if kubectl does not read it, because no line "---" that it knows precedes it.
+	// isHidden is true if kubectl ignores the document, because it is not preceded by a "---" separator in a form that
+	// kubectl recognizes.
 	isHidden bool
 }
 
-// separator matches the lines at which kubectl splits a stream.
+// separator matches the "---" lines at which kubectl splits its input into documents.
 var separator = regexp.MustCompile(`(?m)^---[ \t]*(#.*)?\r?$`)
 
-// parse returns the documents of a text. It skips those with syntax errors, which the decoder of kubectl reports.
+// parse returns the YAML documents in content. It skips documents with syntax errors, because kubectl's decoder reports
+// those later.
 func parse(content []byte) []document {
 	var out []document
 	start := 0
@@ -46,7 +48,7 @@ func parse(content []byte) []document {
 	return out
 }
 
-// nodes yields a node and all below it. It does not follow aliases.
+// nodes iterates over a YAML node and all its descendants. It does not follow aliases.
 func nodes(root *yaml.Node) iter.Seq[*yaml.Node] {
 	return func(yield func(*yaml.Node) bool) { walk(root, yield) }
 }
@@ -59,10 +61,11 @@ func isNull(node *yaml.Node) bool { return node.ShortTag() == "!!null" }
 
 func isMerge(key *yaml.Node) bool { return key.ShortTag() == "!!merge" }
 
-// entry is a key of a mapping, and its value without an alias.
+// entry is a key of a YAML mapping and its value. If the value is an alias, it is resolved.
 type entry struct{ key, value *yaml.Node }
 
-// entries returns what a mapping means: with its merge keys resolved, and of two equal keys the last. For others it is empty.
+// entries returns the effective entries of a YAML mapping. Merge keys (<<) are resolved, and the last of several
+// duplicate keys wins. It returns nil if the node is not a mapping.
 func entries(node *yaml.Node) []entry {
 	node = cmp.Or(node.Alias, node)
 	if node.Kind != yaml.MappingNode {
@@ -95,7 +98,7 @@ func entries(node *yaml.Node) []entry {
 	return out
 }
 
-// lookUp returns the value at a path, or an empty node.
+// lookUp returns the YAML value at a path of mapping keys. It returns an empty node if the path does not exist.
 func lookUp(node *yaml.Node, path ...string) *yaml.Node {
 	for _, name := range path {
 		all := entries(node)

@@ -2,13 +2,14 @@ package manifest
 
 import (
 	"time"
-	_ "time/tzdata" // Windows and small CI images have no time zones
+	// Embed the time zone database, which Windows and minimal CI images lack.
+	_ "time/tzdata"
 
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// timeZoneNotes returns a mistake for each job whose time zone Kubernetes would refuse in a CronJob.
+// timeZoneNotes returns a warning for each scheduled job whose time zone Kubernetes would reject in a CronJob.
 func timeZoneNotes(jobs []steward.Job) (notes []warning.Warning) {
 	for i := range jobs {
 		job := &jobs[i]

@@ -10,14 +10,16 @@ import (
 // blockHeader matches the rest of a line that begins a block scalar, such as "|" or ">-".
 var blockHeader = regexp.MustCompile(`\A[|>][-+0-9]*[ \t]*(#[^\n]*)?\r?\n`)
 
-// countValues estimates the number of values in YAML or JSON without parsing it: it counts the characters that can begin a
-// value. It skips comments, and also quoted text and block scalars, which are one value whatever they contain.
+// countValues estimates the number of values in YAML or JSON without parsing it, by counting the characters that can
+// start a value. It skips comments. It also skips the content of quoted strings and block scalars, because each of them
+// is a single value.
 func countValues(text []byte) int {
 	count := 0
 	mayBeginValue := true
 	for i := 0; i < len(text); i++ {
 		c := text[i]
-		endsWord := i+1 == len(text) || text[i+1] <= ' ' || text[i+1] >= utf8.RuneSelf // YAML has line breaks beyond ASCII
+		// Any non-ASCII byte counts as the end of a word, because YAML also has non-ASCII line breaks.
+		endsWord := i+1 == len(text) || text[i+1] <= ' ' || text[i+1] >= utf8.RuneSelf
 		switch {
 		case c == ',', c == '[', c == '{', endsWord && (c == ':' || c == '-' || c == '?'):
 			count++
@@ -35,7 +37,7 @@ func countValues(text []byte) int {
 	return count
 }
 
-// endOfComment returns the position before the line break that ends the comment at start.
+// endOfComment returns the index of the last byte of the comment that begins at start, not counting the line break.
 func endOfComment(text []byte, start int) int {
 	length := bytes.IndexAny(text[start:], "\n\r\u0085\u2028\u2029")
 	if length < 0 {
@@ -44,7 +46,8 @@ func endOfComment(text []byte, start int) int {
 	return start + length - 1
 }
 
-// endOfQuoted returns the position of the quote that closes the text at start, or start if there is none.
+// endOfQuoted returns the index of the closing quote of the string that begins at start. It returns start if the string
+// is not closed.
 func endOfQuoted(text []byte, start int) int {
 	quote := text[start]
 	for i := start + 1; i < len(text); i++ {
@@ -58,8 +61,11 @@ func endOfQuoted(text []byte, start int) int {
 	return start
 }
 
-// endOfBlock returns the position before the line break that ends the block scalar at start, or start if there is none.
-// The block ends before the first line that is indented less than its first line, or no more than its header.
+// endOfBlock returns the index just before the final line break of the block scalar that begins at start. It returns
+// start if no block scalar begins there.
+//
+// The block ends before the first non-empty line that is indented less than the block's first line, or is not indented
+// further than the block's header line.
 func endOfBlock(text []byte, start int) int {
 	header := blockHeader.Find(text[start:])
 	if header == nil {

@@ -1,4 +1,5 @@
-// Package operators finds the Deployments of the operator, and reads their flags.
+// Package operators finds the operator's Deployments in a cluster, and reads their configuration from their
+// command-line flags.
 package operators
 
 import (
@@ -17,31 +18,35 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/lease"
 )
 
-// Label stands on each Deployment of the operator, whatever the name of its chart. Its value is the module.
+// Label is the label key that identifies a Deployment of the operator, regardless of the name of its chart. Its value
+// is the module that the Deployment runs.
 const Label = v1alpha1.Domain + "/module"
 
-// Operator is a Deployment of the operator, with its flags.
+// Operator is a Deployment of the operator, together with the settings parsed from its command-line flags.
 type Operator struct {
 	*appsv1.Deployment
+	// Modules are the modules that the operator runs, such as terdut or steward.
 	Modules []string
-	// Namespaces are those that it watches; none means all.
-	Namespaces  []string
+	// Namespaces are the namespaces that the operator watches. An empty list means all namespaces.
+	Namespaces []string
+	// LeaderElect is true if leader election is enabled.
 	LeaderElect bool
-	Lease       client.ObjectKey
-	// StorageClass is that of new data, or "" for the default one.
+	// Lease identifies the Lease that the operator uses for leader election.
+	Lease client.ObjectKey
+	// StorageClass is the StorageClass for new volumes. It is "" if the cluster's default is used.
 	StorageClass string
-	// SELinux is true if the pods of a volume get one SELinux level.
+	// SELinux is true if the operator assigns the same SELinux level to all pods that share a volume.
 	SELinux bool
 }
 
-// List returns the operators in all namespaces.
+// List returns the operator's Deployments in all namespaces.
 func List(ctx context.Context, c client.Reader) ([]Operator, error) {
 	list := &appsv1.DeploymentList{}
 	err := c.List(ctx, list, client.HasLabels{v1alpha1.LabelName})
 	return Among(list.Items), err
 }
 
-// Among returns the Deployments that are operators.
+// Among returns those of the given Deployments that run the operator.
 func Among(deployments []appsv1.Deployment) []Operator {
 	var out []Operator
 	for i := range deployments {
@@ -52,14 +57,15 @@ func Among(deployments []appsv1.Deployment) []Operator {
 	return out
 }
 
-// isOperator also knows releases up to 0.3, which lack Label: by their name, or with a nameOverride by their chart.
+// isOperator reports whether a Deployment with the given labels runs the operator. Operator versions up to 0.3 do not
+// set [Label]. They are recognized by their name label, or by their chart label if nameOverride is used.
 func isOperator(labels map[string]string) bool {
 	return labels[Label] != "" ||
 		strings.HasPrefix(labels[v1alpha1.LabelName], v1alpha1.ManagedBy) ||
 		strings.HasPrefix(labels["helm.sh/chart"], v1alpha1.ManagedBy)
 }
 
-// New returns the operator of a Deployment.
+// New returns the Operator for a Deployment, with the settings parsed from the arguments of its container.
 func New(d *appsv1.Deployment) Operator {
 	o := Operator{Deployment: d}
 	var leaseSuffix string
@@ -76,19 +82,22 @@ func New(d *appsv1.Deployment) Operator {
 	return o
 }
 
-// Parse sets flags from the arguments of the operator, and skips the others.
+// Parse sets the given flags from the arguments of the operator's container. It skips arguments that are not in the
+// flag set.
 func (o Operator) Parse(flags *pflag.FlagSet) {
 	flags.ParseErrorsAllowlist.UnknownFlags = true
-	_ = flags.Parse(o.Spec.Template.Spec.Containers[0].Args) // with a wrong flag it has no pod, which doctor reports
+	// Ignore errors: an operator with an invalid flag has no available pod, and doctor reports that.
+	_ = flags.Parse(o.Spec.Template.Spec.Containers[0].Args)
 }
 
-// Key returns kind, namespace and name of the Deployment.
+// Key returns the kind, namespace and name of the Deployment, for use in messages.
 func (o Operator) Key() string { return resource.Key("Deployment", o.Namespace, o.Name) }
 
-// Image returns the image of the current pod template.
+// Image returns the operator's image from the Deployment's current pod template.
 func (o Operator) Image() string { return o.Spec.Template.Spec.Containers[0].Image }
 
-// Version returns the tag of the image if that is a version, or else the version of the chart, or "".
+// Version returns the operator version. It is the image tag if that is a semantic version, and otherwise the version
+// label that the chart sets. Version returns "" if neither is available.
 func (o Operator) Version() string {
 	name, _, _ := strings.Cut(o.Image(), "@")
 	if tag := name[strings.LastIndex(name, ":")+1:]; semver.IsValid(tag) {
@@ -97,7 +106,8 @@ func (o Operator) Version() string {
 	return o.Labels["app.kubernetes.io/version"]
 }
 
-// Skew returns a warning if the operator is known to have another version than the plugin, or "".
+// Skew returns a warning if the operator version differs from the given plugin version. It returns "" if the versions
+// match or the operator version is unknown.
 func (o Operator) Skew(plugin string) string {
 	if o.Version() == "" || o.Version() == plugin {
 		return ""
@@ -105,12 +115,13 @@ func (o Operator) Skew(plugin string) string {
 	return fmt.Sprintf("%s is %s, and this plugin %s: its results may be wrong until both are the same", o.Key(), o.Version(), plugin)
 }
 
-// IsRolledOut reports whether all its pods have the current template.
+// IsRolledOut reports whether all pods of the Deployment use its current pod template.
 func (o Operator) IsRolledOut() bool {
 	return o.Status.ObservedGeneration >= o.Generation && o.Status.UpdatedReplicas == o.Status.Replicas
 }
 
-// Of returns the operators that reconcile a kind in a namespace, or in any.
+// Of returns the operators that reconcile the given kind in a namespace. If namespace is "", it returns those that
+// reconcile the kind in any namespace.
 func Of(all []Operator, kind *resource.Kind, namespace string) []Operator {
 	return slices.DeleteFunc(slices.Clone(all), func(o Operator) bool {
 		watches := namespace == "" || len(o.Namespaces) == 0 || slices.Contains(o.Namespaces, namespace)

@@ -1,4 +1,9 @@
-// Package plan describes what a manifest would change.
+// Package plan works out and prints what applying a manifest would change, for `kubectl terdut plan`. [DryRun] has the
+// API server compute the object that it would store, [Compare] compares that object with the current one, and [Text]
+// formats the result. Nothing in this package may modify the cluster.
+//
+// The "children" of a custom resource are the Kubernetes objects that the operator creates for it. Their changes are
+// predicted by the operator's own rendering code.
 package plan
 
 import (
@@ -20,27 +25,31 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Change is what a manifest does to one resource.
+// Change describes the effect of applying a manifest to one custom resource.
 type Change struct {
-	Resource string          `json:"resource"`
-	Fields   []preview.Field `json:"fields,omitempty"`
-	// Effects are sentences about the resource and its Children.
-	Effects  []string         `json:"effects,omitempty"`
+	// Resource is the kind, namespace and name of the resource.
+	Resource string `json:"resource"`
+	// Fields are the fields of the resource that change, with their old and new values.
+	Fields []preview.Field `json:"fields,omitempty"`
+	// Effects describe in sentences what happens to the resource and to the objects in Children.
+	Effects []string `json:"effects,omitempty"`
+	// Children are the changes to the Kubernetes objects that the operator creates for the resource.
 	Children []preview.Change `json:"children,omitempty"`
-	// Destroys is true if data is lost.
+	// Destroys is true if applying the manifest deletes data.
 	Destroys bool `json:"destroys,omitempty"`
-	// Unseen is what the plan depends on and could not read.
+	// Unseen lists the inputs of the plan that could not be read, such as kinds that the user has no permission for.
 	Unseen []string `json:"unseen,omitempty"`
 
 	namespace string
-	// own is what happens to the resource itself.
+	// own is the change to the custom resource itself, in the same form as the entries of Children.
 	own preview.Change
 }
 
-// OperatorFlags is the entry of [Change.Unseen] for the settings of the site.
+// OperatorFlags is added to [Change.Unseen] if the operator's command-line flags, which hold the site settings, could
+// not be read.
 const OperatorFlags = "the flags of the operator"
 
-// skipped is the action for an object that is no resource of the operator.
+// skipped is the action shown for an object that is not one of the operator's custom resources.
 const skipped preview.Action = "skipped"
 
 func newChange(o *unstructured.Unstructured, action preview.Action, effects ...string) Change {
@@ -50,14 +59,16 @@ func newChange(o *unstructured.Unstructured, action preview.Action, effects ...s
 	}
 }
 
-// Skip returns the change for an object that is no resource of the operator.
+// Skip returns a Change that marks an object as not examined. It is used for objects that are not one of the operator's
+// custom resources.
 func Skip(o *unstructured.Unstructured) Change {
 	c := newChange(o, skipped, "is not looked at: see kubectl diff")
 	c.own.Notes = []string{"see kubectl diff"}
 	return c
 }
 
-// Compare returns the change of a resource, without its children. stored is nil for a new one.
+// Compare returns the change from the stored version of a custom resource to the desired version. stored is nil for a
+// new resource. The result does not include the resource's children; add them with [Change.SetChildren].
 func Compare(stored, desired *unstructured.Unstructured) Change {
 	if stored == nil {
 		return newChange(desired, preview.Created, "is created")
@@ -70,13 +81,14 @@ func Compare(stored, desired *unstructured.Unstructured) Change {
 	return c
 }
 
-// Warnings returns the warnings about the resource itself.
+// Warnings returns the warnings about the custom resource itself, excluding those about its children.
 func (c *Change) Warnings() []warning.Warning { return c.own.Warnings }
 
-// IsEmpty reports whether nothing changes.
+// IsEmpty reports whether applying the manifest changes no fields and has no effects.
 func (c *Change) IsEmpty() bool { return len(c.Fields)+len(c.Effects) == 0 }
 
-// SetChildren adds the children to which something happens. Those that wait for a migration follow it.
+// SetChildren adds the changes to the objects that the operator creates for the resource. It omits unchanged objects
+// that have no notes. Objects that change only after the migration are listed last.
 func (c *Change) SetChildren(all []preview.Change) {
 	for _, afterMigration := range []bool{false, true} {
 		for _, child := range all {
@@ -89,7 +101,8 @@ func (c *Change) SetChildren(all []preview.Change) {
 	}
 }
 
-// Describe returns a sentence on what happens to a child.
+// Describe returns a sentence that explains what happens to a child, an object that the operator creates for a custom
+// resource.
 func Describe(namespace string, child *preview.Change) string {
 	verbs := map[preview.Action]string{
 		preview.Run: "runs the migration", preview.Kept: "is kept with its data", preview.TakenBack: "is taken back with its data",
@@ -101,7 +114,8 @@ func Describe(namespace string, child *preview.Change) string {
 	return strings.TrimSuffix(sentence+": "+details(child), ": ")
 }
 
-// details returns the notes of a child, or else the fields that change.
+// details returns the notes about a child object as one string. For a changed object without notes, it returns a
+// summary of the changed fields instead.
 func details(child *preview.Change) string {
 	if child.Action == preview.Changed && len(child.Notes) == 0 {
 		return summarize(child.Fields)
@@ -109,7 +123,7 @@ func details(child *preview.Change) string {
 	return strings.Join(child.Notes, "; ")
 }
 
-// summarize returns the first two steps of paths, such as spec.ports.
+// summarize shortens field paths to their first two elements, such as spec.ports, and joins them without duplicates.
 func summarize(paths []string) string {
 	starts := sets.New[string]()
 	for _, path := range paths {
@@ -119,11 +133,13 @@ func summarize(paths []string) string {
 	return strings.Join(sets.List(starts), ", ")
 }
 
-// sensitive matches the fields in which people put passwords.
+// sensitive matches the paths of fields that may contain passwords: values of environment variables, and file contents.
+// The plan masks their values.
 var sensitive = regexp.MustCompile(`\.(env|extraEnv)\[.*\]\.value$|\.files\.`)
 
-// difference returns the fields that change. It leaves out labels and annotations of others that go away:
-// the tool that applies the manifest may add them again.
+// difference returns the labels, annotations and spec fields that differ between the stored and the desired object. It
+// omits removed labels and annotations, because the tool that applies the manifest may add them again. The exception is
+// an annotation in the resource's own API group, whose removal is reported.
 func difference(stored, desired *unstructured.Unstructured) (fields []preview.Field) {
 	for _, part := range []string{"annotations", "labels"} {
 		fields = append(fields,
@@ -151,7 +167,8 @@ func masked(value any) any {
 	return "***"
 }
 
-// notes returns the effects that no rendered child shows: those on a terdut-server, in a sandbox, or on the operator.
+// notes returns warnings about effects of a change that are not visible in any child object. These are effects on a
+// terdut-server, on a sandbox, or on the operator's own behavior.
 func notes(desired *unstructured.Unstructured, fields []preview.Field) (out []warning.Warning) {
 	if kind := resource.KindOf(desired.GetKind()); kind != nil && len(fields) > 0 && resource.IsPaused(desired) {
 		out = append(out, warning.Hint("%s", kind.PausedNote(desired)))

@@ -22,13 +22,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// dryRunRetries outlasts the status updates of a rollout.
+// dryRunRetries is the backoff for retrying a dry run after a conflict. It allows enough attempts to succeed while a
+// rollout keeps updating the status of the resource.
 var dryRunRetries = wait.Backoff{Steps: 20, Duration: 10 * time.Millisecond, Factor: 1.2, Jitter: 1}
 
-// DryRun overwrites an object with what the API server would store if it were applied the way it was before.
-// It returns the stored object, or nil if there is none. It begins again if that object is created, changed or deleted meanwhile.
+// DryRun overwrites o with the object that the API server would store if o were applied. It uses server-side apply if
+// the existing object was applied that way, and simulates client-side apply otherwise. It returns the currently stored
+// object, or nil if there is none. If that object is created, changed or deleted in the meantime, DryRun retries.
 //
-// A patch would have no conflicts, but the API server's error about an unknown field in one quotes the whole object.
+// Client-side apply is simulated with an update instead of a patch. A patch would avoid conflicts, but the API server's
+// error for an unknown field in a patch quotes the whole object.
 func DryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) (stored *unstructured.Unstructured, err error) {
 	DropServerFields(o)
 	manifest := o.DeepCopy()
@@ -43,7 +46,7 @@ func DryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) 
 	return stored, err
 }
 
-// dryRunOnce is one attempt of DryRun.
+// dryRunOnce makes a single attempt of [DryRun], without retrying on conflicts.
 func dryRunOnce(ctx context.Context, c client.Client, o *unstructured.Unstructured) (*unstructured.Unstructured, error) {
 	stored := resource.Object(o.GetAPIVersion(), o.GetKind(), o.GetNamespace(), o.GetName())
 	if err := c.Get(ctx, client.ObjectKeyFromObject(o), stored); apierrors.IsNotFound(err) {
@@ -60,7 +63,8 @@ func dryRunOnce(ctx context.Context, c client.Client, o *unstructured.Unstructur
 	return stored, c.Update(ctx, o, client.DryRunAll)
 }
 
-// DropServerFields removes what the output of kubectl get has beyond a manifest.
+// DropServerFields removes the status and the metadata that the API server sets, so that the output of kubectl get can
+// be used as a manifest.
 func DropServerFields(o *unstructured.Unstructured) {
 	delete(o.Object, "status")
 	for _, name := range []string{"uid", "resourceVersion", "generation", "creationTimestamp", "managedFields"} {
@@ -68,11 +72,12 @@ func DropServerFields(o *unstructured.Unstructured) {
 	}
 }
 
-// mainManager returns the field manager that owns most of the spec.
+// mainManager returns the managedFields entry of the field manager that owns the largest part of the spec.
 func mainManager(o *unstructured.Unstructured) (main metav1.ManagedFieldsEntry) {
 	most := 0
 	for _, entry := range o.GetManagedFields() {
-		raw, _ := json.Marshal(entry.FieldsV1) // it is JSON already
+		// FieldsV1 is already JSON, so marshaling cannot fail.
+		raw, _ := json.Marshal(entry.FieldsV1)
 		if _, spec, _ := strings.Cut(string(raw), `"f:spec"`); len(spec) > most {
 			main, most = entry, len(spec)
 		}
@@ -80,8 +85,9 @@ func mainManager(o *unstructured.Unstructured) (main metav1.ManagedFieldsEntry) 
 	return main
 }
 
-// mergeClientSide overwrites an object with the result of a client-side apply. Without a record of the last
-// one, as after Helm, it replaces the whole spec: that never overlooks a removed block.
+// mergeClientSide overwrites o with the result of applying it to stored with kubectl's client-side apply. If stored has
+// no last-applied-configuration annotation, for example because Helm created it, the whole spec is replaced. This
+// ensures that the plan never misses a section that was removed from the manifest.
 func mergeClientSide(stored, o *unstructured.Unstructured) error {
 	last := &unstructured.Unstructured{Object: map[string]any{"spec": stored.Object["spec"]}}
 	if record := stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; record != "" {
@@ -90,10 +96,12 @@ func mergeClientSide(stored, o *unstructured.Unstructured) error {
 		}
 		DropServerFields(last)
 	}
-	if resource.At(o, "metadata", "annotations") == nil { // kubectl always sends some, so that those of others stay
+	// kubectl always sends an annotations map. Without one, the merge would also remove annotations set by other tools.
+	if resource.At(o, "metadata", "annotations") == nil {
 		o.SetAnnotations(labels.Set{})
 	}
-	original, _ := last.MarshalJSON() // all three were JSON before
+	// All three objects were decoded from JSON, so marshaling cannot fail.
+	original, _ := last.MarshalJSON()
 	modified, _ := o.MarshalJSON()
 	current, _ := stored.MarshalJSON()
 	patch, err := jsonmergepatch.CreateThreeWayJSONMergePatch(original, modified, current)

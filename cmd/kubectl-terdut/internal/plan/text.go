@@ -14,16 +14,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 )
 
-// wording is how an action is printed.
+// wording holds the words with which an action is printed in a plan.
 type wording struct {
 	action preview.Action
-	// verb begins its row, and counted follows its number in the last line.
+	// verb is the first column of a row with this action. counted follows the number of such rows in the summary line,
+	// as in "2 to create".
 	verb, counted string
-	// object begins the details of its row.
+	// object is an optional phrase at the start of the row's details column, such as "with its data".
 	object string
 }
 
-// wordings are in the order of the last line.
+// wordings lists all actions, in the order in which the summary line of a plan counts them.
 var wordings = []wording{
 	{preview.Created, "create", "to create", ""},
 	{preview.Changed, "change", "to change", ""},
@@ -41,8 +42,8 @@ var wordings = []wording{
 	{skipped, "skip", "not looked at", ""},
 }
 
-// Text returns a plan for people. Its last line has the counts. red marks the loss of data, and complete completes
-// the commands that rows suggest.
+// Text formats a plan as human-readable text that ends with a summary line. red highlights the loss of data. complete
+// is applied to each table, and adds the user's cluster flags to the kubectl commands that the table suggests.
 func Text(changes []Change, red, complete func(string) string) string {
 	if len(changes) == 0 {
 		return "nothing changes\n"
@@ -65,7 +66,8 @@ func Text(changes []Change, red, complete func(string) string) string {
 		}
 		unseen.Insert(relevantUnseen(c)...)
 	}
-	unseen.Delete(OperatorFlags) // each row that depends on them says so
+	// Do not list the operator's flags here, because each row that depends on them states its own assumption.
+	unseen.Delete(OperatorFlags)
 	if hasGuess {
 		out.WriteString("Could not read the settings of the site. The platform team knows whether the assumptions above hold.\n")
 	}
@@ -79,7 +81,8 @@ func Text(changes []Change, red, complete func(string) string) string {
 	return out.String() + "\n"
 }
 
-// relevantUnseen returns what a plan could not read, without the routes unless a route changes. Few teams may read them.
+// relevantUnseen returns the inputs of a plan that could not be read and are worth mentioning. HTTPRoutes and Ingresses
+// are mentioned only if the plan affects one, because few teams have permission to read them.
 func relevantUnseen(c *Change) []string {
 	isRoute := func(kind string) bool { return kind == "HTTPRoute" || kind == "Ingress" }
 	if slices.ContainsFunc(c.Children, func(row preview.Change) bool { return isRoute(row.Kind) }) {
@@ -88,7 +91,7 @@ func relevantUnseen(c *Change) []string {
 	return slices.DeleteFunc(slices.Clone(c.Unseen), isRoute)
 }
 
-// Destroys reports whether one of the changes loses data.
+// Destroys reports whether any of the changes deletes data.
 func Destroys(changes []Change) bool {
 	return slices.ContainsFunc(changes, func(c Change) bool { return c.Destroys })
 }
@@ -105,7 +108,7 @@ func totals(counts map[preview.Action]int) string {
 
 var trailingSpace = regexp.MustCompile(`(?m) +$`)
 
-// table returns the columns action, kind, name and details.
+// table formats changes as a table with the columns action, kind, name and details.
 func table(rows []preview.Change, red func(string) string) string {
 	var out strings.Builder
 	w := tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)
@@ -124,13 +127,15 @@ func table(rows []preview.Change, red func(string) string) string {
 			parts = append(parts, "assumes that "+strings.Join(row.Assumes, ", and that "))
 		}
 		parts = slices.DeleteFunc(parts, func(part string) bool { return part == "" })
-		_, _ = fmt.Fprintf(w, "  %s\t%s\t%s\t%s\n", words.verb, row.Kind, row.Name, strings.Join(parts, "; ")) // a Builder does not fail
+		// Writing to a strings.Builder cannot fail.
+		_, _ = fmt.Fprintf(w, "  %s\t%s\t%s\t%s\n", words.verb, row.Kind, row.Name, strings.Join(parts, "; "))
 	}
 	_ = w.Flush()
 	return trailingSpace.ReplaceAllString(out.String(), "")
 }
 
-// waitsFor matches the start of a note that only repeats its row.
+// waitsFor matches the prefix of a note about a waiting object. The prefix is removed, because the row already shows
+// the action and the name of the object.
 var waitsFor = regexp.MustCompile(`^Progressing: (waiting|\S+ \S+ waits) for `)
 
 func wordingOf(action preview.Action) wording {
@@ -140,10 +145,12 @@ func wordingOf(action preview.Action) wording {
 	return wording{verb: string(action)}
 }
 
-// transition returns two values, each shortened to the part where they begin to differ.
+// transition formats the change of a value as "before -> after". Long values are shortened to the part where they start
+// to differ.
 func transition(before, after any) string {
 	const width, context = 60, 20
-	if format(before) == format(after) && reflect.TypeOf(before) != reflect.TypeOf(after) { // 16 and "16"
+	// Use Go syntax if the values differ only in type, such as 16 and "16".
+	if format(before) == format(after) && reflect.TypeOf(before) != reflect.TypeOf(after) {
 		return fmt.Sprintf("%#v -> %#v", before, after)
 	}
 	was, is, common := []rune(format(before)), []rune(format(after)), 0
@@ -169,6 +176,7 @@ func format(value any) string {
 	if line, ok := value.(string); ok && line != "" && !strings.Contains(line, "\n") {
 		return line
 	}
-	raw, _ := json.Marshal(value) // it was JSON before
+	// The value was decoded from JSON, so marshaling cannot fail.
+	raw, _ := json.Marshal(value)
 	return string(raw)
 }

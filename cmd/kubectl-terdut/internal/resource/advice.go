@@ -7,8 +7,9 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// ScheduleAdvice returns advice if an object is an escalation rule that can reach only whoever is on call, or "".
-// The operator does not read the schedule, so no status shows that it has run out.
+// ScheduleAdvice returns advice if o is an escalation rule that pages only the person on call, with no other target and
+// no fallback topic. Otherwise it returns "". Such a rule pages nobody once the on-call schedule runs out, and no
+// status reports this, because the operator does not read the schedule.
 func ScheduleAdvice(o *unstructured.Unstructured) string {
 	rule := &v1alpha1.TerdutEscalationRule{}
 	if o.GroupVersionKind() != Rule.GroupVersionKind || runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, rule) != nil {

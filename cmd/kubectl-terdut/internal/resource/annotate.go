@@ -9,7 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Annotate sets an annotation in the group of a resource, or removes it for nil. It returns the resource afterwards.
+// Annotate patches the annotation <API group>/<name> of a custom resource, and returns the updated resource. A nil
+// value removes the annotation.
 func Annotate(ctx context.Context, c client.Client, o *unstructured.Unstructured, name string, value *string) (*Resource, error) {
 	var patch struct {
 		Metadata struct {

@@ -6,11 +6,11 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 )
 
-// notAuthorized matches how the API server words the refusal of any authorizer.
+// notAuthorized matches the message that the API server returns when authorization fails, whichever authorizer it uses.
 var notAuthorized = regexp.MustCompile(`User ".*" cannot `)
 
-// IsMissingRight reports whether the user lacks a permission. Admission rules and quotas answer with the same code and
-// reason, so only the message tells them apart.
+// IsMissingRight reports whether a request failed because the user lacks a permission. It has to inspect the message,
+// because admission policies and quotas reject requests with the same status code and reason.
 func IsMissingRight(err error) bool {
 	return apierrors.IsForbidden(err) && notAuthorized.MatchString(err.Error())
 }

@@ -1,4 +1,8 @@
-// Package resource names, reads and relates the custom resources of the operator.
+// Package resource provides the plugin's common view of the operator's custom resources. It resolves kind names from
+// the command line, reads resources as unstructured objects, interprets their conditions, and arranges them in a tree
+// of servers, teams and the resources of each team.
+//
+// Start reading at [Kind] and [Resource]. A new CRD that has a status must be added to [Kinds].
 package resource
 
 import (
@@ -15,13 +19,14 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// Kind is a kind of the operator that has a status.
+// Kind describes one of the operator's custom resource kinds: its short name, and the operator module that reconciles
+// it. Only kinds that have a status are represented.
 type Kind struct {
 	schema.GroupVersionKind
 	Short, Module string
 }
 
-// The kinds.
+// The operator's custom resource kinds that have a status.
 var (
 	Server      = &Kind{v1alpha1.SchemeGroupVersion.WithKind("TerdutServer"), "tsrv", "terdut"}
 	Team        = &Kind{v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"), "tteam", "terdut"}
@@ -32,10 +37,10 @@ var (
 	App         = &Kind{tend.SchemeGroupVersion.WithKind("App"), "tapp", "tend"}
 )
 
-// Kinds are all kinds, parents first.
+// Kinds lists all kinds. A parent kind, such as Server, comes before the kinds that refer to it.
 var Kinds = []*Kind{Server, Team, Rule, Switch, Source, Application, App}
 
-// KindOf returns the kind with a name, or nil.
+// KindOf returns the Kind with the exact given name, such as "TerdutTeam". It returns nil if there is none.
 func KindOf(name string) *Kind {
 	i := slices.IndexFunc(Kinds, func(k *Kind) bool { return k.Kind == name })
 	if i < 0 {
@@ -44,7 +49,8 @@ func KindOf(name string) *Kind {
 	return Kinds[i]
 }
 
-// KindCalled returns the kind that a word names, as kind, plural or short name, with or without version and group. It may be nil.
+// KindCalled returns the Kind that a command-line argument refers to, or nil if there is none. The argument can be the
+// singular, plural or short name, optionally followed by the version and API group.
 func KindCalled(word string) *Kind {
 	name, group, _ := strings.Cut(strings.ToLower(word), ".")
 	for _, k := range Kinds {
@@ -58,12 +64,13 @@ func KindCalled(word string) *Kind {
 	return nil
 }
 
-// IsOurGroup reports whether an API group is one of the operator.
+// IsOurGroup reports whether group is one of the operator's API groups.
 func IsOurGroup(group string) bool {
 	return slices.ContainsFunc(Kinds, func(k *Kind) bool { return k.Group == group })
 }
 
-// Object returns an object of the kind that has only its identity. An App is in no namespace.
+// Object returns an object of this kind with only its type, namespace and name set. The namespace is ignored for an
+// App, which is cluster-scoped.
 func (k *Kind) Object(namespace, name string) *unstructured.Unstructured {
 	if k == App {
 		namespace = ""
@@ -71,7 +78,7 @@ func (k *Kind) Object(namespace, name string) *unstructured.Unstructured {
 	return Object(k.GroupVersion().String(), k.Kind, namespace, name)
 }
 
-// WithArticle returns the kind as in "an Application" or "a TerdutTeam".
+// WithArticle returns the name of the kind with its indefinite article, as in "an Application" or "a TerdutTeam".
 func (k *Kind) WithArticle() string {
 	if strings.ContainsAny(k.Kind[:1], "AEIOU") {
 		return "an " + k.Kind
@@ -79,7 +86,7 @@ func (k *Kind) WithArticle() string {
 	return "a " + k.Kind
 }
 
-// Find returns the kind and the name of arguments such as application/payments, or sapp payments.
+// Find parses command-line arguments such as "application/payments" or "sapp payments" into a kind and a name.
 func Find(args []string) (*Kind, string, error) {
 	argument := strings.Join(args, "/")
 	word, name, found := strings.Cut(strings.ToLower(argument), "/")
@@ -96,7 +103,7 @@ func Find(args []string) (*Kind, string, error) {
 	return nil, "", fmt.Errorf("there is no kind %q: use %s", word, strings.Join(known, ", "))
 }
 
-// FindOrApplication is Find, and takes a name alone for that of an Application.
+// FindOrApplication is like [Find], but also accepts a name without a kind, which refers to an Application.
 func FindOrApplication(args []string) (*Kind, string, error) {
 	if len(args) == 1 && args[0] != "" && !strings.Contains(args[0], "/") {
 		return Application, strings.ToLower(args[0]), nil
@@ -104,7 +111,8 @@ func FindOrApplication(args []string) (*Kind, string, error) {
 	return Find(args)
 }
 
-// ServerOf returns the identity of the server of a team.
+// ServerOf returns a reference to the TerdutServer that a TerdutTeam belongs to. The returned object has only its type,
+// namespace and name set.
 func ServerOf(team *unstructured.Unstructured) *unstructured.Unstructured {
 	namespace := cmp.Or(Text(team, "spec", "serverRef", "namespace"), team.GetNamespace())
 	return Server.Object(namespace, Text(team, "spec", "serverRef", "name"))

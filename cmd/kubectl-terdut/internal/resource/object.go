@@ -11,25 +11,26 @@ func Key(kind, namespace, name string) string {
 	return kind + " " + strings.TrimPrefix(namespace+"/"+name, "/")
 }
 
-// At returns a value in an object, or nil.
+// At returns the value at a field path in an object. It returns nil if the field does not exist.
 func At(o *unstructured.Unstructured, path ...string) any {
-	value, _, _ := unstructured.NestedFieldNoCopy(o.Object, path...) // what is of another type is not there
+	// A path that leads through a value of the wrong type is treated as missing.
+	value, _, _ := unstructured.NestedFieldNoCopy(o.Object, path...)
 	return value
 }
 
-// Text returns a string in an object, or "".
+// Text returns the string at a field path in an object. It returns "" if the field is missing or is not a string.
 func Text(o *unstructured.Unstructured, path ...string) string {
 	value, _ := At(o, path...).(string)
 	return value
 }
 
-// Number returns an integer in an object, or 0.
+// Number returns the integer at a field path in an object. It returns 0 if the field is missing or is not an integer.
 func Number(o *unstructured.Unstructured, path ...string) int64 {
 	value, _ := At(o, path...).(int64)
 	return value
 }
 
-// Object returns an object that has only its identity.
+// Object returns an unstructured object with only its apiVersion, kind, namespace and name set.
 func Object(apiVersion, kind, namespace, name string) *unstructured.Unstructured {
 	o := &unstructured.Unstructured{}
 	o.SetAPIVersion(apiVersion)

@@ -13,10 +13,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// ErrNotInstalled is the error for a cluster that serves none of the kinds.
+// ErrNotInstalled is returned if the cluster has none of the operator's CRDs installed.
 var ErrNotInstalled = errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context")
 
-// Get reads the resource with the identity of an object.
+// Get reads the custom resource that has the same kind, namespace and name as identity.
 func Get(ctx context.Context, c client.Reader, identity *unstructured.Unstructured) (*Resource, error) {
 	o := Object(identity.GetAPIVersion(), identity.GetKind(), identity.GetNamespace(), identity.GetName())
 	if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
@@ -25,7 +25,7 @@ func Get(ctx context.Context, c client.Reader, identity *unstructured.Unstructur
 	return New(o), nil
 }
 
-// List returns the resources of a kind in a namespace, or in all.
+// List returns the resources of this kind in a namespace, or in all namespaces if namespace is "".
 func (k *Kind) List(ctx context.Context, c client.Reader, namespace string) ([]*Resource, error) {
 	if k == App {
 		namespace = ""
@@ -38,7 +38,9 @@ func (k *Kind) List(ctx context.Context, c client.Reader, namespace string) ([]*
 	return out, err
 }
 
-// List returns the resources in a namespace, or in all, and the kinds that you may not read. Apps are in no namespace.
+// List returns the operator's custom resources in a namespace, or in the whole cluster if namespace is "". Apps are
+// cluster-scoped, so they are included only in the second case. List also returns the kinds that the user has no
+// permission to list. If permissions prevent it from listing any kind at all, it returns an error.
 func List(ctx context.Context, c client.Client, namespace string) (all []*Resource, forbidden []string, _ error) {
 	var refusal error
 	hasRead := false
@@ -64,7 +66,8 @@ func List(ctx context.Context, c client.Client, namespace string) (all []*Resour
 	return all, forbidden, nil
 }
 
-// checkTendInstalled returns an error unless Apps are served: module tend alone has no namespaced kind.
+// checkTendInstalled returns an error unless the App CRD is installed. A cluster that has only the tend module has no
+// namespaced kinds, so their absence does not prove that the operator is missing.
 func checkTendInstalled(c client.Client) error {
 	_, err := c.RESTMapper().RESTMapping(App.GroupKind())
 	if meta.IsNoMatchError(err) {
@@ -73,7 +76,7 @@ func checkTendInstalled(c client.Client) error {
 	return err
 }
 
-// Read returns the objects of any kind.
+// Read lists the objects of an arbitrary kind as unstructured objects.
 func Read(
 	ctx context.Context, c client.Reader, kind schema.GroupVersionKind, options ...client.ListOption,
 ) ([]unstructured.Unstructured, error) {

@@ -11,17 +11,19 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// Request is the name of an annotation that asks for something with each new value. The status has the last one that was handled.
+// Request is the name of an annotation that triggers an action of the operator each time its value changes. The
+// operator records the last value that it handled in the status of the resource.
 type Request string
 
-// The requests.
+// The actions that a user can request with an annotation: taking a backup, reconciling immediately, and rotating a key.
 const (
 	Backup    Request = "backup"
 	Reconcile Request = "reconcile"
 	Rotate    Request = "rotate"
 )
 
-// pending returns the requests whose value the status does not have yet.
+// pending returns the requests in the annotations of o that the operator has not finished handling, according to the
+// status.
 func pending(o *unstructured.Unstructured) []Request {
 	var out []Request
 	check := func(request Request, answer ...string) {
@@ -34,7 +36,8 @@ func pending(o *unstructured.Unstructured) []Request {
 	switch KindOf(o.GetKind()) {
 	case Application:
 		if Text(o, "status", "backup", "startTime") != "" && Text(o, "status", "backup", "completionTime") == "" {
-			out = append(out, Backup) // it is taken, and has no result yet
+			// The backup has started, but has not completed yet.
+			out = append(out, Backup)
 		} else {
 			check(Backup, "status", "backup", "request")
 		}
@@ -46,10 +49,10 @@ func pending(o *unstructured.Unstructured) []Request {
 	return out
 }
 
-// Awaits reports whether the operator has yet to handle a request.
+// Awaits reports whether the given request is set on the resource and the operator has not finished handling it.
 func (r *Resource) Awaits(request Request) bool { return slices.Contains(r.Pending, request) }
 
-// Command returns a command of the plugin for an object of the kind, as it can be pasted.
+// Command returns a `kubectl terdut` command line that runs verb on an object of this kind, ready to copy and paste.
 func (k *Kind) Command(verb string, o metav1.Object) string {
 	command := "kubectl terdut " + verb
 	if o.GetNamespace() != "" {
@@ -58,20 +61,22 @@ func (k *Kind) Command(verb string, o metav1.Object) string {
 	return command + " " + k.Short + "/" + o.GetName()
 }
 
-// PausedNote says why a change or a request has no effect on an object of the kind.
+// PausedNote returns a message that explains that changes and requests have no effect while the object is paused. It
+// includes the command that resumes reconciliation.
 func (k *Kind) PausedNote(o metav1.Object) string {
 	return "it is paused: nothing happens before " + k.Command("resume", o)
 }
 
-// PausedNote is [Kind.PausedNote] for the resource.
+// PausedNote returns a message that explains that the resource is paused, and how to resume it.
 func (r *Resource) PausedNote() string { return KindOf(r.Kind).PausedNote(r.Object) }
 
-// IsPaused reports whether an object has the annotation paused.
+// IsPaused reports whether the `paused` annotation of an object is turned on, which stops its reconciliation.
 func IsPaused(o *unstructured.Unstructured) bool {
 	return v1alpha1.IsOn(o, o.GroupVersionKind().Group+"/paused")
 }
 
-// NewKey describes what a rotation gives to a server or an alert source. It returns "" for other kinds.
+// NewKey describes the key that a rotation creates for a TerdutServer or a TerdutAlertSource, for use in messages. It
+// returns "" for other kinds.
 func NewKey(o *unstructured.Unstructured) string {
 	switch KindOf(o.GetKind()) {
 	case Server:

@@ -13,40 +13,44 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// Resource is a custom resource and what belongs to it.
+// Resource is one of the operator's custom resources, with its decoded conditions. Commands print it in this form for
+// JSON and YAML output.
 type Resource struct {
 	Kind       string             `json:"kind"`
 	Namespace  string             `json:"namespace,omitempty"`
 	Name       string             `json:"name"`
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// Pending are the requests that the operator has not handled yet.
-	Pending  []Request   `json:"pending,omitempty"`
+	// Pending lists the actions that were requested by annotation and that the operator has not handled yet.
+	Pending []Request `json:"pending,omitempty"`
+	// Children are the custom resources that belong to this one, such as the teams of a server. [Tree] sets them.
 	Children []*Resource `json:"children,omitempty"`
 
+	// Object is the complete object as it was read from the cluster.
 	Object *unstructured.Unstructured `json:"-"`
 }
 
-// New returns the resource for an object.
+// New wraps an unstructured object in a Resource, and decodes its conditions and pending requests.
 func New(o *unstructured.Unstructured) *Resource {
 	var decoded struct {
 		Status struct {
 			Conditions []metav1.Condition `json:"conditions"`
 		} `json:"status"`
 	}
-	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &decoded) // the API server has checked its type
+	// The API server has already validated the types of these fields.
+	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &decoded)
 	return &Resource{
 		Kind: o.GetKind(), Namespace: o.GetNamespace(), Name: o.GetName(),
 		Conditions: decoded.Status.Conditions, Pending: pending(o), Object: o,
 	}
 }
 
-// Key returns kind, namespace and name.
+// Key returns the kind, namespace and name of the resource, such as "Application payments/shop".
 func (r *Resource) Key() string { return Key(r.Kind, r.Namespace, r.Name) }
 
-// Is reports whether the resource is of a kind.
+// Is reports whether the resource is of kind k.
 func (r *Resource) Is(k *Kind) bool { return r.Kind == k.Kind }
 
-// Warnings returns the warnings in conditions, each once.
+// Warnings returns the warnings that are embedded in the messages of conditions, without duplicates.
 func Warnings(conditions []metav1.Condition) (texts []string) {
 	for _, c := range conditions {
 		for _, text := range conditiontext.Warnings(c.Message) {
@@ -58,7 +62,8 @@ func Warnings(conditions []metav1.Condition) (texts []string) {
 	return texts
 }
 
-// Parent returns the key of what the resource belongs to, or "".
+// Parent returns the key of the resource that r belongs to: the server of a team, or the team of an escalation rule,
+// dead man's switch or alert source. It returns "" for other kinds.
 func (r *Resource) Parent() string {
 	switch KindOf(r.Kind) {
 	case Team:
@@ -70,19 +75,22 @@ func (r *Resource) Parent() string {
 	return ""
 }
 
-// ReasonNotSeen is the reason of a resource that should have a status by now, and has none.
+// ReasonNotSeen is the reason that the plugin reports if a resource still has no Ready condition some time after its
+// creation. It suggests that no operator is reconciling the resource.
 const ReasonNotSeen = "NotSeen"
 
-// firstStatusDelay is how long a new resource may be without a status before that suggests a missing operator.
+// firstStatusDelay is how long a new resource may remain without a status before the plugin suspects that no operator
+// is reconciling it.
 const firstStatusDelay = 30 * time.Second
 
-// IsNew reports whether the resource was just created, and has no status yet.
+// IsNew reports whether the resource was just created and does not have a Ready condition yet.
 func (r *Resource) IsNew() bool {
 	hasStatus := meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionReady) != nil
 	return !hasStatus && time.Since(r.Object.GetCreationTimestamp().Time) < firstStatusDelay
 }
 
-// Ready returns the condition Ready. It is Unknown while the operator has not handled the last change of the spec.
+// Ready returns the effective Ready condition of the resource. Its status is Unknown if the operator has not written
+// the condition yet, or if the condition is True but refers to an earlier generation.
 func (r *Resource) Ready() metav1.Condition {
 	c := meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionReady)
 	switch {
@@ -104,13 +112,13 @@ func unknown(reason, message string) metav1.Condition {
 // IsReady reports whether the resource is ready with its current spec.
 func (r *Resource) IsReady() bool { return r.Ready().Status == metav1.ConditionTrue }
 
-// IsOutdated reports whether the status is about an earlier spec.
+// IsOutdated reports whether the Ready condition refers to an earlier generation of the resource.
 func (r *Resource) IsOutdated() bool {
 	c := meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionReady)
 	return c != nil && c.ObservedGeneration < r.Object.GetGeneration()
 }
 
-// TrueCondition returns a condition if it is True, or nil.
+// TrueCondition returns the condition of the given type if its status is True. Otherwise it returns nil.
 func (r *Resource) TrueCondition(conditionType string) *metav1.Condition {
 	if !meta.IsStatusConditionTrue(r.Conditions, conditionType) {
 		return nil
@@ -118,13 +126,15 @@ func (r *Resource) TrueCondition(conditionType string) *metav1.Condition {
 	return meta.FindStatusCondition(r.Conditions, conditionType)
 }
 
-// CannotPage returns the condition that says why alerts for a team or an Application page nobody, or nil. A source only
-// repeats that of its team.
+// CannotPage returns the condition that explains why alerts for a team or an Application do not page anybody. It
+// returns nil if there is no such condition. It always returns nil for an alert source, which only repeats the
+// condition of its team.
 func (r *Resource) CannotPage() *metav1.Condition {
 	return r.pagingCondition(v1alpha1.ReasonServerDown, v1alpha1.ReasonNobodyToPage)
 }
 
-// MayNotPage returns the condition that says why the operator cannot see whether alerts page anybody, or nil.
+// MayNotPage returns the condition that explains why the operator cannot verify that alerts page somebody. It returns
+// nil if there is no such condition.
 func (r *Resource) MayNotPage() *metav1.Condition {
 	return r.pagingCondition(v1alpha1.ReasonOperatorKeyRejected)
 }
@@ -137,7 +147,8 @@ func (r *Resource) pagingCondition(reasons ...string) *metav1.Condition {
 	return &r.Conditions[i]
 }
 
-// Tree puts resources under those that they belong to, and returns the others.
+// Tree adds each resource to the Children of its parent, such as a team to its server. It returns the roots: the
+// resources that have no parent in the list.
 func Tree(all []*Resource) []*Resource {
 	byKey := map[string]*Resource{}
 	for _, r := range all {
@@ -154,7 +165,7 @@ func Tree(all []*Resource) []*Resource {
 	return roots
 }
 
-// Flatten returns all resources of a tree, parents first.
+// Flatten returns all resources of a tree, with each parent before its children.
 func Flatten(roots []*Resource) []*Resource {
 	var all []*Resource
 	for _, r := range roots {

@@ -17,7 +17,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// labeledFact is a line between the heading of a resource and its parts. One without a value is left out.
+// labeledFact is a "label: value" line in the detailed view of a resource, between the heading and the table of
+// conditions. The line is omitted if its value is empty.
 type labeledFact struct {
 	label string
 	value fact
@@ -41,12 +42,12 @@ func (r *Report) facts() []labeledFact {
 	}
 }
 
-// isAdvisory reports whether a condition never counts for Ready.
+// isAdvisory reports whether a condition is only informational, and so never affects the Ready condition.
 func isAdvisory(c metav1.Condition) bool {
 	return steward.IsAdvisory(c.Type) || tend.IsAdvisory(c.Type)
 }
 
-// countsForReady reports whether a condition that is not True keeps its resource from being Ready.
+// countsForReady reports whether the condition c, which is not True, prevents the resource from being Ready.
 func countsForReady(r *resource.Resource, c metav1.Condition) bool {
 	if r.Is(resource.Application) {
 		return steward.CountsForReady(c.Type, c.Reason)
@@ -54,13 +55,14 @@ func countsForReady(r *resource.Resource, c metav1.Condition) bool {
 	return !isAdvisory(c)
 }
 
-// summaries are the conditions that are about the whole resource. For most of them, True is bad news.
+// summaries are the condition types that describe the resource as a whole, rather than one part such as its database.
+// For most of them, True indicates a problem.
 var summaries = []string{
 	v1alpha1.ConditionReady, v1alpha1.ConditionReconciling, v1alpha1.ConditionStalled,
 	v1alpha1.ConditionPaused, v1alpha1.ConditionDegraded, v1alpha1.ConditionCannotPage,
 }
 
-// details returns the sections about the one resource of a report.
+// details returns the sections of the detailed view, which is shown if the report is about a single resource.
 func (r *Report) details(style Style) []string {
 	o := r.Roots[0]
 	var rows [][]string
@@ -77,7 +79,8 @@ func (r *Report) details(style Style) []string {
 	}
 }
 
-// heading says whether a resource is ready, with the message unless a part has it.
+// heading returns the first lines of the detailed view, which state whether the resource is ready. It omits the message
+// of the Ready condition if the table of conditions already shows the same message.
 func heading(r *resource.Resource, style Style) string {
 	ready := r.Ready()
 	if ready.Reason == v1alpha1.ReasonReady {
@@ -93,7 +96,8 @@ func heading(r *resource.Resource, style Style) string {
 	return line + "\n" + style.paragraph(ready.Message)
 }
 
-// parts returns the conditions of the parts, first those that count for Ready.
+// parts returns the conditions that describe individual parts of a resource, such as its database or route. Conditions
+// that affect Ready come first.
 func parts(r *resource.Resource) []metav1.Condition {
 	var counting, others []metav1.Condition
 	for _, c := range r.Conditions {
@@ -108,12 +112,13 @@ func parts(r *resource.Resource) []metav1.Condition {
 	return append(counting, others...)
 }
 
-// partTable returns the table of the parts, with the first line of each False part in red.
+// partTable formats the table of conditions in the detailed view. The first line of each False condition is red.
 func partTable(rows [][]string, style Style) string {
 	lines := strings.Split(terminal.WrappedTable([]string{"PART", "READY", "MESSAGE"}, rows, style.Width), "\n")
 	remaining := rows
 	for i := 1; i < len(lines) && len(remaining) > 0; i++ {
-		if strings.HasPrefix(lines[i], " ") { // it continues a message
+		// An indented line continues the wrapped message of the previous row.
+		if strings.HasPrefix(lines[i], " ") {
 			continue
 		}
 		if remaining[0][1] == string(metav1.ConditionFalse) {
@@ -136,7 +141,8 @@ func partRows(r *resource.Resource) [][]string {
 	return rows
 }
 
-// referencedRows returns the rows of the database behind a secretRef, and of its backups.
+// referencedRows returns the table rows for a database that the Application uses through spec.database.secretRef: one
+// for the database, and one for its backups.
 func (r *Report) referencedRows() (rows [][]string) {
 	for _, c := range r.database.Conditions() {
 		part := strings.TrimSuffix(c.Type, "Ready") + " (secretRef)"
@@ -149,7 +155,8 @@ func (r *Report) referencedRows() (rows [][]string) {
 	return rows
 }
 
-// databaseAlarm returns a line if the Application is ready and the database behind its secretRef is not, or "".
+// databaseAlarm returns a warning line if the Application is ready, but the database that it uses through
+// spec.database.secretRef is not. Otherwise it returns "".
 func (r *Report) databaseAlarm(style Style) string {
 	if !r.Roots[0].IsReady() || !meta.IsStatusConditionFalse(r.database.Conditions(), steward.ConditionDatabaseReady) {
 		return ""
@@ -157,7 +164,8 @@ func (r *Report) databaseAlarm(style Style) string {
 	return style.Red("The database of its secretRef is not ready") + "\n"
 }
 
-// usedDatabase names the database, unless it is the Application's own.
+// usedDatabase returns the name of the database that the Application uses. It returns "" if the Application uses only
+// its own database, or none.
 func (r *Report) usedDatabase(*resource.Resource, Style) string {
 	if r.database.Retained != nil {
 		return r.database.String() + " (retained: it has no Application and no urgent alerts)"
@@ -165,17 +173,18 @@ func (r *Report) usedDatabase(*resource.Resource, Style) string {
 	return r.database.String()
 }
 
-// fact returns a value of a resource, or "".
+// fact extracts one value from a resource for the detailed view. It returns "" if the value does not apply.
 type fact func(*resource.Resource, Style) string
 
-// field is a string in the status.
+// field returns a fact that shows the string at the given path in the status.
 func field(path ...string) fact {
 	return func(r *resource.Resource, _ Style) string {
 		return resource.Text(r.Object, slices.Concat([]string{"status"}, path)...)
 	}
 }
 
-// last is a time in the status. Without one, it is "never" if the resource has the condition.
+// last returns a fact that shows the timestamp at the given path in the status. If there is no timestamp, the fact is
+// "never" for a resource that has the given condition, and empty for other resources.
 func last(condition string, path ...string) fact {
 	return func(r *resource.Resource, style Style) string {
 		if t, err := time.Parse(time.RFC3339, field(path...)(r, style)); err == nil {
@@ -188,7 +197,8 @@ func last(condition string, path ...string) fact {
 	}
 }
 
-// lastDatabaseBackup is the last backup of the database in the spec. With a secretRef, only its owner knows that.
+// lastDatabaseBackup describes when the database in the Application's spec was last backed up. If the spec refers to
+// the database by secretRef, the time is read from the status of the Application that owns the database.
 func (r *Report) lastDatabaseBackup(app *resource.Resource, style Style) string {
 	owner := r.database.Owner
 	switch {
@@ -202,7 +212,7 @@ func (r *Report) lastDatabaseBackup(app *resource.Resource, style Style) string 
 	return style.age(owner.Status.Database.LastSuccessfulBackup.Time, " ago") + ", by Application " + owner.Name
 }
 
-// message is that of a condition, while it is True.
+// message returns a fact that shows the message of the given condition while that condition is True.
 func message(condition string) fact {
 	return func(r *resource.Resource, _ Style) string {
 		if c := r.TrueCondition(condition); c != nil {
@@ -212,7 +222,8 @@ func message(condition string) fact {
 	}
 }
 
-// revision compares what an Application runs with what is wanted.
+// revision describes the revision that an Application is running. If the current spec describes a different revision,
+// it names that one too.
 func revision(r *resource.Resource, _ Style) string {
 	wanted := resource.Number(r.Object, "status", "revision", "wanted")
 	running := resource.Number(r.Object, "status", "revision", "running")

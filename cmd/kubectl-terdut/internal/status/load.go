@@ -1,4 +1,7 @@
-// Package status selects resources, prints how they are, and waits until they are ready.
+// Package status implements `kubectl terdut status`. [Select] turns the arguments into a [Selection], [Load] reads the
+// selected resources into a [Report], and [Report.Text] formats it.
+//
+// The package also provides the polling loop, [Waiter], that other commands use to wait for the operator.
 package status
 
 import (
@@ -21,20 +24,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
-// Selection says which resources to show. The zero value is all of the cluster.
+// Selection specifies which custom resources to show. The zero value selects all of them in the whole cluster.
 type Selection struct {
-	// Objects are the identities of resources that must exist. The other fields do not apply to them.
+	// Objects identifies specific resources by kind, namespace and name. Each of them must exist. If Objects is set,
+	// the other fields are ignored.
 	Objects []*unstructured.Unstructured
 
-	// Namespace, Kind, Name and Labels are filters. Each may be empty.
+	// Namespace, Kind, Name and Labels filter the resources. An empty filter matches everything.
 	Namespace string
 	Kind      *resource.Kind
 	Name      string
 	Labels    labels.Selector
 }
 
-// Select returns the selection for arguments: none, a kind, a name, a kind with names, or several kind/name.
-// A kind with a name is in the namespace, also if everywhere is true.
+// Select parses command-line arguments into a Selection. The arguments can be empty, a kind, a name, a kind followed by
+// names, or several kind/name pairs. everywhere selects all namespaces, but a resource that is specified by both kind
+// and name is always looked up in the given namespace.
 func Select(args []string, namespace string, everywhere bool) (Selection, error) {
 	var s Selection
 	if !everywhere {
@@ -60,14 +65,14 @@ func Select(args []string, namespace string, everywhere bool) (Selection, error)
 	return s, nil
 }
 
-// IsEverything reports whether the selection is the whole cluster.
+// IsEverything reports whether the selection covers all namespaces and has no filters.
 func (s Selection) IsEverything() bool { return s.Namespace == "" && !s.isFiltered() }
 
 func (s Selection) isFiltered() bool {
 	return len(s.Objects) > 0 || s.Kind != nil || s.Name != "" || s.Labels != nil
 }
 
-// ErrNothing is part of the error for a selection without resources.
+// ErrNothing is wrapped by the error that [Load] returns if no resource matches the selection.
 var ErrNothing = errors.New("no resources of the operator")
 
 func (s Selection) nothing() error {
@@ -91,26 +96,28 @@ func (s Selection) nothing() error {
 	return fmt.Errorf("%s has %w%s: use --namespace or --all-namespaces", place, ErrNothing, filter)
 }
 
-// Report is how the selected resources are.
+// Report holds the current state of the selected resources.
 type Report struct {
+	// Roots are the top-level resources. Resources that belong to them, such as the teams of a server, are nested below
+	// them.
 	Roots []*resource.Resource
-	// Forbidden are the kinds that are left out, because the user may not list them.
+	// Forbidden lists the kinds that are missing from the report because the user has no permission to list them.
 	Forbidden []string
 
-	// detailed is true if one resource was asked for by its name. It is the only root.
+	// detailed is true if the user selected a single resource by name. That resource is then the only entry in Roots.
 	detailed bool
-	// pods are those of that resource, if it is an Application.
+	// pods are the pods of the Application, if the report is the detailed view of one Application.
 	pods []corev1.Pod
-	// database is the database that it uses.
+	// database describes the database that the Application uses, if the report is the detailed view of one Application.
 	database database.Usage
 }
 
-// IsReady reports whether all resources are ready.
+// IsReady reports whether all resources in the report are ready.
 func (r *Report) IsReady() bool {
 	return !slices.ContainsFunc(resource.Flatten(r.Roots), func(o *resource.Resource) bool { return !o.IsReady() })
 }
 
-// Load reads the selected resources. It returns an error if there are none.
+// Load reads the selected resources from the cluster. It returns an error if no resource matches.
 func Load(ctx context.Context, c client.Client, s Selection) (*Report, error) {
 	all, forbidden, err := s.read(ctx, c)
 	switch {
@@ -150,8 +157,13 @@ func (s Selection) excludes(r *resource.Resource) bool {
 	return s.Name != "" && r.Name != s.Name || s.Labels != nil && !s.Labels.Matches(labels.Set(r.Object.GetLabels()))
 }
 
-// readNamed returns the Applications with the name, or else all other resources with it, or else the App. The alert source
-// of an Application has its name, and so often has its team.
+// readNamed finds resources by name alone. It returns the first of these that exists:
+//   - the Applications with that name
+//   - all other resources with that name
+//   - the cluster-scoped App with that name
+//
+// Applications take precedence, because the alert source of an Application has the same name, and its team often does
+// too.
 func (s Selection) readNamed(ctx context.Context, c client.Client) ([]*resource.Resource, []string, error) {
 	all, forbidden, err := resource.List(ctx, c, s.Namespace)
 	if err != nil {
@@ -163,7 +175,7 @@ func (s Selection) readNamed(ctx context.Context, c client.Client) ([]*resource.
 		return applications, nil, nil
 	}
 	if len(all) == 0 && s.Namespace != "" {
-		// Few people may read Apps, and the module may be missing.
+		// Ignore errors, because few users have permission to read Apps, and the App CRD may not be installed.
 		if app, missing := resource.Get(ctx, c, resource.App.Object("", s.Name)); missing == nil && !s.excludes(app) {
 			all = append(all, app)
 		}
@@ -185,7 +197,8 @@ func getAll(ctx context.Context, c client.Reader, identities []*unstructured.Uns
 	return all, nil
 }
 
-// readChildren adds what belongs to a server or a team. The teams of a server may be in other namespaces.
+// readChildren reads the resources that belong to a TerdutServer or TerdutTeam, and sets them as its Children. For a
+// server it tries all namespaces first, because its teams may be in other namespaces.
 func (r *Report) readChildren(ctx context.Context, c client.Client, parent *resource.Resource) error {
 	namespaces := []string{parent.Namespace}
 	if parent.Is(resource.Server) {
@@ -205,7 +218,7 @@ func (r *Report) readChildren(ctx context.Context, c client.Client, parent *reso
 	return nil
 }
 
-// readPods adds the pods of the processes and the cache of an Application.
+// readPods adds the pods of an Application's processes and cache to the report.
 func (r *Report) readPods(ctx context.Context, c client.Reader, app *resource.Resource) error {
 	list := &corev1.PodList{}
 	own := client.MatchingLabels{v1alpha1.LabelInstance: app.Name, v1alpha1.LabelManagedBy: v1alpha1.ManagedBy}
@@ -214,12 +227,13 @@ func (r *Report) readPods(ctx context.Context, c client.Reader, app *resource.Re
 		r.Forbidden = append(r.Forbidden, "Pod")
 		return nil
 	}
-	// A TerdutServer may have the same name.
+	// Drop pods without the Application label, because a TerdutServer with the same name also matches the selector.
 	r.pods = slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool { return pod.Labels[steward.LabelApplication] == "" })
 	return err
 }
 
-// readDatabase adds the database that an Application uses. One that cannot be decoded says so in its status.
+// readDatabase adds the database that an Application uses to the report. It skips an Application that cannot be
+// decoded, because the operator already reports that problem in the status.
 func (r *Report) readDatabase(ctx context.Context, c client.Reader, found *resource.Resource) (err error) {
 	app := &steward.Application{}
 	if decode.Into(found.Object, app) == nil {

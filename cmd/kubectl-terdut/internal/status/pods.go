@@ -13,33 +13,35 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// workload is the name of the main process.
+// workload is the name under which the main process of an Application is shown.
 const workload = "workload"
 
-// group are the pods of a process that have the same image and state.
+// group identifies a row in the table of pods: all pods of one process that have the same image and state.
 type group struct{ process, image, state string }
 
 func groupOf(app string, pod *corev1.Pod) group {
-	// The label is <app>, <app>.<process> or <app>-cache.
+	// The label's value is <app>, <app>.<process> or <app>-cache.
 	process := strings.TrimLeft(strings.TrimPrefix(pod.Labels[steward.LabelApplication], app), ".-")
 	return group{cmp.Or(process, workload), ownImage(pod, process), state(pod)}
 }
 
-// ownImage returns the image of the operator's container, before which a service mesh may have put its proxy. The container
-// is named <app> or <app>-<process>, and in a single cache like the process.
+// ownImage returns the image of the container that the operator added to the pod. It finds the container by name,
+// because a service mesh may have inserted its proxy as the first container. The name is <app> or <app>-<process>, or
+// the plain process name for a cache with a single instance.
 func ownImage(pod *corev1.Pod, process string) string {
 	name := strings.ReplaceAll(pod.Labels[steward.LabelApplication], ".", "-")
 	i := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool { return c.Name == name || c.Name == process })
 	return pod.Spec.Containers[max(i, 0)].Image
 }
 
-// compare puts the workload first.
+// compare orders groups of pods by process, image and state. The workload sorts before all other processes.
 func (g group) compare(other group) int {
 	rank := func(process string) string { return strings.TrimPrefix(process, workload) }
 	return cmp.Or(cmp.Compare(rank(g.process), rank(other.process)), cmp.Compare(g.image, other.image), cmp.Compare(g.state, other.state))
 }
 
-// processes returns a table with a row for each group of pods, or in the wide style for each pod.
+// processes returns the table of an Application's pods. Pods with the same process, image and state share a row, except
+// in wide output, which lists each pod.
 func processes(app string, pods []corev1.Pod, style Style) string {
 	members := map[group][]*corev1.Pod{}
 	for i := range pods {
@@ -78,7 +80,7 @@ func restarts(pods ...*corev1.Pod) string {
 	return strconv.Itoa(count)
 }
 
-// state returns one word for how a pod is.
+// state summarizes the status of a pod in one word, such as "Ready" or "CrashLoopBackOff".
 func state(pod *corev1.Pod) string {
 	switch {
 	case pod.Status.Phase == corev1.PodSucceeded:

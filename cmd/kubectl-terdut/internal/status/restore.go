@@ -7,14 +7,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// restorable are the blocks that have a field restore, with their conditions.
+// restorable lists the sections of an Application spec that have a `restore` field, each with the condition that
+// reports whether its data is ready.
 var restorable = []struct{ block, condition string }{
 	{"database", steward.ConditionDatabaseReady},
 	{"volume", steward.ConditionVolumeReady},
 }
 
-// ignoredRestores returns a section for each restore of an Application whose data is ready without it. Such an
-// Application is Ready within seconds, which looks like success.
+// ignoredRestores returns a warning section for each restore that an Application's spec requests but that did not
+// happen, because the database or volume already existed. The Application then becomes Ready within seconds, which
+// users could mistake for a successful restore.
 func ignoredRestores(all []*resource.Resource, style Style) (sections []string) {
 	for _, r := range all {
 		if !r.Is(resource.Application) || r.IsOutdated() {

@@ -10,7 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// expiry returns the expiry of an App, and a waiver that outlasts it. The part Running says what happens then.
+// expiry describes when the sandbox of an App expires, including a waiver that postpones the date. It does not describe
+// the consequences of the expiry, because the Running condition does.
 func expiry(r *resource.Resource, style Style) string {
 	at, err := sandbox.ParseDate(resource.Text(r.Object, "spec", "expiry"))
 	if err != nil {
@@ -30,7 +31,7 @@ func expiry(r *resource.Resource, style Style) string {
 	return text + " (" + style.age(at, " ago") + ")"
 }
 
-// spending compares what an App has cost in the month with its budget.
+// spending describes the App's cost in the current month, compared with its budget.
 func spending(r *resource.Resource, _ Style) string {
 	cost := func(name string) string { return resource.Text(r.Object, "status", "costStatus", name) }
 	if cost("spent") == "" {

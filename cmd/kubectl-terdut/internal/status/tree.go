@@ -15,25 +15,25 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// Style says how a report is printed.
+// Style controls how a report is formatted.
 type Style struct {
-	// Wide adds columns, and lists each pod.
+	// Wide adds more columns, and lists each pod in its own row.
 	Wide bool
-	// Now is what ages are counted to. If it is zero, times are printed in their place.
+	// Now is the reference time for computing ages. If it is zero, timestamps are printed instead of ages.
 	Now time.Time
-	// Red marks what is broken.
+	// Red highlights text that describes a problem.
 	Red func(string) string
-	// Width is the column at which messages are wrapped and images shortened, or 0 for none.
+	// Width is the line width to which messages are wrapped and image names are shortened. Zero means no limit.
 	Width int
 }
 
-// paragraph returns a message as it stands below a heading.
+// paragraph indents and wraps a message for display below a heading.
 func (s Style) paragraph(message string) string {
 	const indent = "  "
 	return indent + terminal.Wrap(message, len(indent), s.Width) + "\n"
 }
 
-// age returns the time since t, followed by suffix, or else t itself.
+// age returns the time elapsed since t, followed by suffix. If s.Now is zero, it returns t as a timestamp instead.
 func (s Style) age(t time.Time, suffix string) string {
 	if s.Now.IsZero() {
 		return t.UTC().Format(time.RFC3339)
@@ -41,8 +41,8 @@ func (s Style) age(t time.Time, suffix string) string {
 	return duration.HumanDuration(max(s.Now.Sub(t), 0)) + suffix
 }
 
-// Text returns the report for people: sections with an empty line between them. What is wrong with a tree comes last,
-// where a terminal shows it.
+// Text formats the report as human-readable sections, separated by empty lines. The problems of the listed resources
+// come last, so that they remain visible on a terminal when the list is long.
 func (r *Report) Text(style Style) string {
 	sections := ignoredRestores(resource.Flatten(r.Roots), style)
 	listed := r.Roots
@@ -59,7 +59,7 @@ func (r *Report) Text(style Style) string {
 	return strings.Join(slices.DeleteFunc(sections, func(section string) bool { return section == "" }), "\n")
 }
 
-// Names returns a line for each selected resource, as kubectl prints it with -o name.
+// Names returns one line for each selected resource, in the format of kubectl's -o name.
 func (r *Report) Names() string {
 	all := r.Roots
 	if !r.detailed {
@@ -72,7 +72,7 @@ func (r *Report) Names() string {
 	return out.String()
 }
 
-// oneLine returns a message without line breaks and tabs.
+// oneLine replaces each run of whitespace in a message, including line breaks, with a single space.
 func oneLine(message string) string { return strings.Join(strings.Fields(message), " ") }
 
 func tree(roots []*resource.Resource, style Style) string {
@@ -99,7 +99,8 @@ func treeRows(resources []*resource.Resource, indent string, style Style) [][]st
 	return rows
 }
 
-// remarks returns what the condition Ready does not say, in parentheses, or "".
+// remarks returns a parenthesized list of states that the Ready condition does not show, such as "paused" or
+// "degraded". It returns "" if there are none.
 func remarks(r *resource.Resource) string {
 	var words []string
 	if r.Object.GetDeletionTimestamp() != nil {
@@ -126,7 +127,7 @@ func remarks(r *resource.Resource) string {
 	return " (" + strings.Join(words, ", ") + ")"
 }
 
-// unready returns the condition Ready unless it is True.
+// unready returns the Ready condition of a resource that is not ready. It returns nil for a ready resource.
 func unready(r *resource.Resource) *metav1.Condition {
 	if r.IsReady() {
 		return nil
@@ -134,7 +135,7 @@ func unready(r *resource.Resource) *metav1.Condition {
 	return new(r.Ready())
 }
 
-// degraded returns the condition Degraded of a resource that is ready all the same, or nil.
+// degraded returns the Degraded condition if the resource is degraded but still ready. Otherwise it returns nil.
 func degraded(r *resource.Resource) *metav1.Condition {
 	if !r.IsReady() {
 		return nil
@@ -142,7 +143,8 @@ func degraded(r *resource.Resource) *metav1.Condition {
 	return r.TrueCondition(v1alpha1.ConditionDegraded)
 }
 
-// problems returns a section for each message that find returns, with the first resource that has it.
+// problems returns one section of text for each distinct message among the conditions that find returns. If several
+// resources have the same message, the section names the first resource and counts the others.
 func problems(all []*resource.Resource, predicate string, find func(*resource.Resource) *metav1.Condition, style Style) []string {
 	var firsts []*resource.Resource
 	count := map[string]int{}

@@ -23,34 +23,40 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Interval is the time between two reads while waiting or watching.
+// Interval is the time between two polls of the cluster while a command waits or watches.
 const Interval = time.Second
 
-// restartReads is the number of reads within which the status shows the restart for a ConfigMap that has just changed.
+// restartReads is the number of polls after which a restart caused by a just-changed ConfigMap is visible in the status
+// of an Application.
 const restartReads = int((process.ConfigMapDelay + 3*time.Second) / Interval)
 
-// recentChange is how long before a wait a change of a database may have been applied, for its restart to be awaited.
-// An older change does not hold back a later release.
+// recentChange limits which database restarts a wait takes into account: the change that causes the restart must have
+// been applied at most this long before the wait began. This prevents an old database change from blocking the wait for
+// a later release.
 const recentChange = 5 * time.Minute
 
-// Waiter reads resources again and again. All fields are required.
+// Waiter polls the cluster until resources reach a state. All fields are required.
 type Waiter struct {
 	Client            client.Client
 	Interval, Timeout time.Duration
-	// Progress is called after each read, with what is still waited for.
+	// Progress is called after each poll that does not end the wait, with a description of what is still pending.
 	Progress func(string)
 }
 
-// UntilReady waits until all selected resources are ready. It gives up at once if one needs a person.
-// It returns the last report, also with an error; nil if there was none.
+// UntilReady waits until all selected resources are ready. It fails immediately if a resource needs user action because
+// it is stalled or paused. It returns the last report that it read, even with an error. The report is nil if no read
+// succeeded.
 func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 	var last *Report
 	readsLeft := restartReads
-	awaitsRestarts := w.Timeout > time.Duration(restartReads+2)*w.Interval // a short timeout must not fail what is ready
+	// With a short timeout, do not wait for possible restarts, because the wait could then time out although everything
+	// is ready.
+	awaitsRestarts := w.Timeout > time.Duration(restartReads+2)*w.Interval
 	since := time.Now().Add(-recentChange)
 	err := w.Poll(ctx, func(ctx context.Context) (string, error) {
 		report, err := Load(ctx, w.Client, s)
-		if err != nil && last == nil { // a cluster that has never answered may be the wrong one
+		// Do not retry if the first read fails, because the user may have selected the wrong cluster.
+		if err != nil && last == nil {
 			return "", Lasting("%w", err)
 		}
 		if err != nil {
@@ -70,7 +76,8 @@ func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 	return last, err
 }
 
-// UntilHandled waits until the operator has handled a request, and returns the resource as it is then.
+// UntilHandled waits until the operator has handled a request that was made by annotation. It returns the latest
+// version of the resource.
 func (w Waiter) UntilHandled(ctx context.Context, r *resource.Resource, request resource.Request) (*resource.Resource, error) {
 	err := w.Poll(ctx, func(ctx context.Context) (string, error) {
 		now, err := resource.Get(ctx, w.Client, r.Object)
@@ -94,10 +101,10 @@ type lastingError struct{ error }
 
 func (e lastingError) Unwrap() error { return e.error }
 
-// Lasting formats an error that ends a wait at once.
+// Lasting returns a formatted error that is marked as permanent, so that polling stops immediately instead of retrying.
 func Lasting(format string, args ...any) error { return lastingError{fmt.Errorf(format, args...)} }
 
-// IsPassing reports whether an error of a read may end by itself, as an outage does.
+// IsPassing reports whether an error from reading the cluster may be transient, such as an API server outage.
 func IsPassing(err error) bool {
 	_, isLasting := errors.AsType[lastingError](err)
 	isMissing := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) ||
@@ -105,10 +112,12 @@ func IsPassing(err error) bool {
 	return !isLasting && !isMissing && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
 }
 
-// Look reads the cluster once, and describes what is still waited for. It returns "" if the wait is over.
+// Look is a function that polls the cluster once, and describes what is still pending. It returns "" when the wait is
+// over.
 type Look = func(context.Context) (awaited string, err error)
 
-// Poll calls look until that has nothing more to wait for. It outlasts an outage, and ends on a lasting error.
+// Poll calls look repeatedly until nothing is pending. It retries after transient errors. It returns an error if look
+// fails permanently, the timeout expires or the context is canceled.
 func (w Waiter) Poll(ctx context.Context, look Look) error {
 	pending, err := w.poll(ctx, look)
 	if pending != "" {
@@ -117,8 +126,8 @@ func (w Waiter) Poll(ctx context.Context, look Look) error {
 	return err
 }
 
-// Await is [Waiter.Poll] for a command with messages of its own. After the timeout or Ctrl-C, it returns what is still
-// pending, and no error.
+// Await polls like [Waiter.Poll], for commands that write their own timeout message. If the timeout expires or the user
+// presses Ctrl-C, it returns a description of what is still pending, and a nil error.
 func Await(ctx context.Context, out *terminal.Output, interval, timeout time.Duration, look Look) (pending string, err error) {
 	defer out.Clear()
 	progress := func(text string) { out.Progress("%s", text) }
@@ -126,7 +135,7 @@ func Await(ctx context.Context, out *terminal.Output, interval, timeout time.Dur
 }
 
 func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
-	// The reads do not get the deadline: they have their own, and a timeout of 0 looks once.
+	// The deadline is not passed to look. Requests have their own timeout, and a Timeout of 0 must still poll once.
 	deadline := time.After(w.Timeout)
 	for {
 		switch awaited, err := look(ctx); {
@@ -150,7 +159,9 @@ func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
 	}
 }
 
-// awaited describes what is not ready yet, or returns "". A request to reconcile may end a failure, so its answer is awaited.
+// awaited describes the first resource that is not ready yet, or returns "" if all are ready. It returns a permanent
+// error if a resource is not ready and is paused or stalled. A resource with a pending reconcile request is waited for
+// even if it is stalled, because the reconcile may resolve the failure.
 func (r *Report) awaited() (string, error) {
 	all := resource.Flatten(r.Roots)
 	var first string
@@ -178,8 +189,9 @@ func (r *Report) awaited() (string, error) {
 	return first, nil
 }
 
-// awaitedRestart names an Application that a changed ConfigMap would restart, or returns "". Its status does not show such
-// a change until the restart begins.
+// awaitedRestart returns a progress message for the first Application that uses a ConfigMap, or "" if there is none. If
+// that ConfigMap has just changed, the Application is about to restart, but its status does not show this until the
+// restart begins.
 func (r *Report) awaitedRestart() string {
 	for _, o := range resource.Flatten(r.Roots) {
 		app := &steward.Application{}
@@ -193,8 +205,8 @@ func (r *Report) awaitedRestart() string {
 	return ""
 }
 
-// awaitedDatabase names an Application whose database restarts for a change that it has got since a time, or returns "".
-// It leaves out the databases that the user cannot read.
+// awaitedDatabase returns a progress message for the first Application whose database is restarting because of a change
+// applied after since. It returns "" if there is none. It skips databases that the user cannot read.
 func (r *Report) awaitedDatabase(ctx context.Context, c client.Reader, since time.Time) (string, error) {
 	for _, o := range resource.Flatten(r.Roots) {
 		app := &steward.Application{}

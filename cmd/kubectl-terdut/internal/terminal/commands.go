@@ -6,17 +6,18 @@ import (
 )
 
 var (
-	// suggestion matches the beginning of a command that talks to a cluster.
+	// suggestion matches the beginning of a kubectl command that accesses a cluster.
 	suggestion = regexp.MustCompile(`\bkubectl (terdut|-n|annotate|apply|create|delete|describe|diff|edit|events|` +
 		`exec|explain|get|label|logs|patch|rollout|scale|taint|top|wait)\b`)
-	// plainWord matches what a shell takes as it is.
+	// plainWord matches a string that needs no quoting in a shell.
 	plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
 )
 
-// Flags are flags of the user that each suggested command must repeat, so that it reaches the same cluster.
+// Flags holds the flags with which the user selected a cluster, such as --context. They are added to each command that
+// the plugin suggests, so that the command targets the same cluster.
 type Flags []string
 
-// With adds a flag, unless its value is empty.
+// With appends a flag, and quotes its value for the shell if necessary. It omits the flag if the value is empty.
 func (f Flags) With(name, value string) Flags {
 	if value == "" {
 		return f
@@ -27,14 +28,15 @@ func (f Flags) With(name, value string) Flags {
 	return append(f, "--"+name+"="+value)
 }
 
-// AddTo returns a message with the flags in each of its kubectl commands.
+// AddTo inserts the flags into each kubectl command in a message.
 func (f Flags) AddTo(message string) string {
 	if len(f) == 0 {
 		return message
 	}
 	flags := " " + strings.Join(f, " ")
 	return suggestion.ReplaceAllStringFunc(message, func(command string) string {
-		if command == "kubectl terdut" { // kubectl accepts no flag before the name of a plugin
+		// kubectl does not accept flags before the name of a plugin.
+		if command == "kubectl terdut" {
 			return command + flags
 		}
 		return "kubectl" + flags + strings.TrimPrefix(command, "kubectl")

@@ -8,13 +8,15 @@ import (
 )
 
 var (
-	// longHash matches a commit hash or a digest. Its group has as many digits as Git shows.
+	// longHash matches a commit hash or a digest. The capture group is the first seven digits, as in a short Git hash.
 	longHash = regexp.MustCompile(`([0-9a-f]{7})[0-9a-f]{25,}`)
-	// imageWord matches an image with a tag or a digest in a sentence, and no URL.
+	// imageWord matches a word that is an image reference with a tag or digest, optionally followed by punctuation. It
+	// does not match URLs.
 	imageWord = regexp.MustCompile(`^[\w.-]+(:\d+)?(/[\w.-]+)*[:@][\w.:@-]+[,;]?$`)
 )
 
-// shortImage abbreviates the hashes of an image. If it still has more than width characters, it loses its beginning.
+// shortImage abbreviates the hashes in an image reference. If the result is still longer than width, its beginning is
+// replaced with an ellipsis.
 func shortImage(image string, width int) string {
 	short := []rune(longHash.ReplaceAllString(image, "$1…"))
 	if len(short) <= width {
@@ -23,7 +25,8 @@ func shortImage(image string, width int) string {
 	return "…" + string(short[len(short)-width+1:])
 }
 
-// ImageTable is Table with the images in one column shortened, if the table does not fit the width otherwise.
+// ImageTable formats rows like [Table]. If the table is wider than width, it shortens the image references in the given
+// column.
 func ImageTable(header []string, rows [][]string, column, width int) string {
 	table := Table(header, rows)
 	if Fits(table, width) {
@@ -42,7 +45,7 @@ func ImageTable(header []string, rows [][]string, column, width int) string {
 	return Table(header, short)
 }
 
-// Fits reports whether no line of a text is longer than the width. Any text fits a width of 0.
+// Fits reports whether every line of text is at most width characters long. A width of 0 means no limit.
 func Fits(text string, width int) bool { return width == 0 || longestLine(text) <= width }
 
 func longestLine(text string) (columns int) {

@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 )
 
-// Table returns aligned rows below their header, which may be nil. Without rows, it returns "".
+// Table formats rows in aligned columns below an optional header. It returns "" if there are no rows.
 func Table(header []string, rows [][]string) string {
 	if len(rows) == 0 {
 		return ""
@@ -18,7 +18,8 @@ func Table(header []string, rows [][]string) string {
 	var out strings.Builder
 	w := tabwriter.NewWriter(&out, 0, 0, 3, ' ', 0)
 	for _, row := range rows {
-		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n") // a Builder does not fail
+		// Writing to a strings.Builder cannot fail.
+		_, _ = io.WriteString(w, strings.Join(row, "\t")+"\n")
 	}
 	_ = w.Flush()
 	return out.String()

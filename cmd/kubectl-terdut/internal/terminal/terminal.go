@@ -1,4 +1,5 @@
-// Package terminal writes for people: with colour and a line of progress on a terminal, and in plain lines elsewhere.
+// Package terminal formats human-readable output: tables, wrapped text and progress messages. On a terminal it uses
+// colour and a progress line that is updated in place. For any other output it writes plain lines.
 package terminal
 
 import (
@@ -13,10 +14,10 @@ import (
 	"golang.org/x/term"
 )
 
-// Colour is the number of a colour in an escape sequence.
+// Colour is the code of a text colour in an ANSI escape sequence.
 type Colour int
 
-// The colours that read well on dark and light backgrounds.
+// These colours are legible on both dark and light backgrounds.
 const (
 	Red Colour = iota + 31
 	Green
@@ -29,25 +30,28 @@ const (
 const (
 	eraseLine = "\r\x1b[K"
 	spinner   = `-\|/`
-	// defaultWidth is that of a terminal that reports none.
+	// defaultWidth is the width assumed for a terminal that does not report its size.
 	defaultWidth = 80
 )
 
-// Output is a standard output or error. Its methods may be called concurrently, and ignore errors: nobody would read of them.
+// Output writes messages to standard output or standard error. Its methods are safe for concurrent use. They ignore
+// write errors, because there is nowhere left to report them.
 type Output struct {
 	w io.Writer
-	// width returns the number of columns. It is nil unless w is a terminal that knows escape sequences.
+	// width returns the number of columns of the terminal. It is nil unless w is a terminal that supports escape
+	// sequences.
 	width  func() int
 	colour bool
 	flags  Flags
 
 	mu sync.Mutex
-	// progress is the last text of Progress, or "" after Clear.
+	// progress is the text most recently passed to Progress. It is "" after the progress line has been cleared.
 	progress string
 	frame    int
 }
 
-// New returns the Output for a writer. A terminal gets colour unless NO_COLOR is set, and counts as a pipe with TERM=dumb.
+// New returns an Output that writes to w. If w is a terminal, colour is enabled unless NO_COLOR is set. With TERM=dumb,
+// a terminal is treated like a pipe.
 func New(w io.Writer) *Output {
 	if !Is(w) || os.Getenv("TERM") == "dumb" {
 		return &Output{w: w}
@@ -61,7 +65,7 @@ func New(w io.Writer) *Output {
 	return &Output{w: w, width: width, colour: os.Getenv("NO_COLOR") == ""}
 }
 
-// WithFlags has Say and Progress add flags to the commands that they suggest. It returns its receiver.
+// WithFlags sets the flags that Say and Progress add to the kubectl commands in their messages. It returns o.
 func (o *Output) WithFlags(flags Flags) *Output {
 	o.flags = flags
 	return o
@@ -73,10 +77,10 @@ func Is(stream any) bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// IsInteractive reports whether the output is a terminal that knows escape sequences.
+// IsInteractive reports whether the output is a terminal that supports escape sequences.
 func (o *Output) IsInteractive() bool { return o.width != nil }
 
-// Width returns the number of columns of a terminal, or 0 for another output.
+// Width returns the number of columns of the terminal. It returns 0 if the output is not an interactive terminal.
 func (o *Output) Width() int {
 	if o.width == nil {
 		return 0
@@ -84,7 +88,7 @@ func (o *Output) Width() int {
 	return o.width()
 }
 
-// Paint returns a text in a colour, or unchanged if the output has no colour.
+// Paint returns text in the given colour. It returns text unchanged if colour is disabled.
 func (o *Output) Paint(colour Colour, text string) string {
 	if !o.colour {
 		return text
@@ -92,11 +96,12 @@ func (o *Output) Paint(colour Colour, text string) string {
 	return fmt.Sprintf("\x1b[%dm%s\x1b[0m", colour, text)
 }
 
-// controls matches the sequences of [Output.Paint], and each control character but tab and newline.
+// controls matches the colour sequences that [Output.Paint] produces, and every control character except tab and
+// newline.
 var controls = regexp.MustCompile(`\x1b\[(?:3[1-6]|0)m|[^\P{Cc}\t\n]`)
 
-// Printable returns a text with its control characters spelled as in JSON, so that a value from the cluster cannot
-// control the terminal. An output with colour keeps the colours of [Output.Paint].
+// Printable escapes the control characters in text as \uXXXX, so that a value from the cluster cannot inject escape
+// sequences into the terminal. If colour is enabled, the colour sequences of [Output.Paint] are preserved.
 func (o *Output) Printable(text string) string {
 	return controls.ReplaceAllStringFunc(text, func(match string) string {
 		control, size := utf8.DecodeRuneInString(match)
@@ -107,8 +112,8 @@ func (o *Output) Printable(text string) string {
 	})
 }
 
-// Progress says what a command waits for. Call it at each poll: a terminal shows one line with a spinner, and a pipe gets
-// a line only when the text changes.
+// Progress shows what a command is waiting for. Call it after each poll. On a terminal, it redraws a single line with a
+// spinner. For any other output, it writes a new line only when the text changes.
 func (o *Output) Progress(format string, args ...any) {
 	text := o.Printable(o.flags.AddTo(strings.Join(strings.Fields(fmt.Sprintf(format, args...)), " ")))
 	o.mu.Lock()
@@ -117,14 +122,15 @@ func (o *Output) Progress(format string, args ...any) {
 	case o.width != nil:
 		line := []rune(fmt.Sprintf("%c %s", spinner[o.frame%len(spinner)], text))
 		o.frame++
-		_, _ = fmt.Fprint(o.w, eraseLine, string(line[:min(len(line), o.width()-1)])) // a wrapped line could not be erased
+		// Truncate the line to the terminal width, because a line that has wrapped cannot be erased.
+		_, _ = fmt.Fprint(o.w, eraseLine, string(line[:min(len(line), o.width()-1)]))
 	case text != o.progress:
 		_, _ = fmt.Fprintln(o.w, text)
 	}
 	o.progress = text
 }
 
-// Say writes a line that stays, in place of the line of progress.
+// Say erases the progress line, and writes a permanent line in its place.
 func (o *Output) Say(format string, args ...any) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -132,7 +138,7 @@ func (o *Output) Say(format string, args ...any) {
 	_, _ = fmt.Fprintln(o.w, o.Printable(o.flags.AddTo(fmt.Sprintf(format, args...))))
 }
 
-// Clear erases the line of progress. Call it before anything else writes to the terminal.
+// Clear erases the progress line. Call it before anything else writes to the terminal.
 func (o *Output) Clear() {
 	o.mu.Lock()
 	defer o.mu.Unlock()

@@ -5,11 +5,14 @@ import (
 	"unicode/utf8"
 )
 
-// minColumns is the least room for which wrapping a text makes it easier to read.
+// minColumns is the narrowest width to which text is wrapped or shortened. Anything narrower would be harder to read
+// than long lines.
 const minColumns = 20
 
-// Wrap breaks a text that begins in the column indent into lines that end by the column width, and indents the further lines.
-// A width of 0 leaves it unchanged. A kubectl command is never broken, so that it can be copied. An image that fits on no
+// Wrap breaks text into lines that fit within width columns. It assumes that the text starts at column indent, and
+// indents the following lines to match. A width of 0 leaves the text unchanged.
+//
+// A kubectl command is never split across lines, so that it can be copied. An image reference that is too long for a
 // line is shortened.
 func Wrap(text string, indent, width int) string {
 	room := width - indent
@@ -31,7 +34,8 @@ func Wrap(text string, indent, width int) string {
 	return strings.Join(lines, "\n"+strings.Repeat(" ", indent))
 }
 
-// unbreakable splits a text into words and commands. A command ends with punctuation outside of single quotes.
+// unbreakable splits text into the pieces that must each stay on one line: single words and whole kubectl commands. A
+// command ends at the first word that ends in a period, comma or semicolon outside single quotes.
 func unbreakable(text string) (parts []string) {
 	inCommand := false
 	for word := range strings.FieldsSeq(text) {
@@ -47,7 +51,7 @@ func unbreakable(text string) (parts []string) {
 	return parts
 }
 
-// WrappedTable is Table with its last column wrapped, as by Wrap. No cell may have a line break.
+// WrappedTable formats rows like [Table], and wraps the last column with [Wrap]. Cells must not contain line breaks.
 func WrappedTable(header []string, rows [][]string, width int) string {
 	lines := strings.SplitAfter(Table(header, rows), "\n")
 	first := len(lines) - 1 - len(rows)
