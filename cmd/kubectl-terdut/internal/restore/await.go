@@ -22,20 +22,23 @@ func (r Restorer) timeLeft() time.Duration {
 	return max(time.Until(r.Deadline).Round(time.Second), 0)
 }
 
-// waiter shows progress without the warnings of the copy, which are about a spec that the user has not written.
+// waiter returns a status.Waiter that shows progress until the deadline. It hides the operator's warnings about the
+// restored copy, because they concern a generated spec that the user did not write.
 func (r Restorer) waiter() status.Waiter {
 	progress := func(text string) { r.Status.Progress("%s", withoutWarnings(text)) }
 	return status.Waiter{Client: r.Client, Interval: status.Interval, Timeout: r.timeLeft(), Progress: progress}
 }
 
-// awaitReady waits for the copy as status --wait does.
+// awaitReady waits until the restored copy is ready, in the same way as `kubectl terdut status --wait`.
 func (r Restorer) awaitReady(ctx context.Context) error {
 	identity := resource.Application.Object(r.Copy.Namespace, r.Copy.Name)
 	_, err := r.waiter().UntilReady(ctx, status.Selection{Objects: []*unstructured.Unstructured{identity}})
 	return err
 }
 
-// awaitAttempt waits until the database of the copy runs, the copy needs a person, or an attempt at the restore has failed.
+// awaitAttempt waits for the outcome of the operator's attempt to restore the database. It returns when the restored
+// database is ready, when the restore has failed, or when the new Application is stalled and needs manual intervention.
+// hasFailed is true only if the restore has failed.
 func (r Restorer) awaitAttempt(ctx context.Context) (hasFailed bool, _ error) {
 	waitErr := r.waiter().Poll(ctx, func(ctx context.Context) (string, error) {
 		app, err := r.readCopy(ctx)
@@ -52,7 +55,8 @@ func (r Restorer) awaitAttempt(ctx context.Context) (hasFailed bool, _ error) {
 	return hasFailed, waitErr
 }
 
-// awaitProtection waits for the standbys and the first backup of the copy. Ready includes neither.
+// awaitProtection waits until the restored database has all of its standby instances and, if backups are enabled, its
+// first backup. The Ready condition of the Application does not cover either of them.
 func (r Restorer) awaitProtection(ctx context.Context) error {
 	return r.waiter().Poll(ctx, func(ctx context.Context) (string, error) {
 		app, err := r.readCopy(ctx)
@@ -67,7 +71,8 @@ func (r Restorer) awaitProtection(ctx context.Context) error {
 	})
 }
 
-// awaitedProtection describes the instances or the backup that a database still lacks, or returns "".
+// awaitedProtection returns a progress message while a database is still missing ready instances or its first backup.
+// It returns "" once nothing is missing.
 func awaitedProtection(app *steward.Application, cluster *cnpg.Cluster) string {
 	wanted := spec.Effective(app)
 	switch ready := cluster.Status.ReadyInstances; {
@@ -80,7 +85,8 @@ func awaitedProtection(app *steward.Application, cluster *cnpg.Cluster) string {
 	return ""
 }
 
-// awaitedCondition says why a condition is not True, or returns "".
+// awaitedCondition returns a progress message that explains why the named condition is not True yet. It returns "" if
+// the condition is True.
 func awaitedCondition(app *steward.Application, name string) string {
 	switch condition := meta.FindStatusCondition(app.Status.Conditions, name); {
 	case condition == nil:

@@ -16,34 +16,38 @@ import (
 )
 
 const (
-	// annotationCopyOf marks a copy with its original and its moment, as in shop@2026-12-20T14:01:00Z. It outlasts
-	// spec.database.restore.
+	// annotationCopyOf marks an Application as a restored copy. Its value is the name of the original Application and
+	// the target time, for example shop@2026-12-20T14:01:00Z. The annotation remains after spec.database.restore has
+	// been removed.
 	annotationCopyOf = steward.Domain + "/copy-of"
-	// maxNameLength is set by the definition of an Application.
+	// maxNameLength is the maximum length of an Application's name, as enforced by the CRD.
 	maxNameLength = 40
 )
 
 var (
 	momentSuffix = regexp.MustCompile(`-[a-z]{3}\d\d-\d{4}$`)
-	// tiers are in ascending order.
+	// tiers lists the tiers from least to most important.
 	tiers = []steward.Tier{steward.TierDevelopment, steward.TierStandard, steward.TierCritical}
 )
 
-// originOf returns the name of the original of a copy, and its moment. Both are "" for any other Application.
+// originOf returns the name of the Application that app was restored from, and the time that it was restored to. Both
+// results are "" if app is not a restored copy.
 func originOf(app *steward.Application) (original, at string) {
 	original, at, _ = strings.Cut(app.Annotations[annotationCopyOf], "@")
 	return original, at
 }
 
-// defaultName returns a name such as shop-dec20-1401. The copy of a copy gets the new moment in place of the old one.
+// defaultName returns the default name of a restored copy: the original's name with the target time as a suffix, such
+// as shop-dec20-1401. If the original is itself a copy, its time suffix is replaced.
 func defaultName(original string, at moment) string {
 	suffix := strings.ToLower(at.UTC().Format("-Jan02-1504"))
 	stem := momentSuffix.ReplaceAllString(original, "")
 	return strings.TrimRight(stem[:min(len(stem), maxNameLength-len(suffix))], "-") + suffix
 }
 
-// newCopy returns an Application that restores a moment into one instance without backups. It inherits no label or
-// annotation, because a GitOps tool can be set to track, and so to prune, by any of them.
+// newCopy returns a new Application that restores the original's database to the given time, with a single instance and
+// without backups. It does not inherit labels or annotations. A GitOps tool can be configured to track its objects by
+// any label or annotation, and would then prune the copy.
 func newCopy(original *steward.Application, name string, at moment) *steward.Application {
 	archive := original.Status.Database
 	database := original.Spec.Database.DeepCopy()
@@ -52,7 +56,8 @@ func newCopy(original *steward.Application, name string, at moment) *steward.App
 	if version := cmp.Or(archive.ArchiveVersion, archive.Version); version != 0 {
 		database.Version = strconv.Itoa(int(version))
 	}
-	database.Locale = "" // it comes with the data
+	// The locale is part of the restored data.
+	database.Locale = ""
 	database.HighAvailability = nil
 	database.AntiAffinity = ""
 	database.Backup = nil
@@ -77,8 +82,9 @@ func newCopy(original *steward.Application, name string, at moment) *steward.App
 	return app
 }
 
-// promote gives a copy the settings of its original. The copy keeps its version, and whatever it has more of: tier,
-// storage and connections. Its data is retained in any tier.
+// promote prepares a restored copy for production by giving it the settings of the original Application. The copy keeps
+// its PostgreSQL version. It also keeps its tier, storage size and connection limit where they are higher than the
+// original's. The deletion policy of its database is set to Retain, regardless of the tier.
 func promote(app, original *steward.Application) {
 	wanted := original.Spec.DeepCopy()
 	before := app.Spec.Database
@@ -106,14 +112,16 @@ func storageBytes(database *steward.Database) int64 {
 	return spec.QuantityBytes(cmp.Or(database.Storage, spec.DefaultDatabaseStorage))
 }
 
-// Manifest is a copy without what the cluster adds to it.
+// Manifest is the manifest of a restored copy, without the status and the metadata that the cluster adds.
 type Manifest struct {
 	metav1.TypeMeta `json:",inline"`
-	Metadata        metav1.ObjectMeta       `json:"metadata"`
-	Spec            steward.ApplicationSpec `json:"spec"`
+	// Metadata contains only the namespace, the name and the copy-of annotation.
+	Metadata metav1.ObjectMeta `json:"metadata"`
+	// Spec is the complete spec of the copy.
+	Spec steward.ApplicationSpec `json:"spec"`
 }
 
-// ManifestOf returns the manifest of a copy.
+// ManifestOf returns the manifest of a restored copy, in a form that the user can apply or commit.
 func ManifestOf(app *steward.Application) *Manifest {
 	return &Manifest{
 		TypeMeta: metav1.TypeMeta{APIVersion: resource.Application.GroupVersion().String(), Kind: resource.Application.Kind},
@@ -128,6 +136,7 @@ func ManifestOf(app *steward.Application) *Manifest {
 
 // Text returns the manifest as YAML.
 func (m *Manifest) Text() string {
-	content, _ := yaml.Marshal(m) // it has nothing that fails
+	// Marshalling these API types cannot fail.
+	content, _ := yaml.Marshal(m)
 	return string(content)
 }

@@ -11,13 +11,16 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// applyManager is the field manager of kubectl apply --server-side.
+// applyManager is the field manager that `kubectl apply --server-side` uses.
 const applyManager = "kubectl"
 
-// handOverSpec gives a manager's fields of the spec to applyManager, as if the manifest had been applied. Otherwise a changed
-// value would conflict, and a removed line would stay. The manager keeps its annotations, so that no apply ends a pause.
+// handOverSpec transfers ownership of the spec fields from the given field manager to kubectl's field manager, as if
+// the user had applied the manifest with server-side apply. Without this, a later apply would report a conflict for
+// every changed value, and would not remove fields that were deleted from the manifest. The given manager keeps
+// ownership of its annotations, so that a later apply does not remove the annotation that pauses the Application.
 //
-// The copy is not created by an apply, because that would overwrite an Application that has just taken its name.
+// The plugin cannot create the copy with server-side apply in the first place, because that would overwrite an
+// Application that was just created with the same name.
 func handOverSpec(app *steward.Application, manager string) error {
 	i := slices.IndexFunc(app.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == manager && entry.Operation == metav1.ManagedFieldsOperationUpdate && entry.FieldsV1 != nil
@@ -46,7 +49,8 @@ func handOverSpec(app *steward.Application, manager string) error {
 }
 
 func withFields(entry metav1.ManagedFieldsEntry, fields *fieldpath.Set) metav1.ManagedFieldsEntry {
-	raw, _ := fields.ToJSON() // they were read from JSON
+	// The fields were parsed from JSON, so encoding them again cannot fail.
+	raw, _ := fields.ToJSON()
 	entry.FieldsV1 = metav1.NewFieldsV1(string(raw))
 	return entry
 }

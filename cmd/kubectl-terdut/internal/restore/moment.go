@@ -11,17 +11,19 @@ import (
 
 const timeAdvice = "give a duration ago, such as 10m, 36h or 2d, or a time with a zone, such as 2026-12-20T14:01:00Z"
 
-// leadingDays finds the days at the beginning of a duration.
+// leadingDays matches a number of days at the beginning of a duration, such as "2d" in "2d12h".
 var leadingDays = regexp.MustCompile(`^\d+(\.\d+)?d`)
 
-// moment is the time that a copy is restored to.
+// moment is the target time of a point-in-time restore.
 type moment struct {
 	time.Time
-	// isRelative is true for a duration, which means another moment each time that it is typed.
+	// isRelative is true if the user gave a duration such as 10m. Repeating the command then selects a different target
+	// time.
 	isRelative bool
 }
 
-// parseMoment reads the value of --time. Beside RFC 3339, it accepts times as PostgreSQL prints and logs them.
+// parseMoment parses the value of the --time flag. It accepts a duration before now, an RFC 3339 time, and the time
+// formats that PostgreSQL prints and logs.
 func parseMoment(text string, now time.Time) (moment, error) {
 	if text == "" {
 		return moment{}, errors.New("--time is missing: " + timeAdvice)
@@ -33,7 +35,8 @@ func parseMoment(text string, now time.Time) (moment, error) {
 	for _, layout := range []string{"2006-01-02T15:04:05", "2006-01-02T15:04"} {
 		for _, zone := range []string{"Z07:00", "Z0700", "Z07"} {
 			if parsed, err := time.Parse(layout+zone, normalized); err == nil {
-				return moment{Time: parsed.Truncate(time.Microsecond)}, nil // the precision of PostgreSQL
+				// PostgreSQL timestamps have microsecond precision.
+				return moment{Time: parsed.Truncate(time.Microsecond)}, nil
 			}
 		}
 		if _, err := time.Parse(layout, normalized); err == nil {
@@ -43,14 +46,16 @@ func parseMoment(text string, now time.Time) (moment, error) {
 	return moment{}, fmt.Errorf("--time %q is not understood: %s", text, timeAdvice)
 }
 
-// parseAgo reads a duration of Go, and also the units d and min. A minus changes nothing: -15m is 15 minutes ago.
+// parseAgo parses a Go duration, and also accepts the units "d" and "min". A leading minus sign is ignored, so both 15m
+// and -15m mean 15 minutes ago.
 func parseAgo(text string) (time.Duration, error) {
 	text = strings.Replace(strings.TrimPrefix(text, "-"), "min", "m", 1)
 	return time.ParseDuration(leadingDays.ReplaceAllStringFunc(text, func(match string) string {
-		days, _ := strconv.ParseFloat(strings.TrimSuffix(match, "d"), 64) // ParseDuration refuses an overflow
+		// The error can be ignored, because ParseDuration rejects a value that overflows.
+		days, _ := strconv.ParseFloat(strings.TrimSuffix(match, "d"), 64)
 		return strconv.FormatFloat(24*days, 'f', -1, 64) + "h"
 	}))
 }
 
-// String returns the moment in UTC, as --time and spec.database.restore.time take it.
+// String formats the time in UTC, in the format that the --time flag and spec.database.restore.time accept.
 func (m moment) String() string { return m.UTC().Format(time.RFC3339Nano) }

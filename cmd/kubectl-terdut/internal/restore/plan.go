@@ -13,30 +13,36 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// archiveTimeout is how long PostgreSQL may keep a commit before it sends its WAL to the archive.
+// archiveTimeout is the longest time that PostgreSQL waits before it archives the WAL segment that contains a commit.
 const archiveTimeout = 5 * time.Minute
 
-// Options are the flags that describe the copy.
+// Options contains the command-line flags that configure a restore.
 type Options struct {
 	Time, Name string
+	// Production prepares the restored copy to replace the original database.
 	Production bool
 }
 
-// Plan says which moment of which database is restored into which copy.
+// Plan describes a restore: the source database, the target time, and the Application that receives the restored copy.
 type Plan struct {
-	// Original owns the database, and Copy is the copy as it is wanted.
+	// Original is the Application whose database is restored. Copy is the desired state of the Application that
+	// receives the restored data.
 	Original, Copy *steward.Application
-	Production     bool
+	// Production is true if the copy is prepared to replace the original database.
+	Production bool
 
 	source source
 	moment moment
-	// isRecent is true if the moment is within archiveTimeout, and isNew if the copy does not exist yet.
+	// isRecent is true if the target time is at most archiveTimeout ago, so its WAL may not be archived yet. isNew is
+	// true if the copy does not exist yet.
 	isRecent, isNew bool
-	// users are the names of the Applications that would switch to the copy.
+	// users lists the names of the Applications that use the current database, and would have to be cut over to the
+	// copy.
 	users []string
 }
 
-// newPlan returns the plan for a database, or why the options are refused.
+// newPlan returns the plan for restoring the given source database. It returns an error if the options are invalid or
+// cannot be satisfied.
 func newPlan(from source, all applications, options Options, now time.Time) (*Plan, error) {
 	original := from.original
 	at, err := parseMoment(options.Time, now)
@@ -57,7 +63,9 @@ func newPlan(from source, all applications, options Options, now time.Time) (*Pl
 	}
 	p.Copy = all.named(name).DeepCopy()
 	p.isNew = p.Copy == nil
-	if p.isNew { // an existing copy continues even if its backup has expired since
+	// Check the restorable time range only for a new copy. The command can continue with an existing copy even if the
+	// backup that it was restored from has expired.
+	if p.isNew {
 		if err = checkRange(original, at, now); err != nil {
 			return nil, err
 		}
@@ -72,7 +80,13 @@ func newPlan(from source, all applications, options Options, now time.Time) (*Pl
 	return p, nil
 }
 
-// chooseName returns the given name, or else the name of the existing copy of the moment, or else the default.
+// chooseName returns the name of the restored copy. It uses the first of these that is available:
+//   - The name that the user gave.
+//   - The name of an existing copy of the same database with the same target time.
+//   - The default name.
+//
+// If the user gave no name and a relative time, and a copy of the database already exists, chooseName returns an error
+// because the user may have meant to continue with that copy.
 func (p *Plan) chooseName(given string, all applications) (string, error) {
 	if given != "" {
 		if len(given) > maxNameLength || len(validation.IsDNS1035Label(given)) > 0 {
@@ -96,7 +110,7 @@ func (p *Plan) chooseName(given string, all applications) (string, error) {
 	return defaultName(p.Original.Name, p.moment), nil
 }
 
-// checkCopy returns an error unless an Application is the copy of the plan's database and moment.
+// checkCopy returns an error unless app is a usable restored copy with the same original and target time as the plan.
 func (p *Plan) checkCopy(app *steward.Application) error {
 	switch original, at := originOf(app); {
 	case original != p.Original.Name, app.Name == original:
@@ -111,13 +125,16 @@ func (p *Plan) checkCopy(app *steward.Application) error {
 	return decode.Check(app)
 }
 
-// otherMoment returns the error for a copy that the user may have meant, although it has another moment.
+// otherMoment returns the error for an existing copy that the user may have meant to continue with, but that was
+// restored to a different time than --time selects now.
 func (p *Plan) otherMoment(name, at string) error {
 	return fmt.Errorf("the copy %s is of %s, but --time now means %s. For a second copy, give a new --name. To continue with %[1]s: %[4]s",
 		name, at, p.moment, p.command(name, at, p.Production))
 }
 
-// needsBackup reports whether a new copy must wait for a backup, because its moment may not be archived yet.
+// needsBackup reports whether the original database must be backed up before the copy is created, because the WAL for
+// the target time may not be archived yet. That is the case if the time is recent or if the original's backups are not
+// working. It is always false for an existing copy, and for a database that its Application no longer manages.
 func (p *Plan) needsBackup() bool {
 	isArchiving := meta.IsStatusConditionTrue(p.Original.Status.Conditions, steward.ConditionBackupReady)
 	return p.isNew && !p.source.isFormer && (p.isRecent || !isArchiving)

@@ -16,7 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// Read returns the plan for the database that an Application uses, or why it cannot be restored. It writes nothing.
+// Read plans a restore of the database that an Application uses. It returns an error that explains the problem if the
+// database cannot be restored. It does not modify the cluster.
 func Read(ctx context.Context, c client.Reader, app *steward.Application, options Options, now time.Time) (*Plan, error) {
 	usage, err := database.Read(ctx, c, app)
 	if err != nil {
@@ -31,7 +32,8 @@ func Read(ctx context.Context, c client.Reader, app *steward.Application, option
 		last := candidate.Status.Database
 		last.PreviousArchive = cmp.Or(last.PreviousArchive, backup.ForgottenArchive(ctx, c, candidate))
 	}
-	at, _ := parseMoment(options.Time, now) // newPlan refuses it with the range of the archive
+	// Ignore an invalid time here. newPlan rejects it later, with a message that includes the restorable time range.
+	at, _ := parseMoment(options.Time, now)
 	from, err := findSource(app, usage, all, at.Time)
 	if err != nil {
 		return nil, err
@@ -47,7 +49,7 @@ func Read(ctx context.Context, c client.Reader, app *steward.Application, option
 	return plan, client.IgnoreNotFound(err)
 }
 
-// readCluster returns the database that has the name of an Application.
+// readCluster returns the CloudNativePG Cluster whose name is derived from the name of the Application.
 func readCluster(ctx context.Context, c client.Reader, app *steward.Application) (cluster *cnpg.Cluster, err error) {
 	object := live.NewObject(kinds.Cluster)
 	if err = c.Get(ctx, live.Key(app, steward.DatabaseName(app.Name)), object); err != nil {

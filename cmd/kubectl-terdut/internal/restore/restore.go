@@ -1,7 +1,9 @@
-// Package restore restores an earlier moment of a database into a second Application, the copy.
+// Package restore performs a point-in-time restore of an Application's database into a second Application. The package
+// calls the first Application the original, the second one the copy, and the target time the moment.
 //
-// [Read] makes a [Plan] with the pure functions of moment.go, source.go, copy.go and plan.go, and a [Restorer] carries it
-// out. The original gets at most an empty transaction and a request for a backup.
+// [Read] builds a [Plan], using the pure functions in moment.go, source.go, copy.go and plan.go. A [Restorer] then
+// executes the plan. A restore never changes the original's data: at most, it commits an empty transaction and requests
+// a backup.
 package restore
 
 import (
@@ -25,31 +27,38 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// emptyTransaction changes no data, but takes a transaction ID, so that its commit is written to the WAL.
+// emptyTransaction is an SQL statement that changes no data but allocates a transaction ID, which makes PostgreSQL
+// write a commit record to the WAL.
 const emptyTransaction = "SELECT txid_current()"
 
-// conflictBackoff outlasts the operator's first writes to a new copy.
+// conflictBackoff controls the retries after an update conflict. It lasts long enough for the operator to finish its
+// initial writes to a newly created Application.
 var conflictBackoff = wait.Backoff{Steps: 10, Duration: 10 * time.Millisecond, Factor: 2}
 
 var errRefused = errors.New("the cluster refuses the copy")
 
-// Console runs psql in the database of the original.
+// Console runs psql against the database of the original Application.
 type Console interface {
 	PSQL(ctx context.Context, options oneoff.Database, tty bool) error
 }
 
-// Restorer carries out a plan. All fields are required.
+// Restorer executes a [Plan]. All fields are required.
 type Restorer struct {
 	*Plan
+	// Client creates and updates the copy, and requests backups of the original.
 	Client client.Client
-	// FieldManager is the name under which Client writes.
+	// FieldManager is the field manager name that Client uses for its writes.
 	FieldManager string
-	Console      Console
-	Status       *terminal.Output
-	Deadline     time.Time
+	// Console commits the empty transaction that precedes a backup of the original.
+	Console Console
+	// Status receives progress messages, warnings and advice.
+	Status *terminal.Output
+	// Deadline is the time at which the restore stops waiting and returns an error.
+	Deadline time.Time
 }
 
-// Run creates the copy or continues with it, and returns it once it is ready.
+// Run creates the Application for the restored copy, or continues with it if it already exists, and returns it once it
+// is ready.
 func (r Restorer) Run(ctx context.Context) (*steward.Application, error) {
 	defer r.Status.Clear()
 	r.Status.Say("Restoring %s into %s. Files are not restored.", r.subject(), r.Copy.Name)
@@ -69,13 +78,15 @@ func (r Restorer) Run(ctx context.Context) (*steward.Application, error) {
 	return r.readCopy(ctx)
 }
 
-// create creates the copy, unless it exists.
+// create creates the Application for the restored copy, unless it already exists. If the target time may not be
+// archived yet, it backs up the original first.
 func (r Restorer) create(ctx context.Context) error {
 	if !r.isNew {
 		return nil
 	}
 	if r.needsBackup() {
-		// A refusal should not come after a long backup.
+		// Validate the copy with a dry run first, so that the user does not wait for a long backup only to see the copy
+		// rejected.
 		if err := r.submit(ctx, client.DryRunAll); err != nil {
 			return err
 		}
@@ -87,7 +98,8 @@ func (r Restorer) create(ctx context.Context) error {
 	return r.submit(ctx)
 }
 
-// submit sends the new copy to the API server. A refusal by a rule is errRefused.
+// submit sends the create request for the copy to the API server. If validation or an admission rule rejects the copy,
+// the error wraps errRefused.
 func (r Restorer) submit(ctx context.Context, options ...client.CreateOption) error {
 	err := r.Client.Create(ctx, r.Copy.DeepCopy(), options...)
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || apierrors.IsForbidden(err) && !resource.IsMissingRight(err) {
@@ -96,8 +108,9 @@ func (r Restorer) submit(ctx context.Context, options ...client.CreateOption) er
 	return err
 }
 
-// retryIfFailed waits for the first attempt at a moment that only counts as archived. If that fails, as it does for an
-// idle database, it archives the moment and asks for one more attempt.
+// retryIfFailed handles a restore that was started without a fresh backup, on the assumption that the target time is
+// already archived. It waits for the first attempt. If that attempt fails, which happens if the original database has
+// been idle since the target time, it calls archiveMoment and asks the operator to try once more.
 func (r Restorer) retryIfFailed(ctx context.Context) error {
 	if r.needsBackup() || r.source.isFormer {
 		return nil
@@ -116,10 +129,12 @@ func (r Restorer) retryIfFailed(ctx context.Context) error {
 	})
 }
 
-// archiveMoment commits an empty transaction in the original, and then backs it up. PostgreSQL ends a recovery at the
-// first commit after its target time, and fails if the archive has none. A backup archives all commits, but adds none.
+// archiveMoment makes the target time restorable by committing an empty transaction in the original database and then
+// backing the database up. Both steps are needed. PostgreSQL ends a recovery at the first commit after the target time,
+// and fails if the archive contains no such commit. A backup archives all existing commits, but does not add one.
 //
-// An older moment of a stopped database is tried without both. That can fail, but cannot restore another moment.
+// If these steps fail, for example because the database is stopped, the restore is still attempted unless the target
+// time is recent. That attempt may fail, but it cannot restore the data of a different time.
 func (r Restorer) archiveMoment(ctx context.Context) error {
 	limited, cancel := context.WithDeadline(ctx, r.Deadline)
 	defer cancel()
@@ -136,7 +151,8 @@ func (r Restorer) archiveMoment(ctx context.Context) error {
 	}
 	switch result, failure := request.Run(ctx); {
 	case failure == nil:
-	case result != nil && result.Database.Is(steward.BackupSucceeded): // only the volume has failed
+	// Only the volume backup failed, which does not affect a database restore.
+	case result != nil && result.Database.Is(steward.BackupSucceeded):
 		r.Status.Say("warning: %v", failure)
 	case r.isRecent, ctx.Err() != nil, r.timeLeft() == 0:
 		return failure
@@ -146,8 +162,9 @@ func (r Restorer) archiveMoment(ctx context.Context) error {
 	return nil
 }
 
-// checkRestored returns an error unless the database of the copy was created from the moment. A manifest that somebody
-// else has applied is also Ready with retained or empty data.
+// checkRestored returns an error unless the copy's CloudNativePG Cluster was restored to the target time. The Ready
+// condition does not prove this: if someone else applied the copy's manifest, the Application can be Ready with an
+// empty database, or with one that was retained from an earlier Application.
 func (r Restorer) checkRestored(ctx context.Context) error {
 	cluster, err := readCluster(ctx, r.Client, r.Copy)
 	if err != nil {
@@ -177,7 +194,8 @@ func (r Restorer) handOver(ctx context.Context) error {
 	return r.updateCopy(ctx, func(app *steward.Application) error { return handOverSpec(app, r.FieldManager) })
 }
 
-// updateCopy edits the copy, unless another Application has taken its name meanwhile.
+// updateCopy applies edit to the current state of the restored copy, and retries on conflicts. It returns an error if
+// the Application with that name is no longer the expected copy, for example because it was replaced.
 func (r Restorer) updateCopy(ctx context.Context, edit func(*steward.Application) error) error {
 	return retry.RetryOnConflict(conflictBackoff, func() error {
 		before, err := r.readCopy(ctx)

@@ -14,13 +14,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// byManifest is the advice for an archive whose settings or range no Application has.
+// byManifest is the advice for an archive that this command cannot restore, because no Application provides its
+// database settings or its restorable time range.
 const byManifest = "write a manifest, as in docs/reference/backups.md#restore-by-manifest"
 
-// applications are the Applications of a namespace.
+// applications is the list of all Applications in one namespace.
 type applications []steward.Application
 
-// named returns the Application with a name, or nil.
+// named returns the Application with the given name. It returns nil if there is none.
 func (all applications) named(name string) *steward.Application {
 	if i := slices.IndexFunc(all, func(app steward.Application) bool { return app.Name == name }); i >= 0 {
 		return &all[i]
@@ -28,7 +29,7 @@ func (all applications) named(name string) *steward.Application {
 	return nil
 }
 
-// usersOf returns the names of the Applications whose processes use the database of an Application.
+// usersOf returns the names of the Applications whose processes use the database of owner.
 func (all applications) usersOf(owner *steward.Application) (names []string) {
 	for i := range all {
 		if app := &all[i]; app.Spec.Workload != nil && spec.Database(app).Secret == spec.Database(owner).Secret {
@@ -38,22 +39,26 @@ func (all applications) usersOf(owner *steward.Application) (names []string) {
 	return names
 }
 
-// source is the database whose archive is restored.
+// source identifies the database whose backup archive is restored.
 type source struct {
-	// original has the archive in its status, and the settings for the copy in its spec.
+	// original is the Application that the backup belongs to. Its status identifies the archive, and its spec provides
+	// the database settings for the copy.
 	original *steward.Application
-	// inUse owns the database that the service has now.
+	// inUse is the Application that manages the database that the service currently uses.
 	inUse *steward.Application
-	// isFormer is true if the original has left the database for a secretRef, so that psql and backup no longer reach it.
+	// isFormer is true if the original Application no longer manages this database, and uses another one through a
+	// secretRef. The psql and backup commands then cannot reach the database that is being restored.
 	isFormer bool
-	// note says which of several archives was chosen, or is "".
+	// note tells the user which archive was chosen if there were several candidates. Otherwise it is empty.
 	note string
 }
 
-// withArchives returns the Applications with an archive of a database that an Application uses or has used.
+// withArchives returns the Applications whose status lists the backup archive of a database that app uses or has used
+// in the past.
 func (all applications) withArchives(app *steward.Application, usage database.Usage) (found []*steward.Application) {
 	names := sets.New(app.Name, spec.Provider(usage.Wanted), spec.Provider(usage.Running))
-	// After several switches, each copy names the database before it.
+	// After several cutovers, the databases form a chain in which each restored copy refers to the Application that it
+	// was restored from. Follow that chain back.
 	for link := usage.Owner; link != nil && archiveOf(app) != ""; {
 		original, _ := originOf(link)
 		if names.Has(original) {
@@ -70,8 +75,9 @@ func (all applications) withArchives(app *steward.Application, usage database.Us
 	return found
 }
 
-// findSource returns the database that an Application has used at a moment. Nothing records when a service has switched
-// databases, so it returns an error if several archives can have the moment.
+// findSource determines which database an Application was using at the given time. The time of a cutover between
+// databases is not recorded anywhere, so findSource returns an error if the archives of several databases could cover
+// that time.
 func findSource(app *steward.Application, usage database.Usage, all applications, at time.Time) (source, error) {
 	owner := usage.Owner
 	if spec.Database(app).Managed {
@@ -88,7 +94,7 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 	}
 
 	possible := slices.DeleteFunc(slices.Clone(known), func(a *steward.Application) bool { return !canHave(a, at) })
-	// The archive of a deleted database has ended at an unknown time, so it gives way to an archive that goes on.
+	// The archive of a deleted database ended at an unknown time, so prefer the databases that still exist.
 	running := slices.DeleteFunc(slices.Clone(possible), func(a *steward.Application) bool { return isDeleted(a, usage) })
 	if len(running) > 0 {
 		possible = running
@@ -97,7 +103,9 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 		return source{}, fmt.Errorf("%s has used more than one database, and each may have that moment. %s", app.Name, waysTo(possible, app))
 	}
 	chosen := slices.MinFunc(known, func(a, b *steward.Application) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	if len(possible) == 1 { // otherwise the refusal names the range of the oldest database
+	// If no archive covers the time, keep the oldest database, so that the later error message shows its restorable
+	// range.
+	if len(possible) == 1 {
 		chosen = possible[0]
 	}
 
@@ -108,13 +116,17 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 		note: fmt.Sprintf("%s has used more than one database. This is the archive %s of Cluster %s: "+
 			"check that %[1]s used it at that moment.", app.Name, archiveOf(chosen), steward.DatabaseName(chosen.Name)),
 	}
-	if found.isFormer { // its settings have passed to its successor
+	// The original's spec no longer contains the settings of its old database. Use the settings of the database that
+	// replaced it.
+	if found.isFormer {
 		found.original.Spec.Database = owner.Spec.Database.DeepCopy()
 	}
 	return found, nil
 }
 
-// canHave reports whether the archive of an Application, or its earlier archive, has begun before a moment.
+// canHave reports whether the backups of an Application may cover the given time. They may if the time is not before
+// the earliest restorable time of the current archive. If there is a previous archive, any time after the creation of
+// the Application qualifies too.
 func canHave(app *steward.Application, at time.Time) bool {
 	if first := earliest(app); !first.IsZero() && !at.Before(first) {
 		return true
@@ -122,13 +134,15 @@ func canHave(app *steward.Application, at time.Time) bool {
 	return app.Status.Database.PreviousArchive != "" && at.After(app.CreationTimestamp.Time)
 }
 
-// isDeleted reports whether the database in the status of an Application is gone.
+// isDeleted reports whether the database that is described in the Application's status has been deleted. That is the
+// case if the database is no longer in the spec, not used by the pods, and not retained.
 func isDeleted(app *steward.Application, usage database.Usage) bool {
 	own := spec.Database(app)
 	return !own.Managed && usage.Running != own.ManagedSecret && !slices.Contains(app.Status.Retained, own.String())
 }
 
-// waysTo tells somebody who has named an Application how to restore the archive of each candidate.
+// waysTo returns advice on how to restore the archive of each candidate Application. The named argument is the
+// Application that the user passed to the command.
 func waysTo(candidates []*steward.Application, named *steward.Application) string {
 	var ways []string
 	for _, candidate := range candidates {
@@ -141,7 +155,8 @@ func waysTo(candidates []*steward.Application, named *steward.Application) strin
 	return strings.Join(ways, ". ")
 }
 
-// noOwner returns the error for an Application whose database no Application manages.
+// noOwner returns the error for an Application that cannot be restored because it has no database, or because its
+// database is not managed by any Application.
 func noOwner(app *steward.Application, usage database.Usage, former []*steward.Application) error {
 	switch {
 	case len(former) > 0:
@@ -154,7 +169,8 @@ func noOwner(app *steward.Application, usage database.Usage, former []*steward.A
 	return fmt.Errorf("%s has no database: name an Application with spec.database. For files, see %s", app.Name, listCommand(app))
 }
 
-// archiveOf returns the archive in the status of an Application, or "". The Application may be nil.
+// archiveOf returns the name of the database archive in the Application's status. It returns "" if app is nil or has no
+// archive.
 func archiveOf(app *steward.Application) string {
 	if app == nil || app.Status.Database == nil {
 		return ""
@@ -162,16 +178,18 @@ func archiveOf(app *steward.Application) string {
 	return app.Status.Database.Archive
 }
 
-// earliest returns the first moment that can be restored, or the zero time if there is no backup.
+// earliest returns the earliest time to which the Application's database can be restored. It returns the zero time if
+// there is no backup.
 func earliest(original *steward.Application) time.Time {
 	if archiveOf(original) == "" || original.Status.Database.FirstRecoverabilityPoint == nil {
 		return time.Time{}
 	}
-	// The status drops the fraction of the second in which the first backup has ended.
+	// The status truncates the end time of the first backup to whole seconds, so add one second to get a time after the
+	// backup.
 	return original.Status.Database.FirstRecoverabilityPoint.Add(time.Second)
 }
 
-// describeRange says which moments can be restored.
+// describeRange returns a sentence that tells the user the time range to which the database can be restored.
 func describeRange(original *steward.Application, now time.Time) string {
 	first := earliest(original)
 	if first.IsZero() {
@@ -181,7 +199,7 @@ func describeRange(original *steward.Application, now time.Time) string {
 		original.Name, first.UTC().Format(time.RFC3339), now.UTC().Format(time.RFC3339))
 }
 
-// checkRange returns an error if the archive of the original cannot have a moment.
+// checkRange returns an error if the target time is outside the range that the original's archive can restore.
 func checkRange(original *steward.Application, at moment, now time.Time) error {
 	restorable := describeRange(original, now)
 	switch first := earliest(original); {
@@ -195,7 +213,8 @@ func checkRange(original *steward.Application, at moment, now time.Time) error {
 	return fmt.Errorf("%s is before the earliest backup. %s%s", at, restorable, earlierBackups(original))
 }
 
-// earlierBackups returns further sentences on where the moments before an archive are, or "".
+// earlierBackups returns advice on where to find backups that are older than the Application's current archive, for
+// appending to an error message. It returns "" if no older backups are known.
 func earlierBackups(app *steward.Application) (advice string) {
 	if original, _ := originOf(app); original != "" {
 		advice = fmt.Sprintf(". For a moment before the switch to this copy, name %s in this command", original)

@@ -9,10 +9,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// guide has the recipes. They depend on the accident and on the schema, so the output has none for rows or tables.
+// guide is the documentation page that explains how to recover individual rows or tables from a restored copy. The
+// steps depend on the kind of data loss and on the schema, so the command refers to this page instead of printing them.
 const guide = "docs/services/restore.md"
 
-// skipIDs moves each sequence ahead in its direction, by at most half of its unused values. The user runs it in the copy.
+// skipIDs is an SQL statement that the user runs in the restored copy before a cutover, so that IDs issued after the
+// target time are not reused. It advances each sequence in the direction of its increment, by at most half of its
+// remaining values.
 const skipIDs = `
     SELECT name, skipped, setval(name, nextval(name) + skipped * increment_by)
     FROM pg_sequences, format('%I.%I', schemaname, sequencename) name, coalesce(last_value::numeric, start_value) latest,
@@ -20,7 +23,8 @@ const skipIDs = `
       CAST(least(1000000, div(unused, 2)) AS bigint) skipped
     WHERE sequenceowner = current_user AND unused > 0`
 
-// command returns the command that continues with a copy. It never has a duration, which would mean a later moment.
+// command returns the command line with which the user can continue the restore into an existing copy. It always
+// contains an absolute time, because a duration would select a later time when the command is run again.
 func (p *Plan) command(name, at string, production bool) string {
 	command := fmt.Sprintf("kubectl terdut restore -n %s %s --time %s --name %s", p.Original.Namespace, p.Original.Name, at, name)
 	if production {
@@ -29,12 +33,13 @@ func (p *Plan) command(name, at string, production bool) string {
 	return command
 }
 
-// subject says what is restored.
+// subject describes the restored database and the target time, for use in messages.
 func (p *Plan) subject() string {
 	return fmt.Sprintf("the database of %s as of %s", p.Original.Name, p.moment)
 }
 
-// DryRunNote says what the manifest of the copy restores, and how to go on.
+// DryRunNote returns the text that accompanies the manifest in a dry run. It explains what the manifest restores and
+// what to do after applying it.
 func (p *Plan) DryRunNote() string {
 	note := fmt.Sprintf("This manifest is for %s. Files are not restored.\n", p.subject())
 	if p.source.note != "" {
@@ -46,7 +51,7 @@ func (p *Plan) DryRunNote() string {
 	return note + "Once it is applied, wait for the copy:\n  " + p.command(p.Copy.Name, p.moment.String(), p.Production)
 }
 
-// adviceAfter says how to go on after an error.
+// adviceAfter returns advice on how to continue after the restore has failed with err.
 func (p *Plan) adviceAfter(err error) string {
 	same := p.command(p.Copy.Name, p.moment.String(), p.Production)
 	if !errors.Is(err, errRefused) {
@@ -61,7 +66,7 @@ func (p *Plan) adviceAfter(err error) string {
 	return advice
 }
 
-// NextSteps says what the user can do with the finished copy.
+// NextSteps returns instructions on what the user can do with the restored copy once it is ready.
 func (p *Plan) NextSteps() string {
 	theCopy := fmt.Sprintf("-n %s %s", p.Copy.Namespace, p.Copy.Name)
 	laterRows := fmt.Sprintf("Rows and changes after %s are not in the copy.", p.moment)

@@ -23,8 +23,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// Await waits until the workload and the workers of the revision that a rollback returns to have only its pods, and all are
-// ready. It returns an error as soon as they cannot get there.
+// Await waits until a rollback to the given revision is complete: the workload and the workers run only pods of that
+// revision, and all of those pods are ready. It returns an error as soon as it is clear that the rollback cannot
+// complete.
 func (r *Revisions) Await(ctx context.Context, c client.Reader, to int64, timeout time.Duration, out *terminal.Output) error {
 	progress := func(ctx context.Context) (string, error) { return r.progress(ctx, c, to) }
 	pending, err := status.Await(ctx, out, status.Interval, timeout, progress)
@@ -38,10 +39,11 @@ func (r *Revisions) cannotServe(to int64, reason string) error {
 	return status.Lasting("revision %d cannot serve, because %s: see %s", to, reason, r.command("status"))
 }
 
-// Outcome says what [Revisions.Await] has waited for.
+// Outcome returns the message to print after [Revisions.Await] has succeeded.
 func (r *Revisions) Outcome(to int64) string {
 	switch {
-	case ptr.Deref(r.app.Spec.Workload.Replicas, 1) == 0 && r.app.Spec.Scaling == nil: // scaling overrules replicas
+	// If spec.scaling is set, it takes precedence over the replicas field.
+	case ptr.Deref(r.app.Spec.Workload.Replicas, 1) == 0 && r.app.Spec.Scaling == nil:
 		return fmt.Sprintf("Revision %d is in place. The workload has no pods, because spec.workload.replicas is 0.", to)
 	case hasReason(r.app, steward.ConditionWorkloadReady, steward.ReasonIdle):
 		return fmt.Sprintf("Revision %d is in place. The workload has no pods while its autoscaler needs none.", to)
@@ -49,7 +51,8 @@ func (r *Revisions) Outcome(to int64) string {
 	return fmt.Sprintf("Revision %d serves: all its pods are ready.", to)
 }
 
-// progress describes the Deployments of a revision that do not serve yet, or returns "".
+// progress describes the Deployments that have not finished rolling out the given revision. It returns "" when all of
+// them have finished, and an error if the rollback cannot complete.
 func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (string, error) {
 	app, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
 	if apierrors.IsNotFound(err) {
@@ -88,7 +91,8 @@ func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (st
 	return strings.Join(parts, "; "), nil
 }
 
-// interruption says what keeps the operator from starting the pods of a rollback, or returns "".
+// interruption returns the reason why the operator will not start the pods of the rollback, for example because the
+// rollback was cancelled. It returns "" if the rollback is still in effect.
 func (r *Revisions) interruption(app *steward.Application, to int64) string {
 	current := ptr.Deref(app.Status.Revision, steward.RevisionStatus{})
 	switch {
@@ -104,7 +108,7 @@ func (r *Revisions) interruption(app *steward.Application, to int64) string {
 	return ""
 }
 
-// deploymentNames returns the names of the workload and the workers of a revision.
+// deploymentNames returns the names of the Deployments of a revision: first the workload, then the workers.
 func (r *Revisions) deploymentNames(number int64) []string {
 	names := []string{r.app.Name}
 	for _, p := range r.processes[number] {
@@ -115,16 +119,16 @@ func (r *Revisions) deploymentNames(number int64) []string {
 	return names
 }
 
-// isHeldBack reports whether the workload has no pods although neither the spec nor an autoscaler wants that, as during a
-// switch of databases.
+// isHeldBack reports whether the workload's Deployment is scaled to zero although neither the spec nor an autoscaler
+// requested that. This happens, for example, during a cutover to another database.
 func isHeldBack(app *steward.Application, workload *appsv1.Deployment) bool {
 	condition := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionWorkloadReady)
 	isRequested := condition != nil && report.IsRequestedStop(condition.Reason)
 	return live.Pods{Deployment: workload}.IsScaledToZero() && !isRequested
 }
 
-// hasFailed reports whether both Kubernetes and the operator say that the rollout of a Deployment has timed out. Either may
-// still describe the previous revision for a moment.
+// hasFailed reports whether the rollout of a Deployment has timed out, according to both the Deployment's status and
+// the Application's status. Both are checked because either one can briefly still describe the previous revision.
 func hasFailed(app *steward.Application, d *appsv1.Deployment) bool {
 	condition := steward.ConditionWorkersReady
 	if d.Name == app.Name {

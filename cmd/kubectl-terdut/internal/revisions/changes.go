@@ -16,21 +16,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A record has the rendered pods, not the spec. This file maps them back to the fields of the spec, to compare two records.
+// A stored revision contains rendered pod templates, not the Application's spec. To show what changed between two
+// revisions, this file maps the pod templates back to the names of the spec fields that they came from.
 
-// envPrefix precedes the name of a variable in the name of a field.
+// envPrefix is the prefix of the field names that represent environment variables, as in "env LOG_LEVEL".
 const envPrefix = "env "
 
-// fields maps the name of each field of a process or sidecar to its rendered value, as JSON. The values are only compared.
+// fields maps each spec field name of a process or sidecar to its rendered value, encoded as JSON. The values are only
+// compared with each other, and are never shown.
 type fields map[string]string
 
 func (f fields) set(name string, values ...any) {
-	encoded, _ := json.Marshal(values) // they were decoded from JSON
+	// The values were decoded from JSON, so encoding them cannot fail.
+	encoded, _ := json.Marshal(values)
 	f[name] = string(encoded)
 }
 
-// changes returns the names of the fields in which a revision differs from an earlier one, with variables last. It returns
-// nil if one of the records cannot be read.
+// changes returns the names of the spec fields that differ between two revisions, with environment variables listed
+// last. It returns nil if either revision cannot be decoded.
 func (r *Revisions) changes(earlier, later *revision.Record) (names []string) {
 	before := r.fieldsByOwner(earlier.Number)
 	after := r.fieldsByOwner(later.Number)
@@ -57,7 +60,8 @@ func (r *Revisions) changes(earlier, later *revision.Record) (names []string) {
 	return names
 }
 
-// rank orders changes: first fields, then a person's variables, and last the variables that the operator injects.
+// rank returns the sort key of a changed field. Ordinary fields come first, then environment variables set by the user,
+// and finally environment variables injected by the operator.
 func (r *Revisions) rank(change string) int {
 	_, name, isVariable := strings.Cut(change, envPrefix)
 	if !isVariable {
@@ -72,7 +76,8 @@ func (r *Revisions) rank(change string) int {
 	return 1
 }
 
-// changedFields returns the changed fields of an owner. What it inherits is named only for the workload.
+// changedFields returns the changed fields of one process or sidecar, which owner identifies by its path in the spec. A
+// change that is inherited from the workload is listed only for the workload.
 func changedFields(owner string, before, after map[string]fields) []string {
 	var names []string
 	for _, field := range allKeys(before[owner], after[owner]) {
@@ -84,15 +89,18 @@ func changedFields(owner string, before, after map[string]fields) []string {
 	return names
 }
 
-// changesMigration reports whether spec.migration was added, removed or edited. The ID of a migration also covers the image
-// and the database, so an edit shows only if those stay.
+// changesMigration reports whether spec.migration was added, removed or edited between two revisions. It compares
+// migration IDs, which also depend on the image and the database. An edit can therefore only be detected if the image
+// and the database are unchanged.
 func (r *Revisions) changesMigration(earlier, later *revision.Record) bool {
 	before := earlier.Migration.ID
 	after := later.Migration.ID
 	switch {
 	case before == after:
 		return false
-	case before == "": // otherwise its migration may never have ended
+	// An empty ID proves that a revision had no migration only if the revision was rolled out. Otherwise its migration
+	// may never have finished.
+	case before == "":
 		return earlier.WasRolledOut()
 	case after == "":
 		return later.WasRolledOut()
@@ -100,8 +108,8 @@ func (r *Revisions) changesMigration(earlier, later *revision.Record) bool {
 	return earlier.Image == later.Image && r.databaseSecret(earlier.Number) == r.databaseSecret(later.Number)
 }
 
-// fieldsByOwner returns the fields of a revision by the place of their process or sidecar, such as workers[mail]. The
-// workload's place is "".
+// fieldsByOwner returns the fields of every process and sidecar of a revision. The map key is the path of the process
+// or sidecar in the spec, such as "workers[mail]". The key of the workload is "".
 func (r *Revisions) fieldsByOwner(number int64) map[string]fields {
 	owners := map[string]fields{}
 	for i := range r.processes[number] {
@@ -131,7 +139,7 @@ func (r *Revisions) fieldsByOwner(number int64) map[string]fields {
 	return owners
 }
 
-// podFields returns the fields of a process, without those of its sidecars.
+// podFields extracts the spec fields of a process from its pod template. The fields of sidecars are not included.
 func podFields(template *corev1ac.PodTemplateSpecApplyConfiguration) fields {
 	pod := template.Spec
 	main := &pod.Containers[0]
@@ -156,7 +164,8 @@ func podFields(template *corev1ac.PodTemplateSpecApplyConfiguration) fields {
 	return f
 }
 
-// setDataServices adds the database, cache and queue, each with the Secret that its first injected variable comes from.
+// setDataServices adds a field for each data service (database, cache and queue) whose credentials are injected into
+// env. The value is the name of the Secret that the service's first environment variable refers to.
 func (f fields) setDataServices(app *steward.Application, env []corev1ac.EnvVarApplyConfiguration) {
 	for _, e := range env {
 		if e.ValueFrom == nil || e.ValueFrom.SecretKeyRef == nil {
@@ -172,8 +181,9 @@ func (f fields) setDataServices(app *steward.Application, env []corev1ac.EnvVarA
 	}
 }
 
-// setSources splits the sources of variables. The generated keys come first, then the Application's own ConfigMap and Secret,
-// then envFrom.
+// setSources maps the envFrom list of a container back to the spec fields generate and envFrom. It relies on the order
+// in which the operator renders the list: first the generated keys, then the Application's own ConfigMap and Secret,
+// and then the entries of the spec's envFrom.
 func (f fields) setSources(sources []corev1ac.EnvFromSourceApplyConfiguration) {
 	own := slices.IndexFunc(sources, func(s corev1ac.EnvFromSourceApplyConfiguration) bool { return s.ConfigMapRef != nil })
 	if own >= 0 {
@@ -182,7 +192,8 @@ func (f fields) setSources(sources []corev1ac.EnvFromSourceApplyConfiguration) {
 	}
 }
 
-// setVolumes adds each volume, and its mounts in the main container, to the field that asks for it.
+// setVolumes maps each pod volume, together with its mounts in the main container, to the spec field that it was
+// rendered from: volume, secretFiles or scratch.
 func (f fields) setVolumes(pod *corev1ac.PodSpecApplyConfiguration) {
 	for i := range pod.Volumes {
 		volume := &pod.Volumes[i]
@@ -199,7 +210,8 @@ func (f fields) setVolumes(pod *corev1ac.PodSpecApplyConfiguration) {
 		}
 		isOther := func(m corev1ac.VolumeMountApplyConfiguration) bool { return !ptr.Equal(m.Name, volume.Name) }
 		mounts := slices.DeleteFunc(slices.Clone(pod.Containers[0].VolumeMounts), isOther)
-		encoded, _ := json.Marshal([]any{volume, mounts}) // they were decoded from JSON
+		// The values were decoded from JSON, so encoding them cannot fail.
+		encoded, _ := json.Marshal([]any{volume, mounts})
 		f[field] += string(encoded)
 	}
 }
@@ -210,7 +222,7 @@ func sidecarFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	return f
 }
 
-// containerFields returns the fields that a process and a sidecar have in common.
+// containerFields extracts the spec fields that processes and sidecars have in common from a container.
 func containerFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	f := fields{}
 	f.set("image", c.Image)
@@ -218,7 +230,9 @@ func containerFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	f.set("args", c.Args)
 	f.set("resources", c.Resources)
 	f.set("readOnlyRootFilesystem", ptr.Deref(c.SecurityContext, corev1ac.SecurityContextApplyConfiguration{}).ReadOnlyRootFilesystem)
-	if c.ReadinessProbe != nil && c.ReadinessProbe.TCPSocket == nil { // a port has that probe without a health check
+	// A TCP probe does not indicate a healthCheck, because the operator adds one by default to a container that has a
+	// port.
+	if c.ReadinessProbe != nil && c.ReadinessProbe.TCPSocket == nil {
 		f.set("healthCheck", c.ReadinessProbe, c.LivenessProbe)
 	}
 	for _, variable := range c.Env {
@@ -227,7 +241,8 @@ func containerFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	return f
 }
 
-// withoutOurs returns a copy of labels or annotations without the operator's own. It is never nil.
+// withoutOurs returns a copy of a label or annotation map without the keys that the operator sets. The result is never
+// nil.
 func withoutOurs(all map[string]string) map[string]string {
 	others := map[string]string{}
 	for key, value := range all {
@@ -238,10 +253,11 @@ func withoutOurs(all map[string]string) map[string]string {
 	return others
 }
 
-// below returns the path of a field of an owner.
+// below returns the path of a field within a process or sidecar, such as "workers[mail].image". For the workload, whose
+// path is "", it returns only the field name.
 func below(owner, field string) string { return strings.TrimPrefix(owner+"."+field, ".") }
 
-// allKeys returns the keys of two maps in order, each once.
+// allKeys returns the sorted union of the keys of two maps.
 func allKeys[M ~map[string]V, V any](a, b M) []string {
 	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
 	slices.Sort(keys)

@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Describe returns lines on what a rollback does, and what it does not.
+// Describe returns a text that tells the user what a rollback changes and what it leaves unchanged.
 func (r *Revisions) Describe(rollback Rollback) string {
 	lines := []string{fmt.Sprintf("%s returns to revision %d, %s", r.Name(), rollback.To, r.history.Find(rollback.To).Image)}
 	if rollback.AlreadyRuns {
@@ -44,7 +44,7 @@ func (r *Revisions) Describe(rollback Rollback) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// effects returns a sentence for each effect of a rollback that its user may not expect.
+// effects returns one sentence for each side effect of a rollback that the user may not expect.
 func (r *Revisions) effects(to int64) (lines []string) {
 	target := r.processes[to]
 	for _, record := range r.history.Before(r.Wanted()) {

@@ -16,8 +16,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// ResolveEdits follows an accepted rollback. It asks the operator to correct the edits that an upgrade has kept, and returns
-// warnings about the edits that stay. The rollback goes on in any case, so a failure is a warning too.
+// ResolveEdits deals with manual edits to the Application's Deployments and CronJobs, and is called after the operator
+// has accepted a rollback. It asks the operator to revert the edits that it preserved during an operator upgrade, and
+// returns a warning for each edit that the rollback does not revert. Errors are returned as warnings too, because the
+// rollback proceeds regardless.
 func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings []string) {
 	if err := r.releaseKeptEdits(ctx, c); err != nil {
 		warnings = append(warnings, fmt.Sprintf("edits from before the operator's upgrade may stay until the next release: %v", err))
@@ -34,7 +36,9 @@ func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings
 	return warnings
 }
 
-// releaseKeptEdits empties the list of kept edits. A repeated rollback changes nothing else that the operator could notice.
+// releaseKeptEdits clears the kept-edits annotation on the workload's Deployment, which makes the operator revert the
+// manual edits that it preserved during an operator upgrade. This is needed if the user repeats a rollback that is
+// already in effect, because the operator would otherwise see no change.
 func (r *Revisions) releaseKeptEdits(ctx context.Context, c client.Client) error {
 	workload := &appsv1.Deployment{}
 	err := c.Get(ctx, live.Key(r.app, r.app.Name), workload)
@@ -49,7 +53,8 @@ func (r *Revisions) releaseKeptEdits(ctx context.Context, c client.Client) error
 	return c.Patch(ctx, workload, patch)
 }
 
-// editedImage returns an image that somebody has given a Deployment in place of the image of a revision, or "".
+// editedImage returns the image that someone has set manually on a Deployment, replacing an image of the given
+// revision. It returns "" if no image was changed.
 func (r *Revisions) editedImage(d *appsv1.Deployment, number int64) string {
 	for _, p := range r.processes[number] {
 		if p.Deployment == nil || p.Name != d.Name {
@@ -62,5 +67,6 @@ func (r *Revisions) editedImage(d *appsv1.Deployment, number int64) string {
 			}
 		}
 	}
-	return live.EditedImage(d, r.app.Name, r.history.Find(number).Image) // the record may be unreadable
+	// The stored pod templates may be unreadable, so also compare with the image in the revision's metadata.
+	return live.EditedImage(d, r.app.Name, r.history.Find(number).Image)
 }

@@ -9,28 +9,39 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Row is a line of the history.
+// Row describes one revision in the output of `kubectl terdut history`.
 type Row struct {
-	Number int64  `json:"revision"`
-	Image  string `json:"image"`
-	// Created is nil for a revision that is not recorded yet, and Served for one that has never served.
+	// Number is the revision number, which `kubectl terdut rollback --to` accepts.
+	Number int64 `json:"revision"`
+	// Image is the container image of the workload.
+	Image string `json:"image"`
+	// Created is when the operator recorded the revision. It is nil if the revision is not recorded yet.
 	Created *time.Time `json:"created,omitempty"`
-	Served  *time.Time `json:"served,omitempty"`
-	// Migration is Succeeded, Failed, Retried or Tolerated. It is "" if no migration ran for this revision.
+	// Served is when all pods of the revision were ready for the first time. It is nil if that has never happened.
+	Served *time.Time `json:"served,omitempty"`
+	// Migration is the result of the revision's migration: Succeeded, Failed, Retried or Tolerated. It is empty if no
+	// migration ran for this revision.
 	Migration string `json:"migration,omitempty"`
-	Failed    bool   `json:"failed"`
-	Wanted    bool   `json:"wanted"`
-	Running   bool   `json:"running"`
-	// Database is set only if a revision has another database than the Application's own.
+	// Failed is true if the operator has marked the revision as failed.
+	Failed bool `json:"failed"`
+	// Wanted is true for the revision that the current spec describes.
+	Wanted bool `json:"wanted"`
+	// Running is true for the revision that the Application's status reports as running.
+	Running bool `json:"running"`
+	// Database is the name of the database that the revision uses. It is set only if at least one revision in the
+	// history uses a database other than the one that the Application manages itself.
 	Database string `json:"database,omitempty"`
-	// Changes names the fields that differ from the previous row, such as "image" or "env LOG_LEVEL". It has no values.
+	// Changes lists the fields that differ from the previous row, such as "image" or "env LOG_LEVEL". It contains only
+	// field names, never their values.
 	Changes []string `json:"changes,omitempty"`
 
-	// rolledOut is true if the workload has had the revision.
+	// rolledOut is true if the revision was ever applied to the workload's Deployment, even if its pods never became
+	// ready.
 	rolledOut bool
 }
 
-// Rows returns a row for each record, and one for the wanted revision if that has none.
+// Rows returns one row for each recorded revision. If the revision that the current spec describes is not recorded yet,
+// a row is added for it.
 func (r *Revisions) Rows() (rows []Row) {
 	current := r.app.Status.Revision
 	for i := range r.history {
@@ -60,15 +71,17 @@ func (r *Revisions) Rows() (rows []Row) {
 	return rows
 }
 
-// inheritsMigration reports whether a record only repeats the result of an earlier migration: the previous revision's, or the
-// migration of the revision that it took over from.
+// inheritsMigration reports whether a revision only carries over the result of an earlier migration instead of having
+// run its own. The result can come from the revision with the preceding number, or from the revision that was serving
+// before this one.
 func inheritsMigration(record *revision.Record, earlier revision.History) bool {
 	servedLater := func(other revision.Record) bool { return record.HasServed() && other.Turn > record.Turn }
 	predecessor := slices.DeleteFunc(slices.Clone(earlier), servedLater).LastServed()
 	return record.Migration == earlier.Latest().Migration || record.Migration == predecessor.Migration
 }
 
-// nameDatabases sets the database of each row, unless all that have one have the Application's own.
+// nameDatabases fills in the Database field of the rows. It leaves the field empty in all rows if no revision uses a
+// database other than the one that the Application manages itself.
 func (r *Revisions) nameDatabases(rows []Row) {
 	wanted := spec.Database(r.app)
 	secretOf := func(row Row) string {

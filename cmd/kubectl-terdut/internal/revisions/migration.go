@@ -10,11 +10,12 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// MigrationNotice returns a line with the command that stops a running migration, or "" if none runs now. If the Application
-// cannot be read again, its earlier status counts.
+// MigrationNotice returns a notice that a migration is still running, with a command that stops it. It returns "" if no
+// migration is running. It reads the Application again, and falls back to the status from [Read] if that fails.
 //
-// The command deletes the pod, which fails the Job: a deleted Job would be created again. It skips the grace period,
-// because the first process of a container ignores SIGTERM unless it has a handler.
+// The suggested command deletes the pod, which makes the migration Job fail. Deleting the Job would not help, because
+// the operator would recreate it. The command skips the grace period, because PID 1 in a container ignores SIGTERM
+// unless it installs a handler.
 func (r *Revisions) MigrationNotice(ctx context.Context, c client.Reader) string {
 	app, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
 	if err != nil {

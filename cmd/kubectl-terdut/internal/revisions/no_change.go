@@ -12,8 +12,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// alreadyRuns reports whether the workload is known to have a revision, with its image. The status alone does not say so:
-// it names the previous revision until a rollout has ended.
+// alreadyRuns reports whether the workload's Deployment is known to run the given revision with that revision's image.
+// The Application's status is not sufficient for this, because it keeps reporting the previous revision as running
+// until a rollout has finished.
 func (r *Revisions) alreadyRuns(ctx context.Context, c client.Reader, number int64) bool {
 	workload := &appsv1.Deployment{}
 	if r.app.Status.Revision.Running != number || c.Get(ctx, client.ObjectKeyFromObject(r.app), workload) != nil {
@@ -23,8 +24,10 @@ func (r *Revisions) alreadyRuns(ctx context.Context, c client.Reader, number int
 	return revision.KeyOf(workload.Annotations).Number == number && image == r.history.Find(number).Image
 }
 
-// describeNoChange returns the first lines for a rollback to the running revision. They suggest the revision that has served
-// with the image of the spec, as after a revert, or else the previous revision.
+// describeNoChange returns the opening lines of the description of a rollback whose target revision is already running.
+// The lines suggest an earlier revision that the user may have meant. The first choice is a revision that has served
+// with the image in the current spec, as is the case after the user has reverted the manifest. The second choice is the
+// earlier revision that served most recently.
 func (r *Revisions) describeNoChange(running int64) []string {
 	earlier := r.history.Before(running)
 	advice := "Use --to for another revision: see " + r.command("history")

@@ -1,4 +1,8 @@
-// Package revisions lists the revisions of an Application, and asks the operator to run an earlier one.
+// Package revisions lists the revisions of an Application, and asks the operator to roll back to an earlier one.
+//
+// A revision is a numbered version of the settings that an Application's processes run with. The operator stores each
+// revision in a ControllerRevision, which the code calls its record. The wanted revision is the one that the current
+// spec describes, and a revision has served once all of its pods have been ready. Start reading at [Read].
 package revisions
 
 import (
@@ -16,15 +20,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Revisions are an Application that has a revision, and its records.
+// Revisions holds an Application together with its recorded revision history. Use [Read] to create one.
 type Revisions struct {
 	app     *steward.Application
 	history revision.History
-	// processes are those of each readable record, by its number. The first is the workload.
+	// processes maps a revision number to the processes of that revision, with the workload first. Revisions that
+	// cannot be decoded are absent.
 	processes map[int64][]revision.Process
 }
 
-// Read returns the revisions of an Application, or an error if it has none.
+// Read loads an Application and its revision history. It returns an error if the Application has no workload or no
+// revision yet.
 func Read(ctx context.Context, c client.Reader, key client.ObjectKey) (*Revisions, error) {
 	app, err := getApplication(ctx, c, key)
 	if err != nil {
@@ -49,7 +55,7 @@ func Read(ctx context.Context, c client.Reader, key client.ObjectKey) (*Revision
 		}
 		record := revision.RecordOf(object)
 		records = append(records, record)
-		// An unreadable record is listed all the same. The operator refuses a rollback to it.
+		// A revision that cannot be decoded is still listed in the history. The operator rejects a rollback to it.
 		if content, decodeErr := revision.Decode(app.Name, object.Data.Raw); decodeErr == nil {
 			r.processes[record.Number] = content.Processes
 		}
@@ -58,16 +64,17 @@ func Read(ctx context.Context, c client.Reader, key client.ObjectKey) (*Revision
 	return r, nil
 }
 
-// Name returns the kind, namespace and name of the Application, as in all output.
+// Name returns the kind, namespace and name of the Application, in the format that all of the plugin's output uses.
 func (r *Revisions) Name() string { return resource.Key("Application", r.app.Namespace, r.app.Name) }
 
-// Wanted returns the number of the revision that the spec describes.
+// Wanted returns the number of the revision that the current spec describes.
 func (r *Revisions) Wanted() int64 { return r.app.Status.Revision.Wanted }
 
-// command returns a command of the plugin for the Application.
+// command returns the `kubectl terdut` command line that runs the given subcommand on this Application.
 func (r *Revisions) command(verb string) string { return resource.Application.Command(verb, r.app) }
 
-// databaseSecret returns the Secret of the database that the workload of a revision has, or "".
+// databaseSecret returns the name of the database Secret that the workload uses in the given revision. It returns "" if
+// the revision has no database or cannot be decoded.
 func (r *Revisions) databaseSecret(number int64) string {
 	processes := r.processes[number]
 	if len(processes) == 0 {

@@ -19,24 +19,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// pollInterval is the time between two looks at whether the operator has answered a rollback.
+// pollInterval is how often the Application is read while waiting for the operator to accept or reject a rollback.
 const pollInterval = 250 * time.Millisecond
 
-// Rollback is a rollback that can be requested.
+// Rollback describes a planned rollback, which can be passed to [Revisions.Request].
 type Rollback struct {
-	// To is the revision that is to run.
+	// To is the number of the revision to roll back to.
 	To int64
-	// Switch says which rows stay behind. It is empty unless the pods move to another database.
+	// Switch is a notice that the rollback moves the pods to another database, and that recently written rows stay in
+	// the current one. It is empty if the database does not change.
 	Switch string
-	// Warning is set if the pods stay on a database that the spec has left.
+	// Warning is set if the pods keep using their current database although the spec selects a different one.
 	Warning string
-	// Protection is set if the route keeps a filter or an annotation that the spec no longer has.
+	// Protection is a notice that the operator still keeps a filter or an annotation on the route that has been removed
+	// from the spec. It is empty if there is none.
 	Protection string
-	// AlreadyRuns is true if the user has chosen no revision, and the workload already has the default.
+	// AlreadyRuns is true if the user did not choose a revision, and the workload already runs the revision that was
+	// selected by default.
 	AlreadyRuns bool
 }
 
-// PlanRollback returns the rollback to the revision that the user has chosen, or else to the default. It changes nothing.
+// PlanRollback checks and describes a rollback without changing the cluster. If chosen is true, the target is the
+// revision to, which the user selected. Otherwise the default target is used.
 func (r *Revisions) PlanRollback(ctx context.Context, c client.Reader, to int64, chosen bool) (Rollback, error) {
 	if !chosen {
 		to = r.defaultTarget()
@@ -52,8 +56,9 @@ func (r *Revisions) PlanRollback(ctx context.Context, c client.Reader, to int64,
 	return rollback, nil
 }
 
-// defaultTarget returns the revision that served last before the wanted one, or 0. A rollback in effect keeps its target,
-// so that the command can be repeated.
+// defaultTarget returns the revision to roll back to if the user does not choose one. Among the revisions that are
+// older than the current spec, it picks the one that served most recently, or 0 if none has served. If a rollback is
+// already in effect, it returns that rollback's target, so that repeating the command does not go back further.
 func (r *Revisions) defaultTarget() int64 {
 	if r.isRolledBack() {
 		return r.app.Status.Revision.Rollback.To
@@ -61,13 +66,15 @@ func (r *Revisions) defaultTarget() int64 {
 	return r.history.Before(r.Wanted()).LastServed().Number
 }
 
-// isRolledBack reports whether the operator has accepted a rollback, by request or by policy.
+// isRolledBack reports whether a rollback is in effect, whether a user requested it or spec.rollout.onFailure triggered
+// it.
 func (r *Revisions) isRolledBack() bool {
 	rollback := r.app.Status.Revision.Rollback
 	return rollback != nil && rollback.Refusal == ""
 }
 
-// checkTarget returns an error for what the records alone rule out. The operator checks what the revision needs.
+// checkTarget returns an error if the Application and its revision history already show that the rollback is
+// impossible. The operator later checks whether the dependencies of the target revision are available.
 func (r *Revisions) checkTarget(to int64, chosen bool) error {
 	name := r.Name()
 	see := "see " + r.command("history")
@@ -89,7 +96,7 @@ func (r *Revisions) checkTarget(to int64, chosen bool) error {
 	return nil
 }
 
-// requestFor returns what the annotation says for a rollback to a revision.
+// requestFor returns the content of the annotation that requests a rollback to the given revision.
 func (r *Revisions) requestFor(to int64) revision.Rollback {
 	return revision.Rollback{From: revision.Key{Number: r.Wanted(), ID: r.app.Status.Revision.ID}, To: to}
 }
@@ -98,11 +105,14 @@ func refusedRollback(to int64, reason string) error {
 	return fmt.Errorf("revision %d cannot run, and nothing was changed: %s", to, reason)
 }
 
-// Request sets the annotation, and waits for the operator's answer. A request that is refused is taken back.
+// Request sets the rollback annotation on the Application, and waits until the operator accepts or rejects the
+// rollback. If the rollback is rejected, Request restores the previous value of the annotation.
 func (r *Revisions) Request(ctx context.Context, c client.Client, rollback Rollback, timeout time.Duration) error {
 	current := r.app.Status.Revision
 	request := r.requestFor(rollback.To)
-	var ofPolicy steward.RollbackStatus // the refusal of an automatic rollback across a switch is no answer to this request
+	// The status may already show that the operator rejected an automatic rollback because it would change the
+	// database. Remember that rejection, so that it is not mistaken for the response to this request.
+	var ofPolicy steward.RollbackStatus
 	if rollback.Switch != "" && current.Rollback != nil && current.Rollback.Refusal != "" && revision.RollbackOf(r.app) != request {
 		ofPolicy = *current.Rollback
 	}
@@ -125,7 +135,9 @@ func (r *Revisions) Request(ctx context.Context, c client.Client, rollback Rollb
 	switch {
 	case pending != "":
 		return fmt.Errorf("the rollback is requested, but %s: see kubectl terdut doctor, or use --cancel", pending)
-	case err != nil: // not wrapped, because the advice for an expired login would replace the whole message
+	// Do not wrap err. If it is caused by an expired login, the plugin would replace this whole message with advice on
+	// logging in.
+	case err != nil:
 		return fmt.Errorf("the rollback is requested, but its answer cannot be read (%s): see %s", err.Error(), r.command("status"))
 	case answer.Wanted != current.Wanted:
 		return errors.New("the spec has changed meanwhile, which ends a rollback: see " + r.command("history"))
@@ -136,7 +148,7 @@ func (r *Revisions) Request(ctx context.Context, c client.Client, rollback Rollb
 	return nil
 }
 
-// annotate sets the annotation of a rollback, or removes it for "".
+// annotate sets the rollback annotation on the Application. An empty value removes the annotation.
 func (r *Revisions) annotate(ctx context.Context, c client.Client, value string) error {
 	var annotation *string
 	if value != "" {
@@ -146,14 +158,17 @@ func (r *Revisions) annotate(ctx context.Context, c client.Client, value string)
 	return err
 }
 
-// Cancellation is the outcome of [Revisions.CancelRollback].
+// Cancellation is the result of [Revisions.CancelRollback].
 type Cancellation struct {
+	// Message tells the user whether a rollback was cancelled, and what happens next.
 	Message string
-	// Switch is as in [Rollback].
+	// Switch is a notice that cancelling moves the pods to another database, and that recently written rows stay in the
+	// current one. It is empty if the database does not change.
 	Switch string
 }
 
-// CancelRollback removes the request for a rollback. It returns an error if spec.rollout.onFailure has caused the rollback.
+// CancelRollback removes the annotation that requests a rollback. It returns an error if the rollback was triggered
+// automatically by spec.rollout.onFailure, because removing the annotation does not end an automatic rollback.
 func (r *Revisions) CancelRollback(ctx context.Context, c client.Client) (Cancellation, error) {
 	current, err := databaseOfPods(ctx, c, r.app)
 	if err != nil {

@@ -10,8 +10,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/route"
 )
 
-// keptProtection returns advice on the filters and annotations that the route keeps for the old pods, or "". A Service that
-// cannot be read does not hold back a rollback: the status has the same advice.
+// keptProtection returns advice about route filters and annotations that were removed from the spec, but that the
+// operator keeps while the old pods are still running. It returns "" if there are none. It also returns "" if the
+// workload's Service, which records them, cannot be read: that must not block a rollback, and the Application's status
+// shows the same advice.
 func (r *Revisions) keptProtection(ctx context.Context, c client.Reader) string {
 	service := &corev1.Service{}
 	if r.app.Spec.Route == nil || c.Get(ctx, client.ObjectKeyFromObject(r.app), service) != nil {

@@ -17,8 +17,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// planSwitch returns a rollback with what it does to the rows. A rollback that moves the pods to another database is an error
-// unless the user has chosen the revision.
+// planSwitch builds the Rollback for the target revision, including its effect on which database the pods use. If the
+// rollback would move the pods to another database, the user must have chosen the revision explicitly, now or in an
+// identical earlier request. Otherwise planSwitch returns an error.
 func (r *Revisions) planSwitch(ctx context.Context, c client.Reader, to int64, chosen bool) (Rollback, error) {
 	current, err := databaseOfPods(ctx, c, r.app)
 	if err != nil {
@@ -43,13 +44,15 @@ func (r *Revisions) planSwitch(ctx context.Context, c client.Reader, to int64, c
 	return rollback, nil
 }
 
-// switchNotice says which rows stay behind when the pods move to the database of a revision.
+// switchNotice returns a notice that the pods move to the database of the given revision, and that the rows written
+// since the last cutover stay in the current database.
 func switchNotice(number int64, current, target string) string {
 	return fmt.Sprintf("Revision %d has the database of Secret %s. All pods stop, and the rows written since the switch "+
 		"stay behind in the database of Secret %s.", number, target, current)
 }
 
-// databaseOfPods returns the Secret of the database that the workload has. If that cannot be seen, it is the spec's.
+// databaseOfPods returns the name of the database Secret that the workload's Deployment uses. If the Deployment is
+// missing, may not be read or has no database, it returns the Secret that the spec selects.
 func databaseOfPods(ctx context.Context, c client.Reader, app *steward.Application) (string, error) {
 	workload := &appsv1.Deployment{}
 	err := c.Get(ctx, client.ObjectKeyFromObject(app), workload)
@@ -59,8 +62,9 @@ func databaseOfPods(ctx context.Context, c client.Reader, app *steward.Applicati
 	return cmp.Or(spec.DatabaseSecretOf(&workload.Spec.Template.Spec), spec.WorkloadOf(app).DatabaseSecret()), nil
 }
 
-// checkAwake returns an error if a Secret leads to the hibernated database of another Application. The operator wakes only the
-// Application's own. A Cluster that cannot be read is left to the status.
+// checkAwake returns an error if the given Secret belongs to a hibernated database of another Application. A rollback
+// to that database would not work, because the operator only wakes up the Application's own database. If the
+// CloudNativePG Cluster cannot be read, the check passes, and any problem shows up in the Application's status later.
 func checkAwake(ctx context.Context, c client.Reader, app *steward.Application, to int64, secret string) error {
 	provider := spec.Provider(secret)
 	if provider == "" || provider == app.Name || app.Spec.Suspended {

@@ -17,16 +17,19 @@ import (
 
 const (
 	imageColumn = 1
-	// maxShownChanges limits the width of the table. JSON has all changes.
+	// maxShownChanges is the maximum number of changed fields that a table row lists, which limits the width of the
+	// table. The JSON output lists all changes.
 	maxShownChanges = 5
 )
 
 var headings = []string{"REVISION", "IMAGE", "CREATED", "MIGRATION", "FIRST SERVED", "STATE"}
 
-// imageParts matches an image. Its groups are the repository, and the tag or digest.
+// imageParts matches an image reference. The first group captures the repository, and the second captures the tag or
+// digest.
 var imageParts = regexp.MustCompile(`^((?:.*/)?[^:@/]+)[:@]([^/]+)$`)
 
-// Table returns the rows for people. With a width of 0, each row is one line with whole values.
+// Table formats the revision history as a human-readable table for a terminal of the given width. If width is 0, every
+// row is printed on a single line and no value is shortened.
 func Table(rows []Row, now time.Time, width int) string {
 	if table := wideTable(rows, now); terminal.Fits(table, width) {
 		return table
@@ -49,7 +52,8 @@ func wideTable(rows []Row, now time.Time) string {
 	return terminal.Table(complete(slices.Clone(headings), "DATABASE", "CHANGES"), cells)
 }
 
-// narrowTable names a shared repository once, shortens the images, and puts the database and the changes below each row.
+// narrowTable formats the revision history for a narrow terminal. It prints the image repository only once if all rows
+// share it, shortens the images, and moves the database and the changes to separate lines below each row.
 func narrowTable(rows []Row, now time.Time, width int) string {
 	var out strings.Builder
 	repository := sharedRepository(rows)
@@ -81,7 +85,8 @@ func narrowTable(rows []Row, now time.Time, width int) string {
 	return out.String()
 }
 
-// sharedRepository returns the repository of the images if they differ only in their tags and digests, or "".
+// sharedRepository returns the image repository if all rows use the same one, so that their images differ only in tag
+// or digest. Otherwise it returns "".
 func sharedRepository(rows []Row) (repository string) {
 	for i := range rows {
 		parts := imageParts.FindStringSubmatch(rows[i].Image)
@@ -93,10 +98,10 @@ func sharedRepository(rows []Row) (repository string) {
 	return repository
 }
 
-// printable spells out the control characters of a cell before its width is measured.
+// printable escapes the control characters in a table cell. This must happen before the width of the cell is measured.
 func printable(text string) string { return terminal.New(io.Discard).Printable(text) }
 
-// cells returns a cell for each of the headings.
+// cells returns the table cells of the row, in the order of headings.
 func (r *Row) cells(now time.Time) []string {
 	ago := func(t *time.Time, otherwise string) string {
 		if t == nil {

@@ -13,24 +13,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// answer is the answer to an operation, or a part of it.
+// answer is the server's response to an API operation, or a value nested in the body of that response.
 type answer struct {
 	operation
 	status int
-	// err is nil for a success.
+	// err is nil if the request succeeded.
 	err    error
 	isJSON bool
 	value  any
 
-	// schema describes the value.
+	// schema is the OpenAPI schema that value is expected to match.
 	schema schema
-	// location is the path to the value in the body, such as levels.timeout. It is empty for the whole body.
+	// location is the path of the value within the response body, such as levels.timeout. It is empty for the whole
+	// body.
 	location string
-	// element is the property in the description, such as EscalationLevel.timeout. It is empty for the whole body.
+	// element identifies the corresponding property in the OpenAPI document, such as EscalationLevel.timeout. It is
+	// empty for the whole body.
 	element string
 }
 
-// parse returns a JSON body as untyped values, and reports whether it is JSON.
+// parse decodes a body into untyped values, and reports whether it is valid JSON.
 func parse(body []byte) (value any, isJSON bool) {
 	decoder := json.NewDecoder(bytes.NewReader(body))
 	decoder.UseNumber()
@@ -38,16 +40,18 @@ func parse(body []byte) (value any, isJSON bool) {
 	return value, err == nil
 }
 
-// asRequest returns the request of the same operation, so that it can be read like an answer.
+// asRequest wraps the request body of the same operation in this type, so that the fields of the request and the
+// response can be read and compared in the same way.
 func (a answer) asRequest(request any) answer {
-	body, _ := json.Marshal(request) // a type of terdutapi
+	// The request is a type from package terdutapi, so encoding it cannot fail.
+	body, _ := json.Marshal(request)
 	value, _ := parse(body)
 	return answer{operation: a.operation, schema: a.request, value: value}
 }
 
 func (a answer) ok() bool { return a.err == nil }
 
-// String describes a failure.
+// String describes a failed request.
 func (a answer) String() string {
 	if errors.Is(a.err, terdutapi.ErrNoAnswer) {
 		return a.err.Error()
@@ -55,10 +59,12 @@ func (a answer) String() string {
 	return fmt.Sprintf("%s %s: %v", a.method, a.path, a.err)
 }
 
-// field returns a property of an object by its Go name, which stays when the description is corrected.
+// field returns a property of a JSON object, looked up by its Go field name. The Go name stays the same even if the
+// JSON name is corrected in the OpenAPI document.
 func (a answer) field(goName string) answer { return a.property(a.schema.item().propertyOf(goName)) }
 
-// property returns a property of an object by its name in JSON. Its value is nil if there is none.
+// property returns a property of a JSON object, looked up by its JSON name. If the property is missing, the value of
+// the result is nil.
 func (a answer) property(name string) answer {
 	object, _ := a.value.(map[string]any)
 	parent := a.schema.item()
@@ -69,24 +75,24 @@ func (a answer) property(name string) answer {
 	return a
 }
 
-// names returns the sorted names of the properties of an object.
+// names returns the sorted property names of a JSON object.
 func (a answer) names() []string {
 	object, _ := a.value.(map[string]any)
 	return slices.Sorted(maps.Keys(object))
 }
 
-// unknown returns the properties of an object that its schema does not have.
+// unknown returns the names of the properties of a JSON object that are not declared in its schema.
 func (a answer) unknown() []string {
 	return slices.DeleteFunc(a.names(), func(name string) bool { return a.schema.properties()[name] != nil })
 }
 
-// text returns a property that is a string, or "".
+// text returns the value of a string property. It returns "" if the property is missing or not a string.
 func (a answer) text(goName string) string {
 	text, _ := a.field(goName).value.(string)
 	return text
 }
 
-// number returns a property that is an integer, or 0.
+// number returns the value of an integer property. It returns 0 if the property is missing or not an integer.
 func (a answer) number(goName string) int64 {
 	n, err := strconv.ParseInt(fmt.Sprint(a.field(goName).value), 10, 64)
 	if err != nil {
@@ -95,7 +101,8 @@ func (a answer) number(goName string) int64 {
 	return n
 }
 
-// isList reports whether the answer is a list. An empty one may be null.
+// isList reports whether the value is a JSON array. JSON null also counts, because a server may encode an empty list as
+// null.
 func (a answer) isList() bool {
 	_, is := a.value.([]any)
 	return is || a.isJSON && a.value == nil

@@ -16,12 +16,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
+// assumption is one behaviour of terdut-server that the operator relies on, together with the function that tests it.
 type assumption struct {
 	text string
-	// needs is the parameter of an object that an earlier step must have created.
+	// needs is the path parameter, such as teamID, of an object that an earlier test must have created. The test is
+	// skipped if that object does not exist.
 	needs string
 	try   func(*Check, context.Context)
-	// usedBy is the code that relies on the assumption.
+	// usedBy is the package of the operator that relies on the assumption.
 	usedBy string
 }
 
@@ -33,7 +35,8 @@ const (
 	sourceCode = "controllers/terdut/alertsource"
 )
 
-// assumptions are tried in this order. The switches are gone before the policy names anybody.
+// assumptions lists the tests in the order in which they run. The order matters: the dead man's switches are deleted
+// before the escalation policy gets any targets, so that a switch can never page anyone.
 var assumptions = []assumption{
 	{"the health check needs no key", "", (*Check).health, clientCode},
 	{"a wrong key answers 401", "", (*Check).wrongKey, clientCode},
@@ -83,7 +86,8 @@ func (c *Check) missingRoute(ctx context.Context) {
 	}
 }
 
-// offers calls an optional operation, and reports whether the server has it. without says what its absence means.
+// offers calls an optional API operation, and reports whether the server supports it. If the route is missing, it
+// records a tolerated difference, and the without argument explains the consequence to the user.
 func (c *Check) offers(ctx context.Context, name, without string) bool {
 	a := c.send(ctx, name, nil)
 	if errors.Is(a.err, terdutapi.ErrRouteMissing) || errors.Is(a.err, terdutapi.ErrNotFound) {
@@ -106,7 +110,8 @@ func (c *Check) me(ctx context.Context) {
 	c.offers(ctx, "GetMe", "without service accounts, a key that you provide is not rotated")
 }
 
-// users chooses the user for the policy. It avoids the owner of the key, who may become a member of the team by creating it.
+// users lists the server's users, and picks one as a target for the escalation policy test. It prefers a user other
+// than the owner of the API key, because that owner may automatically become a member of the team by creating it.
 func (c *Check) users(ctx context.Context) {
 	owner := c.keyOwner(ctx)
 	for _, user := range c.call(ctx, "ListUsers", nil).items() {
@@ -116,7 +121,8 @@ func (c *Check) users(ctx context.Context) {
 	}
 }
 
-// keyOwner returns the ID of the user whose key the check uses, or 0.
+// keyOwner returns the ID of the user who owns the API key that the check uses. It returns 0 if the server does not
+// report one.
 func (c *Check) keyOwner(ctx context.Context) int64 {
 	return c.send(ctx, "GetMe", nil).field("User").number("ID")
 }
@@ -127,11 +133,14 @@ func (c *Check) createTeam(ctx context.Context) {
 	}
 }
 
-// maxUnlisted is the number of IDs that unlistedTeams tries.
+// maxUnlisted is the maximum number of team IDs that unlistedTeams probes.
 const maxUnlisted = 10
 
-// unlistedTeams reads the policies of the lowest IDs that the list omits. The list may have only the caller's teams, and the new
-// team cannot show that, because its creator may be a member. A server that answers 404 for the teams of others passes.
+// unlistedTeams tests whether the server's list of teams is complete. A server might list only the teams that the
+// caller is a member of. The newly created team cannot reveal that, because its creator may be a member of it.
+//
+// The test therefore takes the lowest team IDs that are missing from the list, and requests their escalation policies
+// to see whether those teams exist. It cannot detect a server that returns 404 for other users' teams.
 func (c *Check) unlistedTeams(ctx context.Context) {
 	op := c.operations["GetEscalation"]
 	exists := func(id int64) bool {
@@ -173,7 +182,8 @@ func (c *Check) groups(ctx context.Context) {
 	c.update(ctx, teams, "SetTeamOIDCGroups", terdutapi.OIDCGroups{})
 }
 
-// switchTimeout is ten years, so that a switch that is left behind does not fire.
+// switchTimeout is the timeout of the dead man's switches that the check creates. It is ten years, so that a switch
+// does not fire if the cleanup fails to delete it.
 const switchTimeout = "87600h"
 
 func (c *Check) switchNamed(name string) terdutapi.DeadmanSwitchRequest {
@@ -192,11 +202,14 @@ func (c *Check) secondSwitch(ctx context.Context) {
 	c.duplicate(ctx, switches, c.switchNamed(c.name))
 	name := newName()
 	second := c.switchNamed(name)
-	second.Severity = "critical" // the severity of the first may be the default of a server that ignores it
+	// Use a different severity than the first switch. The first severity may happen to be the default of a server that
+	// ignores this field.
+	second.Severity = "critical"
 	c.createAndRemove(ctx, switches, name, second)
 }
 
-// deleteSwitch also deletes a duplicate that the server has accepted.
+// deleteSwitch tests deleting a dead man's switch. It deletes every switch that the check has created, including a
+// duplicate if the server accepted one.
 func (c *Check) deleteSwitch(ctx context.Context) {
 	for _, item := range c.call(ctx, switches.list, nil).ours() {
 		if c.ids[switchID] = item.number("ID"); c.remove(ctx, switches) {
@@ -223,13 +236,16 @@ func (c *Check) createIntegration(ctx context.Context) {
 		c.mismatch(made.field("URL"), "neither a URL nor a path")
 	case !strings.Contains(address.RequestURI(), key):
 		c.mismatch(made.field("URL"), "does not contain the key")
-	case key != "": // only the path is used, below the address that was confirmed
+	// Keep only the path of the returned URL, so that requests go only to the server address that the user has
+	// confirmed.
+	case key != "":
 		c.webhook = terdut.WebhookPath(address.String())
 		c.webhookKey = key
 	}
 }
 
-// wantKey returns the key in an object, and reports an empty one.
+// wantKey returns the Key field of a response, and registers the key for redaction. It records a difference if the key
+// is empty.
 func (c *Check) wantKey(a answer) string {
 	key := a.text("Key")
 	if key != "" {
@@ -258,7 +274,8 @@ func (c *Check) notify(ctx context.Context) {
 	}
 }
 
-// notifyWithWrongKey tolerates every difference: the operator then adopts a key that it has not checked, as it would without asking.
+// notifyWithWrongKey tests that the webhook rejects a wrong key with 401. Every difference is tolerated: on such a
+// server the operator adopts an existing webhook key without verifying it, as it would if it never tested keys.
 func (c *Check) notifyWithWrongKey(ctx context.Context) {
 	if c.webhook == "" {
 		c.result.SkipReason = "the integration has no webhook that works"
@@ -275,10 +292,11 @@ func (c *Check) notifyWithWrongKey(ctx context.Context) {
 	}
 }
 
-// plainPath matches a path of short words, none of which can be a secret.
+// plainPath matches a URL path whose segments are all short words, and which therefore cannot contain a secret.
 var plainPath = regexp.MustCompile(`^(/([a-z_-]{1,15}\d?|\{integrationKey\}))+$`)
 
-// webhookTemplate returns the path of the webhook as the description would have it, if that is safe to show.
+// webhookTemplate describes the webhook's path for a message, with the key replaced by its OpenAPI placeholder. If the
+// path might still contain a secret, it returns "another path" instead.
 func (c *Check) webhookTemplate() string {
 	template := strings.ReplaceAll(c.webhook, c.webhookKey, "{integrationKey}")
 	if !plainPath.MatchString(template) {
@@ -287,7 +305,8 @@ func (c *Check) webhookTemplate() string {
 	return "the path " + template
 }
 
-// sendNoAlerts calls a webhook with a notification that cannot open an incident.
+// sendNoAlerts posts an Alertmanager notification to a webhook. The notification contains no alerts, so it cannot open
+// an incident.
 func (c *Check) sendNoAlerts(ctx context.Context, path string) answer {
 	return c.sendTo(ctx, "", c.operations["ReceiveAlertmanager"], path, terdutapi.AlertmanagerWebhook{
 		Version: "4", GroupKey: c.name, Status: terdutapi.AlertResolved, Alerts: []terdutapi.AlertmanagerAlert{},
@@ -310,7 +329,8 @@ func (c *Check) duplicateAccount(ctx context.Context) {
 	c.duplicate(ctx, accounts, c.accountNamed(c.name))
 }
 
-// accountScope accepts a list of teams that is refused, or that has only the account's own.
+// accountScope tests that the key of a team's service account gives access to that team only. When that key is used to
+// list teams, the server must either reject the request or return no other team.
 func (c *Check) accountScope(ctx context.Context) {
 	if c.accountKey == "" {
 		c.result.SkipReason = "the account has no usable key"
@@ -334,7 +354,8 @@ func (c *Check) accountKeys(ctx context.Context) {
 		c.result.SkipReason = "the new key or its ID is not known"
 		return
 	}
-	if a := c.sendAs(ctx, key, "GetEscalation", nil); !errors.Is(a.err, terdutapi.ErrNotFound) { // the team has no policy
+	// Accept 404 too, because the team has no escalation policy at this point.
+	if a := c.sendAs(ctx, key, "GetEscalation", nil); !errors.Is(a.err, terdutapi.ErrNotFound) {
 		c.wantSuccess(a)
 	}
 	if c.call(ctx, "DeleteServiceAccountKey", nil).ok() {
@@ -342,7 +363,8 @@ func (c *Check) accountKeys(ctx context.Context) {
 	}
 }
 
-// deleteAccount uses a second account: the first has to go with the team.
+// deleteAccount tests deleting a service account. It creates a second account for this, because the first one is needed
+// later to test that deleting a team also deletes its accounts.
 func (c *Check) deleteAccount(ctx context.Context) {
 	name := newName()
 	c.createAndRemove(ctx, accounts, name, c.accountNamed(name))

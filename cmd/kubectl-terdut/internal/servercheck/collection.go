@@ -10,7 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// collection is a kind of named object: its operations, and its parameter in paths.
+// collection describes one kind of named object on the server. It contains the IDs of the list, create and delete
+// operations, and the name of the path parameter that identifies an object.
 type collection struct{ list, create, remove, id string }
 
 var (
@@ -20,8 +21,9 @@ var (
 	accounts     = collection{"ListServiceAccounts", "CreateServiceAccount", "DeleteServiceAccount", accountID}
 )
 
-// create creates an object, and takes its ID from the list: a faulty server may answer with another object's ID. It creates
-// nothing that it could not find again.
+// create creates an object on the server, and checks that it is stored as sent. It looks up the new object's ID in the
+// list instead of trusting the create response, because a faulty server might return the ID of another object. If the
+// list cannot be read, create skips the test, because it could not find and delete the new object again.
 func (c *Check) create(ctx context.Context, kind collection, name string, request any) answer {
 	c.ids[kind.id] = 0
 	unusable := func(item answer) bool { return item.number("ID") == 0 || item.field("Name").value == nil }
@@ -53,7 +55,8 @@ func (c *Check) create(ctx context.Context, kind collection, name string, reques
 	return made
 }
 
-// wantIdentity compares the answer to a create call with the listed object.
+// wantIdentity checks that the response to a create request contains the same ID as the listed object, and that the
+// listed object has a creation time.
 func (c *Check) wantIdentity(made, listed answer) {
 	if made.isJSON && made.number("ID") != listed.number("ID") {
 		c.mismatch(made.field("ID"), "the list has another one")
@@ -63,7 +66,7 @@ func (c *Check) wantIdentity(made, listed answer) {
 	}
 }
 
-// update sends a change, and wants it in the answer and in the list.
+// update sends a change to an object, and checks that both the response and the list show the new values.
 func (c *Check) update(ctx context.Context, kind collection, name string, request any) answer {
 	changed := c.call(ctx, name, request)
 	if !changed.ok() {
@@ -76,7 +79,7 @@ func (c *Check) update(ctx context.Context, kind collection, name string, reques
 	return item
 }
 
-// remove deletes an object, and wants it gone.
+// remove deletes the current object of the given kind, and reports whether it has disappeared from the list.
 func (c *Check) remove(ctx context.Context, kind collection) (gone bool) {
 	deleted := c.send(ctx, kind.remove, nil)
 	if kind == accounts && (errors.Is(deleted.err, terdutapi.ErrNotFound) || terdut.NotOffered(deleted.err)) {
@@ -94,7 +97,8 @@ func (c *Check) remove(ctx context.Context, kind collection) (gone bool) {
 	return true
 }
 
-// duplicate wants a name refused that is in use. Within a team, the operator does not depend on that.
+// duplicate checks that the server rejects a second object with a name that is already in use. A duplicate name is
+// tolerated for dead man's switches and integrations, because the operator does not rely on unique names within a team.
 func (c *Check) duplicate(ctx context.Context, kind collection, request any) {
 	second := c.send(ctx, kind.create, request)
 	if second.ok() && (kind == switches || kind == integrations) {
@@ -104,7 +108,8 @@ func (c *Check) duplicate(ctx context.Context, kind collection, request any) {
 	c.wantError(second.field("Name"), terdutapi.ErrConflict, "a name in use")
 }
 
-// createAndRemove has a second object beside the first for a moment, as the operator has during a replacement.
+// createAndRemove creates a second object next to the existing one, and deletes it again. The operator also has two
+// objects for a short time while it replaces one.
 func (c *Check) createAndRemove(ctx context.Context, kind collection, name string, request any) {
 	first := c.ids[kind.id]
 	if c.create(ctx, kind, name, request); c.ids[kind.id] != 0 {

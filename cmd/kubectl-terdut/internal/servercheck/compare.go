@@ -17,27 +17,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// difference returns a difference at a part of an answer.
+// difference returns a Difference for this response, or for the field of the response that the receiver refers to.
 func (a answer) difference(edit, problem string) Difference {
 	return Difference{Method: a.method, Path: a.path, Field: a.location, Problem: problem, Edit: edit}
 }
 
-// inDescription names elements of the description for Difference.Edit.
+// inDescription formats a value for Difference.Edit that points to the given elements of the OpenAPI document.
 func inDescription(elements ...string) string {
 	return strings.Join(slices.Compact(elements), ", ") + " in openapi/terdut.yaml"
 }
 
-// mismatch reports a difference that an edit of the description corrects.
+// mismatch records a difference that can be fixed by editing the OpenAPI document.
 func (c *caller) mismatch(a answer, format string, args ...any) {
 	c.report(a.difference(inDescription(cmp.Or(a.element, a.id)), fmt.Sprintf(format, args...)))
 }
 
-// differ reports a difference in behaviour, which needs other code.
+// differ records a difference in the server's behaviour that requires a change to the operator's code.
 func (c *caller) differ(a answer, format string, args ...any) {
 	c.report(a.difference(c.usedBy, fmt.Sprintf(format, args...)))
 }
 
-// tolerate reports a difference that the operator works with.
+// tolerate records a difference that does not prevent the operator from working.
 func (c *caller) tolerate(a answer, problem string) {
 	d := a.difference("", problem)
 	d.Tolerated = true
@@ -47,7 +47,8 @@ func (c *caller) tolerate(a answer, problem string) {
 	c.report(d)
 }
 
-// report adds a difference to the result, unless that has one for the same field.
+// report adds a difference to the current result, with all keys redacted. It skips the difference if the result already
+// contains one of the same severity for the same operation and field.
 func (c *caller) report(d Difference) {
 	d.Problem = c.redact(d.Problem)
 	if !slices.ContainsFunc(c.result.Differences, func(known Difference) bool {
@@ -58,12 +59,13 @@ func (c *caller) report(d Difference) {
 	}
 }
 
-// call sends a request that must succeed.
+// call sends a request that is expected to succeed, and records a difference if it fails or the response is invalid.
 func (c *caller) call(ctx context.Context, name string, body any) answer {
 	return c.wantSuccess(c.send(ctx, name, body))
 }
 
-// wantSuccess reports a failure, and every way in which a success breaks its schema.
+// wantSuccess records a difference if a request failed. If the request succeeded, it records each violation of the
+// response schema.
 func (c *caller) wantSuccess(a answer) answer {
 	switch {
 	case !a.ok():
@@ -74,14 +76,18 @@ func (c *caller) wantSuccess(a answer) answer {
 	case !a.isJSON:
 		c.mismatch(a, "answers %d without JSON", a.status)
 	case a.value != nil || !a.schema.Type.Is(openapi3.TypeArray):
-		body, _ := json.Marshal(a.value)                         // it was decoded from JSON
-		asSent, _ := parse(wire.EncodeTimeouts(a.route(), body)) // the client has turned timeouts into text
+		// The value was decoded from JSON, so encoding it cannot fail.
+		body, _ := json.Marshal(a.value)
+		// The client has converted timeouts to duration strings. Convert them back, to validate the body as the server
+		// sent it.
+		asSent, _ := parse(wire.EncodeTimeouts(a.route(), body))
 		c.reportInvalid(a, a.schema.VisitJSON(asSent, openapi3.MultiErrors()))
 	}
 	return a
 }
 
-// reportFailure reports an error, with the likely cause as the element to edit. A server that fails needs no edit.
+// reportFailure records a failed request as a difference, and points to the likely cause as the place to edit. If the
+// server is unavailable or limits the request rate, no edit is suggested.
 func (c *caller) reportFailure(a answer) {
 	switch {
 	case errors.Is(a.err, terdutapi.ErrInvalid) && a.request.Schema != nil:
@@ -100,8 +106,9 @@ const (
 	noCreationTime = "the operator cannot see that a restored server uses an ID again"
 )
 
-// dispensable lists the properties that the description requires but the operator works without, with the effect of their
-// absence. A value in another format still differs, because the operator cannot decode the response.
+// dispensable lists the properties that are required by the OpenAPI document, but that the operator can work without.
+// Each value explains the effect of a missing property. Only absence is tolerated: a value in the wrong format is still
+// a real difference, because the operator could not decode the response.
 var dispensable = map[string]string{
 	"Me.has_password": neverRead,
 	"User.email":      neverRead,
@@ -116,7 +123,8 @@ var dispensable = map[string]string{
 	"ServiceAccount." + wire.ServiceAccountCreatedAt:               noCreationTime,
 }
 
-// reportInvalid reports the errors of a validation, without the values.
+// reportInvalid records a difference for each schema validation error in err. The messages do not include the invalid
+// values.
 func (c *caller) reportInvalid(a answer, err error) {
 	switch e := err.(type) { //nolint:errorlint // errors.As would find only the first one
 	case openapi3.MultiError:
@@ -125,16 +133,20 @@ func (c *caller) reportInvalid(a answer, err error) {
 		}
 	case *openapi3.SchemaError:
 		for _, step := range e.JSONPointer() {
-			if strings.Trim(step, "0123456789") != "" { // not an index
+			// Skip array indexes.
+			if strings.Trim(step, "0123456789") != "" {
 				a = a.property(step)
 			}
 		}
-		if e.SchemaField == "allOf" { // a reference with an x-go-name
+		// The document uses allOf only to attach an x-go-name to a reference. Validate against the referenced schema to
+		// get the underlying errors.
+		if e.SchemaField == "allOf" {
 			c.reportInvalid(a, a.schema.VisitJSON(e.Value, openapi3.MultiErrors()))
 			return
 		}
 		d := a.difference(inDescription(cmp.Or(a.element, a.id)), "")
-		if c.invalid[d] || e.SchemaField == "nullable" { // the operator reads null as an empty value
+		// Skip violations that were already reported. Also accept null, which the operator decodes as an empty value.
+		if c.invalid[d] || e.SchemaField == "nullable" {
 			return
 		}
 		c.invalid[d], d.Problem = true, e.Reason
@@ -153,7 +165,8 @@ func (c *caller) reportInvalid(a answer, err error) {
 	}
 }
 
-// unknownFields names the fields of an object that its schema does not have: one of them may be the missing one.
+// unknownFields returns a message suffix that lists the fields of a JSON object that are not declared in its schema.
+// This helps when an expected field is missing, because the server may have sent it under another name.
 func unknownFields(object answer) string {
 	names := object.unknown()
 	if len(names) == 0 {
@@ -162,7 +175,8 @@ func unknownFields(object answer) string {
 	return fmt.Sprintf("; the answer has %q", names[:min(len(names), 10)])
 }
 
-// wantError reports an answer that is not a certain error of terdutapi. what names the request.
+// wantError records a difference unless the request failed with the given terdutapi error. The what argument describes
+// the request in the message.
 func (c *caller) wantError(a answer, want error, what string) {
 	status := map[error]string{
 		terdutapi.ErrInvalid: "400 or 422", terdutapi.ErrUnauthorized: "401", terdutapi.ErrForbidden: "403",
@@ -175,9 +189,11 @@ func (c *caller) wantError(a answer, want error, what string) {
 	}
 }
 
-// wantValues reports each field of a request that has another value in an answer. The two may have other names for a field.
+// wantValues records a difference for each field of a request whose value is not the same in the object that the server
+// returned. Fields are matched by their Go names, because the request and the response may use different JSON names.
 func (c *caller) wantValues(object, sent answer) {
-	if !object.isJSON { // wantSuccess has reported it
+	// A response that is not JSON has already been reported by wantSuccess.
+	if !object.isJSON {
 		return
 	}
 	for _, name := range sent.names() {
@@ -193,7 +209,8 @@ func (c *caller) wantValues(object, sent answer) {
 	}
 }
 
-// compare returns how a scalar or the length of a list differs, or "". It reports what differs in the objects of a list.
+// compare returns a description of the mismatch if two scalars differ or two lists have different lengths, and ""
+// otherwise. For lists of equal length, it compares the objects in them and records their differences directly.
 func (c *caller) compare(got, want answer) string {
 	if !want.isList() {
 		if wanted, is := scalar(want.value), scalar(got.value); !sameValue(wanted, is) {
@@ -211,7 +228,8 @@ func (c *caller) compare(got, want answer) string {
 	return ""
 }
 
-// scalar returns a value as text. It shows nothing of an object or a list.
+// scalar formats a JSON value as text. For an object or a list, it returns a placeholder that does not reveal the
+// content.
 func scalar(value any) string {
 	switch value.(type) {
 	case nil:
@@ -226,8 +244,8 @@ func scalar(value any) string {
 
 var decoration = strings.NewReplacer("{", "", "}", "", `"`, "", " ", "")
 
-// sameValue reports whether two texts are spellings of one value, such as 90m and 1h30m0s, or a=b and {a="b"}. An omitted
-// number is 0.
+// sameValue reports whether two strings represent the same value, such as 90m and 1h30m0s, or a=b and {a="b"}. A number
+// that the server omitted counts as 0.
 func sameValue(want, got string) bool {
 	a, errA := time.ParseDuration(want)
 	b, errB := time.ParseDuration(got)

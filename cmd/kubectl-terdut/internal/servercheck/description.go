@@ -14,16 +14,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/openapi"
 )
 
-// operation is an operation of openapi/terdut.yaml.
+// operation is an API operation that is declared in openapi/terdut.yaml.
 type operation struct {
 	id, method, path string
-	// request and success are the schemas of the bodies.
+	// request is the schema of the request body, and success is the schema of the body of a successful response.
 	request, success schema
 }
 
 func (o operation) route() string { return o.method + " " + o.path }
 
-// loadOperations returns the operations by their ID.
+// loadOperations parses the embedded OpenAPI document once, and returns its operations keyed by operation ID.
 var loadOperations = sync.OnceValues(func() (map[string]operation, error) {
 	document, err := openapi3.NewLoader().LoadFromData(openapi.Document)
 	if err != nil {
@@ -47,10 +47,11 @@ var loadOperations = sync.OnceValues(func() (map[string]operation, error) {
 	return all, nil
 })
 
-// schema describes a JSON value. The zero value describes nothing.
+// schema is the OpenAPI schema of a JSON value. The zero value means that there is no schema.
 type schema struct {
 	*openapi3.Schema
-	// name is empty unless the schema is a component of the description.
+	// name is the name of the schema in the components section of the OpenAPI document. It is empty for an inline
+	// schema.
 	name string
 }
 
@@ -65,7 +66,8 @@ func schemaOf(ref *openapi3.SchemaRef) schema {
 	if ref == nil {
 		return schema{}
 	}
-	if len(ref.Value.AllOf) == 1 { // a reference with an x-go-name
+	// An allOf with a single entry only wraps a reference in order to give it an x-go-name.
+	if len(ref.Value.AllOf) == 1 {
 		return schemaOf(ref.Value.AllOf[0])
 	}
 	_, name := path.Split(ref.Ref)
@@ -79,7 +81,7 @@ func (s schema) properties() openapi3.Schemas {
 	return s.Properties
 }
 
-// item returns the schema of the items of a list. Any other schema is returned as it is.
+// item returns the schema of the items if s is an array schema. Otherwise it returns s.
 func (s schema) item() schema {
 	if s.Schema == nil || s.Items == nil {
 		return s
@@ -87,13 +89,14 @@ func (s schema) item() schema {
 	return schemaOf(s.Items)
 }
 
-// goName returns the x-go-name of a property, or its name if it has none.
+// goName returns the x-go-name extension of a property, or the property's JSON name if the extension is not set.
 func (s schema) goName(property string) string {
 	pinned, _ := s.Properties[property].Value.Extensions["x-go-name"].(string)
 	return cmp.Or(pinned, property)
 }
 
-// propertyOf returns the name of the property with a Go name.
+// propertyOf returns the JSON name of the property that has the given Go name. If there is no such property, it returns
+// goName.
 func (s schema) propertyOf(goName string) string {
 	for property := range s.properties() {
 		if strings.EqualFold(s.goName(property), goName) {
@@ -103,7 +106,7 @@ func (s schema) propertyOf(goName string) string {
 	return goName
 }
 
-// objects returns the names of the schemas of an object and of the objects in it.
+// objects returns the name of an object schema, followed by the names of all object schemas that are nested in it.
 func (s schema) objects() []string {
 	if len(s.properties()) == 0 {
 		return nil

@@ -2,15 +2,17 @@ package servercheck
 
 import "slices"
 
-// Mismatch lists the properties in which an answer and openapi/terdut.yaml differ, each as Schema.property.
+// Mismatch lists the properties in which a server response differs from openapi/terdut.yaml. Each entry has the form
+// Schema.property.
 type Mismatch struct {
-	// Unknown properties are in the answer only.
+	// Unknown lists the properties that are in the response but not in the schema.
 	Unknown []string
-	// Missing properties are required, and not in the answer.
+	// Missing lists the properties that the schema requires but the response does not contain.
 	Missing []string
 }
 
-// Inspect compares the properties in the successful answer to an operation with their description.
+// Inspect compares the properties in the body of a successful response with the operation's schema in
+// openapi/terdut.yaml.
 func Inspect(operationID string, body []byte) (Mismatch, error) {
 	operations, err := loadOperations()
 	if err != nil {

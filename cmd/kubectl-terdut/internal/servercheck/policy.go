@@ -11,7 +11,8 @@ import (
 
 var noPolicy = terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{}}
 
-// wantNoPolicy wants a policy without levels, or a JSON 404.
+// wantNoPolicy checks that the team has no escalation policy. The server may return either a policy without levels or a
+// 404 with a JSON error.
 func (c *Check) wantNoPolicy(ctx context.Context) {
 	a := c.send(ctx, "GetEscalation", nil)
 	if errors.Is(a.err, terdutapi.ErrNotFound) {
@@ -23,7 +24,8 @@ func (c *Check) wantNoPolicy(ctx context.Context) {
 	}
 }
 
-// policy sends values that are unlikely defaults, or a server that ignores them would pass.
+// policy tests that an escalation policy is stored as sent and can be cleared. It uses values that are unlikely to be
+// defaults, because a server that ignores the fields would otherwise pass the test.
 func (c *Check) policy(ctx context.Context) {
 	if !c.removeDefaultSwitches(ctx) {
 		c.result.SkipReason = "the team may have a dead man's switch, so a policy could page somebody"
@@ -62,8 +64,12 @@ func userField(policy answer) answer { return policy.field("Levels").field("Targ
 
 var aboutMembership = regexp.MustCompile(`(?i)member|\bteam\b`)
 
-// reportRefusedUser tolerates a server that pages only members, and reports a server that cannot read the target. The owner of the
-// key may be a member, because it has created the team. Otherwise only the words of the refusal tell the two servers apart.
+// reportRefusedUser classifies the server's rejection of an escalation policy that targets a user. There are two
+// possible causes. The server may only page members of the team, which is tolerated. Or it may not understand the
+// format of the target, which is a real difference.
+//
+// To tell the causes apart, it retries with the owner of the API key, who may have become a member by creating the
+// team. If the retry does not succeed, the wording of the error message decides.
 func (c *Check) reportRefusedUser(ctx context.Context, refused answer) {
 	needsMembers := aboutMembership.MatchString(refused.err.Error())
 	if owner := c.keyOwner(ctx); owner != 0 {
@@ -85,7 +91,8 @@ func policyFor(user int64) terdutapi.EscalationPolicy {
 	return terdutapi.EscalationPolicy{RepeatCount: 2, Levels: []terdutapi.EscalationLevel{{Timeout: "11m", Targets: targets}}}
 }
 
-// wantPolicy wants a policy in the answer to its PUT, and on the server.
+// wantPolicy checks that both the response to the PUT request and a subsequent GET return the escalation policy that
+// was sent.
 func (c *Check) wantPolicy(ctx context.Context, put answer, policy terdutapi.EscalationPolicy) {
 	if c.wantSuccess(put).ok() {
 		sent := put.asRequest(policy)
@@ -94,15 +101,17 @@ func (c *Check) wantPolicy(ctx context.Context, put answer, policy terdutapi.Esc
 	}
 }
 
-// removeDefaultSwitches deletes the switches that the server has given the new team, and reports whether no switch is left. A
-// switch without the team's ID may be shared with other teams, and stays.
+// removeDefaultSwitches deletes the dead man's switches that the server created automatically for the new team, and
+// reports whether the team is now free of switches. It does not delete a switch that lacks the team's ID, because that
+// switch may be shared with other teams.
 func (c *Check) removeDefaultSwitches(ctx context.Context) bool {
 	list := c.send(ctx, switches.list, nil)
 	if !list.isList() && c.created[switches] {
 		c.wantSuccess(list)
 		return false
 	}
-	if len(list.ours()) > 0 { // deleteSwitch has reported it
+	// A switch that the check created could not be deleted. deleteSwitch has already reported that.
+	if len(list.ours()) > 0 {
 		return false
 	}
 	for _, item := range list.items() {

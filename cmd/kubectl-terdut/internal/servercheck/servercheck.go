@@ -1,7 +1,12 @@
-// Package servercheck tries the assumptions of docs/development/wire-assumptions.md on a terdut-server, in a throwaway team.
+// Package servercheck tests whether a terdut-server behaves as the operator assumes. The assumptions are documented in
+// docs/development/wire-assumptions.md, and are tested in a temporary team. Start reading at [Check.Run] and at the
+// list in assumptions.go.
 //
-// The server may differ from any of them, so an object is changed only after a list has shown its ID with a name of
-// ours or the ID of our team, no alert is sent, and the team has nobody to page while it has a dead man's switch.
+// The server may violate any of the assumptions, so the check follows these safety rules:
+//   - It changes an object only after a list response has shown the object's ID together with a name that the check
+//     generated, or with the ID of the temporary team.
+//   - It never sends an alert.
+//   - The temporary team has no one to page while it has a dead man's switch.
 package servercheck
 
 import (
@@ -13,35 +18,46 @@ import (
 	"time"
 )
 
-// cleanupTimeout bounds the removal of the team, which also runs after an interrupt.
+// cleanupTimeout limits how long the deletion of the temporary team may take. The deletion also runs after the user
+// interrupts the check.
 const cleanupTimeout = time.Minute
 
-// Outcome says what became of an assumption.
+// Outcome is the verdict of testing one assumption about the server.
 type Outcome string
 
-// The outcomes of an assumption.
+// These are the possible outcomes of testing an assumption.
 const (
+	// Holds means that the server behaves as assumed.
 	Holds Outcome = "holds"
-	// Differs is a difference with which the operator would fail or do harm.
+	// Differs means that the server deviates from the assumption in a way that would make the operator fail or cause
+	// harm.
 	Differs Outcome = "differs"
-	// Tolerated is a difference that the operator works with, such as a missing optional route.
+	// Tolerated means that the server deviates from the assumption in a way that the operator can handle, such as a
+	// missing optional route.
 	Tolerated Outcome = "tolerated"
-	Skipped   Outcome = "skipped"
+	// Skipped means that the assumption could not be tested completely.
+	Skipped Outcome = "skipped"
 )
 
-// Difference is one way in which an answer is not as assumed.
+// Difference describes one way in which a response of the server deviates from the operator's assumptions.
 type Difference struct {
+	// Method is the HTTP method of the request.
 	Method string `json:"method"`
-	// Path is the template of openapi/terdut.yaml, without IDs and keys.
-	Path      string `json:"path"`
-	Field     string `json:"field,omitempty"`
-	Problem   string `json:"problem"`
-	Tolerated bool   `json:"tolerated,omitempty"`
-	// Edit names the elements of openapi/terdut.yaml to correct, or else the code that relies on the assumption.
+	// Path is the path template from openapi/terdut.yaml, so it contains no actual IDs or keys.
+	Path string `json:"path"`
+	// Field is the path of the affected value in the response body. It is empty if the difference concerns the whole
+	// response.
+	Field string `json:"field,omitempty"`
+	// Problem describes the deviation, with all keys redacted.
+	Problem string `json:"problem"`
+	// Tolerated is true if the operator works despite the difference.
+	Tolerated bool `json:"tolerated,omitempty"`
+	// Edit tells a developer where to adapt the operator. It lists either the elements of openapi/terdut.yaml to
+	// correct, or the package that relies on the assumption.
 	Edit string `json:"edit,omitempty"`
 }
 
-// String returns the difference in one line.
+// String formats the difference as a single line.
 func (d Difference) String() string {
 	line := d.Method + " " + d.Path + ": "
 	if d.Field != "" {
@@ -54,12 +70,15 @@ func (d Difference) String() string {
 	return line
 }
 
-// Result is an assumption and its outcome.
+// Result is the result of testing one assumption about the server.
 type Result struct {
-	Assumption  string       `json:"assumption"`
-	Outcome     Outcome      `json:"outcome"`
+	// Assumption is a sentence that states the expected behaviour.
+	Assumption string `json:"assumption"`
+	// Outcome summarizes Differences and SkipReason.
+	Outcome Outcome `json:"outcome"`
+	// Differences lists the deviations that were found, including tolerated ones.
 	Differences []Difference `json:"differences,omitempty"`
-	// SkipReason says why it was not tried to its end.
+	// SkipReason explains why the assumption could not be tested completely.
 	SkipReason string `json:"skipReason,omitempty"`
 }
 
@@ -67,14 +86,15 @@ func (r *Result) differs() bool {
 	return slices.ContainsFunc(r.Differences, func(d Difference) bool { return !d.Tolerated })
 }
 
-// Report is what a run has found. It has no key.
+// Report contains the findings of one run of the check. It never contains API keys or webhook keys.
 type Report struct {
+	// Results contains one entry for each assumption, in the order in which they were tested.
 	Results []Result `json:"results"`
-	// Leftovers are the teams and service accounts of earlier runs that were removed.
+	// Leftovers lists the teams and service accounts that earlier runs left behind and this run deleted.
 	Leftovers []string `json:"removedLeftovers,omitempty"`
 }
 
-// Count returns the number of results with an outcome.
+// Count returns the number of results that have the given outcome.
 func (r *Report) Count(outcome Outcome) (n int) {
 	for _, result := range r.Results {
 		if result.Outcome == outcome {
@@ -84,18 +104,21 @@ func (r *Report) Count(outcome Outcome) (n int) {
 	return n
 }
 
-// Check is one run against a server.
+// Check holds the state of one run of the check against a terdut-server.
 type Check struct {
 	*caller
-	// name is that of the team and of everything on it.
+	// name is the generated name of the temporary team. It is also used for the objects that are created in that team.
 	name string
-	// created are the kinds of which the server may have an object of this run.
+	// created records the kinds of objects that this run has tried to create, and that may therefore exist on the
+	// server.
 	created map[collection]bool
-	// accountKey, webhook and webhookKey belong to the service account and the integration, or are "".
+	// accountKey is the key of the service account that the check created. webhook and webhookKey are the path and the
+	// key of the integration that it created. Each is empty if it is not available.
 	accountKey, webhook, webhookKey string
 }
 
-// New returns a check of the server at a URL, with the key of an administrator. It sends nothing.
+// New returns a Check for the terdut-server at the given URL. The key must be the API key of an administrator. New does
+// not send any requests.
 func New(url, key string, client *http.Client) (*Check, error) {
 	c, err := newCaller(url, key, client)
 	if err != nil {
@@ -104,8 +127,8 @@ func New(url, key string, client *http.Client) (*Check, error) {
 	return &Check{caller: c, name: newName(), created: map[collection]bool{}}, nil
 }
 
-// Run tries all assumptions, and calls progress after each. It removes the team even if ctx ends. With an error, the
-// report has what was found until then.
+// Run tests all assumptions, and calls progress with the result of each one. It deletes the temporary team even if ctx
+// is cancelled. If Run returns an error, the report contains the results up to that point.
 func (c *Check) Run(ctx context.Context, progress func(Result)) (*Report, error) {
 	report := &Report{}
 	if err := c.preflight(ctx); err != nil {
@@ -135,7 +158,7 @@ func (c *Check) Run(ctx context.Context, progress func(Result)) (*Report, error)
 	return report, err
 }
 
-// preflight returns an error if the server cannot be reached, or refuses the key.
+// preflight returns an error if the server is unreachable, responds with a server error, or rejects the API key.
 func (c *Check) preflight(ctx context.Context) error {
 	switch a := c.send(ctx, "ListTeams", nil); {
 	case c.broken != nil:
