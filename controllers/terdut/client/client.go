@@ -1,6 +1,14 @@
-// Package client calls terdut-servers with the operator's key. All controllers share one
-// connection to each server, with one rate limiter, one circuit breaker and one copy of
-// each list, so that a server is asked the same however many resources live on it.
+// Package client calls the REST API of terdut-server, authenticated with the operator's API key. Start reading at
+// [Clients.For], which returns a [Server] with one method for each operation.
+//
+// All controllers share one connection to each server. The connection contains the rate limiter, the circuit breakers,
+// and a cached copy of each list (teams, users and so on). The number of requests for a list therefore does not grow
+// with the number of custom resources that read it. Callers must not modify the items of a cached list. A read method
+// with a "fresh" parameter bypasses the cache if that parameter is true.
+//
+// Parts of the server's API are assumed rather than documented (see docs/development/wire-assumptions.md). Most updates
+// and deletions are therefore verified by reading the object back. [Explain] converts a failed call into an error that
+// can be reported in a status condition.
 package client
 
 import (
@@ -28,41 +36,45 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Options of the clients. Reader, Live, Resync and Now are required.
+// Options configures [Clients]. Reader, Live, Resync and Now are required.
 type Options struct {
-	// Reader reads the operator's Secrets from the cache, Live reads past it.
+	// Reader reads the operator's Secrets from the informer cache. Live reads Secrets directly from the API server.
 	Reader, Live client.Reader
-	// Resync is how long a list is good for.
+	// Resync is how long a cached list, such as the list of teams, is used before it is requested again.
 	Resync time.Duration
-	// QPS and Burst limit the requests to one server. Default 200 and 400.
-	QPS   float64
+	// QPS is the sustained number of requests per second that is allowed for each server. Defaults to 200.
+	QPS float64
+	// Burst is the burst size of each server's rate limiter. Defaults to about twice QPS.
 	Burst int
-	// Failures in a row open the circuit breaker, and ProbePause later one call is let
-	// through. Default 3 and 1s.
-	Failures   int
+	// Failures is the number of consecutive failed requests that opens a circuit breaker. Defaults to 3.
+	Failures int
+	// ProbePause is how long an open circuit breaker waits before it lets one trial request through. Defaults to one
+	// second.
 	ProbePause time.Duration
-	// Proxy is the forward proxy for all calls; nil means none.
+	// Proxy is the forward proxy for all requests. If it is nil, no proxy is used.
 	Proxy *url.URL
-	// APIServers are host:port of the API server, which is refused as a server's address.
+	// APIServers lists the host:port addresses of the Kubernetes API server. The client rejects connections to these
+	// addresses, so that the URL of a terdut-server cannot point to the API server.
 	APIServers []string
-	// AllowLoopback permits servers on loopback addresses. For tests.
+	// AllowLoopback permits connections to servers on loopback addresses. It is intended for tests.
 	AllowLoopback bool
-	// Transport replaces the network; nil means the real one. For tests.
+	// Transport replaces the real HTTP transport if it is not nil. It is intended for tests.
 	Transport http.RoundTripper
-	Now       func() time.Time
+	// Now returns the current time.
+	Now func() time.Time
 }
 
-// Clients has one connection per TerdutServer. It is safe for concurrent use.
+// Clients manages one shared connection for each TerdutServer. It is safe for concurrent use.
 type Clients struct {
 	Options
-	// outages gets a TerdutServer when its circuit breaker opens or closes.
+	// outages is the channel that Outages returns.
 	outages chan event.GenericEvent
 
 	mu          sync.Mutex
 	connections map[types.NamespacedName]*connection
 }
 
-// New returns Clients without any connection.
+// New returns a Clients with the given options. Connections are created on first use.
 func New(o Options) *Clients {
 	if o.QPS <= 0 {
 		o.QPS = 200
@@ -73,10 +85,12 @@ func New(o Options) *Clients {
 	return &Clients{Options: o, outages: make(chan event.GenericEvent, 1024), connections: map[types.NamespacedName]*connection{}}
 }
 
-// Outages returns the TerdutServers whose circuit breaker opens or closes.
+// Outages returns a channel with an event for each TerdutServer that should be reconciled immediately. An event is sent
+// when one of the server's circuit breakers opens or closes, and when the server starts to reject the operator's key.
 func (c *Clients) Outages() <-chan event.GenericEvent { return c.outages }
 
-// connection is what all calls to one server share.
+// connection holds the state that all calls to one terdut-server share: the rate limiter, the circuit breakers and the
+// cached lists.
 type connection struct {
 	base, ca string
 	limits   *limits
@@ -84,15 +98,16 @@ type connection struct {
 	lists
 }
 
-// Server calls one terdut-server with the operator's key.
+// Server is a client for one terdut-server. It authenticates with the operator's API key.
 type Server struct {
 	*connection
-	// Object is the server's custom resource.
+	// Object is the TerdutServer resource that describes the server.
 	Object *v1alpha1.TerdutServer
 }
 
-// For returns the client of a server. It waits for the rate limiter, up to longestWait. A longer wait is an error, and so is a
-// server without an accepted key.
+// For returns the client for a TerdutServer, after waiting until the server's rate limiter allows a request. If the
+// wait would exceed longestWait, For returns an error that requeues the reconcile. It also returns an error if the
+// operator has no API key for the server.
 func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
 	at, err := c.Unthrottled(ctx, server)
 	switch {
@@ -117,15 +132,17 @@ func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Serv
 	}
 }
 
-// Unthrottled returns the client of a server without waiting for the rate limiter, or nil if the operator has no key. The
-// reconcile of the TerdutServer uses it, so that the probe does not queue behind the teams.
+// Unthrottled returns the client for a TerdutServer without waiting for the rate limiter. It returns nil if the
+// operator has no API key for the server. The TerdutServer controller uses this method, so that its health probe is not
+// delayed by the requests of the team reconciles.
 func (c *Clients) Unthrottled(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
 	one, err := c.connection(ctx, server)
 	if err != nil {
 		return nil, err
 	}
 	key, err := keyFrom(ctx, c.Reader, server)
-	if err == nil && key == "" { // the cache may lag behind
+	// The cache may not contain a new key yet, so check the API server as well.
+	if err == nil && key == "" {
 		key, err = keyFrom(ctx, c.Live, server)
 	}
 	if err != nil || key == "" {
@@ -135,8 +152,8 @@ func (c *Clients) Unthrottled(ctx context.Context, server *v1alpha1.TerdutServer
 	return &Server{connection: one, Object: server}, nil
 }
 
-// With returns a client with any key, or without one if it is empty. It serves to try,
-// create and revoke keys.
+// With returns an API client that authenticates with the given key instead of the operator's stored key. If key is
+// empty, the client sends no credentials. It is used to test, create and revoke keys.
 func (c *Clients) With(ctx context.Context, server *v1alpha1.TerdutServer, key string) (*terdutapi.Client, error) {
 	one, err := c.connection(ctx, server)
 	if err != nil {
@@ -145,7 +162,8 @@ func (c *Clients) With(ctx context.Context, server *v1alpha1.TerdutServer, key s
 	return one.client(callTimeout, func() string { return key })
 }
 
-// ForBootstrap returns a client without a key, which waits longer for an answer.
+// ForBootstrap returns an API client for the bootstrap request, which creates the first administrator of a new server.
+// The client sends no credentials and uses a longer timeout than other clients.
 func (c *Clients) ForBootstrap(ctx context.Context, server *v1alpha1.TerdutServer) (*terdutapi.Client, error) {
 	one, err := c.connection(ctx, server)
 	if err != nil {
@@ -154,8 +172,8 @@ func (c *Clients) ForBootstrap(ctx context.Context, server *v1alpha1.TerdutServe
 	return one.client(bootstrapTimeout, func() string { return "" })
 }
 
-// keyFrom returns the operator's key for a server from its Secret, or "" if there is none
-// for the host that the server has now.
+// keyFrom reads the operator's API key for a server from the credentials Secret. It returns "" if no key is stored, or
+// if the key was issued by a different host than the one that the TerdutServer now points to.
 func keyFrom(ctx context.Context, from client.Reader, server *v1alpha1.TerdutServer) (string, error) {
 	name := types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.CredentialsSecretName(server.Name)}
 	secret := &corev1.Secret{}
@@ -168,7 +186,7 @@ func keyFrom(ctx context.Context, from client.Reader, server *v1alpha1.TerdutSer
 	return string(secret.Data[v1alpha1.KeyKey]), nil
 }
 
-// Forget drops the connection to a server that was deleted.
+// Forget removes the connection and the request metrics of a deleted TerdutServer.
 func (c *Clients) Forget(server types.NamespacedName) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -178,7 +196,8 @@ func (c *Clients) Forget(server types.NamespacedName) {
 	}
 }
 
-// connection returns the connection to a server, and replaces one to another address.
+// connection returns the shared connection to a server, and creates it on first use. It replaces the existing
+// connection if the server's URL or CA reference has changed, or if certificate verification has failed.
 func (c *Clients) connection(ctx context.Context, server *v1alpha1.TerdutServer) (*connection, error) {
 	name := client.ObjectKeyFromObject(server)
 	ca := ""
@@ -212,7 +231,8 @@ func (one *connection) client(timeout time.Duration, key terdutapi.KeyFunc) (*te
 	return terdutapi.New(one.base, terdutapi.WithHTTPClient(bounded), terdutapi.WithKey(key), terdutapi.WithUserAgent(v1alpha1.ManagedBy))
 }
 
-// roots returns the certificate authority of an external server, or nil for the system's.
+// roots returns the certificate pool from the Secret in spec.external.caSecretRef. If that field is not set, it returns
+// nil, which selects the system's root certificates.
 func (c *Clients) roots(ctx context.Context, server *v1alpha1.TerdutServer) (*x509.CertPool, error) {
 	if server.Spec.External == nil || server.Spec.External.CASecretRef == nil || server.Spec.External.CASecretRef.Name == "" {
 		return nil, nil
@@ -237,7 +257,7 @@ func (c *Clients) roots(ctx context.Context, server *v1alpha1.TerdutServer) (*x5
 	return pool, nil
 }
 
-// BaseURL is where the operator and other pods reach a server.
+// BaseURL returns the URL at which the operator and other pods reach a server.
 func BaseURL(server *v1alpha1.TerdutServer) string {
 	if server.Spec.External != nil {
 		return strings.TrimSuffix(server.Spec.External.URL, "/")
@@ -249,7 +269,8 @@ func BaseURL(server *v1alpha1.TerdutServer) string {
 	return "http://" + net.JoinHostPort(server.Name+"."+server.Namespace+".svc", strconv.Itoa(int(port)))
 }
 
-// PublicURL is where people reach a server.
+// PublicURL returns the URL at which users reach a server. It falls back to BaseURL if spec.networking.hostname is not
+// set.
 func PublicURL(server *v1alpha1.TerdutServer) string {
 	if server.Spec.Networking.Hostname != "" {
 		return "https://" + server.Spec.Networking.Hostname
@@ -257,7 +278,7 @@ func PublicURL(server *v1alpha1.TerdutServer) string {
 	return BaseURL(server)
 }
 
-// Host is the host of BaseURL, without the port.
+// Host returns the host name in the server's BaseURL, without the port.
 func Host(server *v1alpha1.TerdutServer) string {
 	u, err := url.Parse(BaseURL(server))
 	if err != nil {
@@ -266,7 +287,8 @@ func Host(server *v1alpha1.TerdutServer) string {
 	return u.Hostname()
 }
 
-// IsOutage reports whether a call failed because the server as a whole does not answer.
+// IsOutage reports whether a call failed because the whole server is unreachable or unusable, rather than because of a
+// problem with that one request.
 func IsOutage(err error) bool {
 	var known *status.Error
 	return errors.As(err, &known) && known.Outage

@@ -13,10 +13,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// ErrNoEffect is a write that has succeeded, after which the server shows something else.
+// ErrNoEffect indicates that the server accepted a write, but reading the object back did not show the requested
+// change.
 var ErrNoEffect = errors.New("no effect")
 
-// noEffect returns the error of a write after which these properties differ, or nil if none does.
+// noEffect returns an ErrNoEffect that names the properties that still differ from the request after a write. It
+// returns nil if no properties are given.
 func noEffect(route string, properties ...string) error {
 	if len(properties) == 0 {
 		return nil
@@ -25,9 +27,11 @@ func noEffect(route string, properties ...string) error {
 		wire.Masked(route), ErrNoEffect, properties)
 }
 
-// diff collects the names of the properties that differ. Another spelling of a value is no difference.
+// diff collects the names of the properties that differ between a requested object and the object on the server.
+// Equivalent spellings of a value, such as "60s" and "1m", do not count as a difference.
 type diff []string
 
+// unless adds the property to the diff unless same is true.
 func (d diff) unless(same bool, property string) diff {
 	if same {
 		return d
@@ -35,7 +39,8 @@ func (d diff) unless(same bool, property string) diff {
 	return append(d, property)
 }
 
-// SwitchDiff returns the properties, except the name, in which a switch is not as requested.
+// SwitchDiff returns the names of the properties in which a dead man's switch differs from the request. It does not
+// compare the name of the switch.
 func SwitchDiff(want terdutapi.DeadmanSwitchRequest, got *terdutapi.DeadmanSwitch) []string {
 	return diff{}.
 		unless(sameMatcher(want.Matcher, got.Matcher), wire.DeadmanSwitchMatcher).
@@ -43,12 +48,13 @@ func SwitchDiff(want terdutapi.DeadmanSwitchRequest, got *terdutapi.DeadmanSwitc
 		unless(strings.EqualFold(want.Severity, got.Severity), wire.DeadmanSwitchSeverity)
 }
 
-// PolicyDiff returns the properties in which an escalation policy is not as requested.
+// PolicyDiff returns the names of the properties in which an escalation policy differs from the requested policy.
 func PolicyDiff(want, got *terdutapi.EscalationPolicy) []string {
 	if len(want.Levels) != len(got.Levels) {
 		return []string{wire.EscalationPolicyLevels}
 	}
-	if len(want.Levels) == 0 { // there is no policy, whatever the rest says
+	// An escalation policy without levels is equivalent to no policy, so its other properties are irrelevant.
+	if len(want.Levels) == 0 {
 		return nil
 	}
 	d := diff{}.
@@ -62,7 +68,8 @@ func PolicyDiff(want, got *terdutapi.EscalationPolicy) []string {
 	return d
 }
 
-// targets returns who is paged at a level. All are paged at once, so their order means nothing.
+// targets returns the paging targets of an escalation level, sorted and without duplicates. Their order is irrelevant,
+// because all targets of a level are paged at the same time.
 func targets(level terdutapi.EscalationLevel) []string {
 	all := make([]string, 0, len(level.Targets))
 	for _, target := range level.Targets {

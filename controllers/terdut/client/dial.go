@@ -10,20 +10,21 @@ import (
 	"syscall"
 )
 
-// addressRefused is a connection that was not made, because no terdut-server can be at
-// the address. It is decided on the address that is dialled, after the name was resolved.
+// addressRefused is the error for a connection that the dialer blocked, because the address cannot belong to a
+// terdut-server. The dialer checks the IP address after DNS resolution, not the host name.
 type addressRefused struct{ what string }
 
-// Error implements error. It does not contain the address, which not everybody who may
-// write a URL may know.
+// Error implements error. The message omits the resolved IP address, because a user who may set the server's URL is not
+// necessarily allowed to learn that address.
 func (e *addressRefused) Error() string { return "the server's name leads to " + e.what }
 
-// metadata are addresses of cloud metadata services outside the link-local ranges.
+// metadata lists the addresses of cloud metadata services that are outside the link-local ranges.
 var metadata = []netip.Addr{
 	netip.MustParseAddr("fd00:ec2::254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("192.0.0.192"),
 }
 
-// dialer returns a dialer that refuses the addresses of checkAddress and the API server.
+// dialer returns a dialer that blocks connections to the Kubernetes API server and to every address that checkAddress
+// rejects.
 func (c *Clients) dialer() *net.Dialer {
 	return &net.Dialer{
 		Timeout: callTimeout,
@@ -43,8 +44,8 @@ func (c *Clients) dialer() *net.Dialer {
 	}
 }
 
-// checkAddress returns why an address is refused, or "". Private ranges are permitted:
-// Services and company networks are there.
+// checkAddress describes why the operator must not connect to an IP address, or returns "" if the address is allowed.
+// Private ranges are allowed, because Kubernetes Services and company networks use them.
 func checkAddress(addr netip.Addr, allowLoopback bool) string {
 	switch {
 	case addr.IsLoopback() && !allowLoopback:

@@ -13,8 +13,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Explain turns the error of a call into a status.Error for the condition Synced. doing
-// says what the call was for. Errors of that type, and nil, are returned as they are.
+// Explain converts the error from a call to terdut-server into a status.Error for the Synced condition. The doing
+// argument describes the operation, such as "list teams", for use in the message. Explain returns nil, context
+// cancellations and existing status.Errors unchanged.
 func Explain(err error, doing string) error {
 	var known *status.Error
 	var answer *terdutapi.Error
@@ -29,7 +30,7 @@ func Explain(err error, doing string) error {
 	return explainSilence(err, doing)
 }
 
-// explainSilence is for calls that were not answered.
+// explainSilence converts the error from a request that received no response into a status.Error.
 func explainSilence(err error, doing string) *status.Error {
 	var refused *addressRefused
 	switch {
@@ -47,7 +48,7 @@ func explainSilence(err error, doing string) *status.Error {
 	return e
 }
 
-// silence describes why there was no answer, without ports and addresses, which differ
+// silence describes why a request received no response. The description omits ports and addresses, because they change
 // from one attempt to the next.
 func silence(err error) string {
 	var dns *net.DNSError
@@ -63,7 +64,7 @@ func silence(err error) string {
 	return "connection failed"
 }
 
-// explainAnswer is for answers other than success.
+// explainAnswer converts an error response from the server into a status.Error.
 func explainAnswer(e *terdutapi.Error, sent content, doing string) *status.Error {
 	var out *status.Error
 	switch {
@@ -95,25 +96,27 @@ func unexpected(doing string, err error) *status.Error {
 		"%s: %v: is this a terdut-server, and new enough? "+status.CheckServer, doing, err)
 }
 
-// NotOffered reports whether the server does not have the route of a call. A JSON 404 means
-// that, too, if the path names no object that could be missing.
+// NotOffered reports whether a call failed because the server does not implement the endpoint. A 404 with a JSON body
+// normally means that an object was not found. It counts as a missing endpoint only if the request path contains no
+// object ID.
 func NotOffered(err error) bool {
 	var answer *terdutapi.Error
 	return errors.As(err, &answer) && (answer.RouteMissing || answer.Status == http.StatusNotImplemented ||
 		errors.Is(err, terdutapi.ErrNotFound) && !strings.Contains(answer.Path, "{}"))
 }
 
-// Unreadable reports whether a call has succeeded with an answer that cannot be used.
+// Unreadable reports whether the server returned a success status with a response body that the client cannot use.
 func Unreadable(err error) bool {
 	var answer *terdutapi.Error
 	return errors.As(err, &answer) && errors.Is(answer, terdutapi.ErrUnexpectedAnswer) && answer.Status < http.StatusMultipleChoices
 }
 
-// ErrTeamMissing means that the server has listed its teams, and one is not among them. A 404 does not show that, because a
-// proxy may send it during an outage.
+// ErrTeamMissing indicates that the server returned its list of teams, and the expected team was not in it. A 404
+// response alone does not prove that a team is missing, because a proxy may return 404 during an outage.
 var ErrTeamMissing = errors.New("the team is not on the server")
 
-// TeamMissing is the error of a rule, a switch or a source whose team is not on the server.
+// TeamMissing returns the error to report for an escalation rule, a dead man's switch or an alert source whose team no
+// longer exists on the server.
 func TeamMissing(team int64) error {
 	return status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForTeam,
 		"team %d is not on the server any more: its TerdutTeam creates it again, or says why not", team).Because(ErrTeamMissing)

@@ -8,7 +8,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// OpenIncident returns the ID of a team's open incident for the alerts of a name, or 0. An incident that names no team counts.
+// OpenIncident returns the ID of the team's open incident for the given alert name, or 0 if there is no such incident.
+// An incident without a team ID matches every team.
 func (s *Server) OpenIncident(ctx context.Context, team int64, alert string) (int64, error) {
 	incidents, err := s.api.ListIncidents(ctx, nil)
 	for i := range incidents {

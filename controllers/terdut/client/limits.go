@@ -21,38 +21,40 @@ import (
 )
 
 const (
-	// callTimeout bounds one call, reading the answer included.
+	// callTimeout is the timeout for one request, including the time to read the response.
 	callTimeout = 5 * time.Second
-	// bootstrapTimeout bounds the bootstrap, which cannot be repeated: giving up on its answer loses the only key.
+	// bootstrapTimeout is the timeout for the bootstrap request. It is long because the request cannot be repeated, and
+	// its response contains the only copy of the first administrator's key.
 	bootstrapTimeout = 30 * time.Second
-	// failures and probePause are the defaults of the Options of these names.
+	// failures and probePause are the defaults for Options.Failures and Options.ProbePause.
 	failures   = 3
 	probePause = time.Second
-	// longestWait is how long a reconcile keeps its worker while it waits for the rate limiter. If it is requeued instead, it
-	// loses its turn in the fair queue, and competes with all that were requeued for the same moment.
+	// longestWait is the longest time that a reconcile blocks its worker to wait for the rate limiter. For a longer
+	// wait, the reconcile is requeued. A short wait is better than a requeue, because a requeued reconcile loses its
+	// position in the fair work queue and competes with all the others that were requeued for the same time.
 	longestWait = time.Second
 )
 
-// limits is an http.RoundTripper with the rate limiter and the circuit breakers of one
-// server. Calls below a team have their own breaker: if they hang while the rest answers,
-// only they are blocked.
+// limits is an http.RoundTripper that contains the rate limiter and the circuit breakers for one server. Requests for
+// the subresources of a team use a separate circuit breaker. If only those endpoints hang, requests to the rest of the
+// API are not blocked.
 type limits struct {
 	next         http.RoundTripper
 	rate         *rate.Limiter
 	server, team *gobreaker.CircuitBreaker[*http.Response]
-	// last is the failure that opened a circuit breaker. Blocked calls return it, so that
-	// a status says the same during the whole outage.
+	// last is the most recent request failure. While a circuit breaker is open, blocked requests return this error, so
+	// that status messages do not change during the outage.
 	last atomic.Pointer[error]
-	// key is the operator's key, and latest reads it live.
+	// key is the operator's current API key. latest reads the key from its Secret, bypassing the cache.
 	key    atomic.Pointer[string]
 	latest func(context.Context) (string, error)
-	// suspect is set when the key was rejected or a circuit breaker has opened: the
-	// TerdutServer asks the server at once.
+	// suspect is set when the server has rejected the operator's key or a circuit breaker has opened. While it is set,
+	// Probe sends a request instead of relying on a recent response.
 	suspect atomic.Bool
 	about   event.GenericEvent
 	outages chan<- event.GenericEvent
-	// untrusted is set when the certificate was refused: the next connection reads the
-	// certificate authority anew.
+	// untrusted is set when the server's certificate fails verification. The connection is then replaced on its next
+	// use, which reloads the CA certificate.
 	untrusted atomic.Bool
 }
 
@@ -82,26 +84,27 @@ func (c *Clients) newLimits(server *v1alpha1.TerdutServer, next http.RoundTrippe
 	return l
 }
 
-// wake has the TerdutServer reconciled.
+// wake triggers a reconcile of the TerdutServer. It never blocks.
 func (l *limits) wake() {
 	select {
 	case l.outages <- l.about:
-	default: // found at the next resync
+	// If the channel is full, drop the event. The next resync detects the change.
+	default:
 	}
 }
 
-// wait returns how long a new reconcile has to wait for its first call. Calls of one that
-// has begun do not wait.
+// wait returns how long a new reconcile must wait before the rate limiter allows its first request. The limit is only
+// enforced at that point: later requests of the same reconcile consume tokens, but are never delayed.
 func (l *limits) wait(now time.Time) time.Duration {
 	turn := l.rate.ReserveN(now, 1)
 	defer turn.CancelAt(now)
 	return turn.DelayFrom(now)
 }
 
-// teamsPrefix precedes the ID of a team in a path.
+// teamsPrefix is the part of a request path that precedes the team ID.
 var teamsPrefix = wire.Fill(wire.Path(wire.DeleteTeam), "")
 
-// errUnavailable makes a 502, 503 or 504 count as a failure of the server.
+// errUnavailable represents a 502, 503 or 504 response, so that the circuit breaker counts the response as a failure.
 var errUnavailable = errors.New("the server is unavailable")
 
 // RoundTrip implements http.RoundTripper.
@@ -123,7 +126,8 @@ func (l *limits) RoundTrip(req *http.Request) (*http.Response, error) {
 		return answer, err
 	})
 	if errors.Is(err, gobreaker.ErrOpenState) || errors.Is(err, gobreaker.ErrTooManyRequests) {
-		return nil, &net.OpError{Op: "dial", Err: *l.last.Load()} // nothing was sent
+		// Return a dial error, which tells the caller that the request was never sent.
+		return nil, &net.OpError{Op: "dial", Err: *l.last.Load()}
 	}
 	if unavailable != nil {
 		return unavailable, nil
@@ -131,9 +135,9 @@ func (l *limits) RoundTrip(req *http.Request) (*http.Response, error) {
 	return answer, err
 }
 
-// send sends a request. If the server rejects the operator's key, the Secret is read live,
-// since the cache may lag behind a rotation, and the request is sent once more: a key is not
-// called rejected because of a single answer.
+// send sends a request, and retries it once if the server rejects the operator's API key. Before the retry, it reads
+// the key directly from the Secret, because the cache may still contain the key from before a rotation. A single 401
+// response is therefore not enough to report the key as rejected.
 func (l *limits) send(req *http.Request) (*http.Response, error) {
 	answer, err := l.next.RoundTrip(req)
 	var cert *tls.CertificateVerificationError
@@ -159,7 +163,7 @@ func (l *limits) send(req *http.Request) (*http.Response, error) {
 	return answer, err
 }
 
-// resend returns a copy of a request that was sent, with another key.
+// resend returns a copy of an already sent request that authenticates with the given key.
 func resend(req *http.Request, key string) (again *http.Request, err error) {
 	again = req.Clone(req.Context())
 	again.Header.Set("Authorization", "Bearer "+key)
@@ -169,8 +173,8 @@ func resend(req *http.Request, key string) (again *http.Request, err error) {
 	return again, err
 }
 
-// network is the transport below the limits. The size of answers is bounded by terdutapi,
-// which also refuses redirects to another host.
+// network returns the HTTP transport that the rate limiter and the circuit breakers wrap. The transport does not need
+// to limit response sizes or reject redirects to other hosts, because package terdutapi does both.
 func (c *Clients) network(roots *x509.CertPool) http.RoundTripper {
 	if c.Transport != nil {
 		return c.Transport
@@ -183,7 +187,9 @@ func (c *Clients) network(roots *x509.CertPool) http.RoundTripper {
 		IdleConnTimeout:     90 * time.Second,
 		TLSHandshakeTimeout: callTimeout,
 	}
-	if c.Proxy != nil { // the proxy is dialled, and has to refuse addresses
+	// With a proxy, the operator only connects to the proxy and cannot check the server's IP address. The proxy is then
+	// responsible for blocking forbidden addresses.
+	if c.Proxy != nil {
 		t.Proxy = http.ProxyURL(c.Proxy)
 		t.DialContext = (&net.Dialer{Timeout: callTimeout}).DialContext
 	}

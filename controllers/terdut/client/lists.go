@@ -12,50 +12,56 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// sharingInterval is the least time between two requests for the list of teams or of service accounts while several teams
-// are being reconciled. A server answers so quickly that they would else rarely ask during the same request.
+// sharingInterval is the minimum time between two requests for the list of teams, or for the list of service accounts,
+// while several teams are being reconciled. The delay lets concurrent reconciles share one request. Without it they
+// would rarely overlap, because the server responds so quickly.
 const sharingInterval = 50 * time.Millisecond
 
-// justNow is how long an answer shows that a name is free, while several teams are being reconciled. Somebody may take the
-// name after any answer, however recent.
+// justNow is how long a list response is accepted as evidence that a name is unused, while several teams are being
+// reconciled. A newer response would not be a guarantee either, because another client can take the name immediately
+// after any response.
 const justNow = time.Second
 
-// list is one list of a server. It is read once per resync for all resources, and changed
-// by our own writes in between. The items are shared: nobody may change them.
+// list caches one list from a terdut-server, such as its teams. The list is requested once per resync period for all
+// custom resources, and the operator's own writes are applied to the cached copy in between. The items are shared
+// between callers and must not be modified.
 type list[T any] struct {
 	read   func(context.Context) ([]T, error)
 	resync time.Duration
 	now    func() time.Time
-	// sharers counts the reconciles that may soon ask for the list. It is nil for a list that few need.
+	// sharers counts the running reconciles that may request this list soon. It is nil for lists that few reconciles
+	// need.
 	sharers *atomic.Int32
 
-	// sending is held while a request is on its way, and guards sent.
+	// sending is locked while a request is in flight. It also guards sent.
 	sending sync.Mutex
-	// sent is when the last request was sent, by the real clock.
+	// sent is the time at which the last request was sent. It uses the real clock, not the injected one.
 	sent time.Time
 
 	mu    sync.Mutex
 	items []T
 	at    time.Time
-	// writes counts our own changes: an answer may not show those that were made while it
-	// was on its way.
+	// writes counts the operator's own changes to the list. If the count changes while a request is in flight, the
+	// response may not include those changes, so it is not cached.
 	writes int
-	// answered is when the last request was sent, or zero if it has failed.
+	// answered is the time at which the last request was sent, or zero if that request failed.
 	answered time.Time
-	// answer has the items of that request, if the list has sharers.
+	// answer contains the items from the last successful response. It is only set if sharers is not nil.
 	answer []T
-	// next is the request that is not sent yet.
+	// next is the pending request that has not been sent yet. New callers share its result.
 	next *request[T]
 }
 
+// request is a single list request whose result several callers can share. done is closed when the result is available.
 type request[T any] struct {
 	done  chan struct{}
 	items []T
 	err   error
 }
 
-// get returns the list. A fresh one was requested after the call of get: who asks for it
-// while a request is on its way shares the next one.
+// get returns the items of the list, from the cache unless it has expired. If fresh is true, the result always comes
+// from a request that was sent after get was called. Callers that arrive while a request is in flight therefore wait
+// for the next request, and share its result.
 func (l *list[T]) get(ctx context.Context, fresh bool) ([]T, error) {
 	l.mu.Lock()
 	if !fresh && !l.at.IsZero() && l.now().Sub(l.at) < l.resync {
@@ -79,14 +85,16 @@ func (l *list[T]) get(ctx context.Context, fresh bool) ([]T, error) {
 	}
 }
 
-// send sends a request that others may share. The end of the context ends only the wait for them.
+// send sends a list request whose result other callers may share. Canceling ctx only ends the delay during which other
+// callers can join. It does not cancel the request.
 func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	l.sending.Lock()
 	defer l.sending.Unlock()
 	defer close(r.done)
 	if l.sharers != nil && l.sharers.Load() > 1 {
 		select {
-		case <-time.After(sharingInterval - time.Since(l.sent)): // who asks meanwhile joins r
+		// Callers that request the list during this delay share the result of r.
+		case <-time.After(sharingInterval - time.Since(l.sent)):
 		case <-ctx.Done():
 		}
 	}
@@ -97,12 +105,14 @@ func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	at, writes, before := l.now(), l.writes, len(l.items)
 	l.mu.Unlock()
 	if r.items, r.err = l.read(ctx); r.err == nil && len(r.items) == 0 && before > 0 {
-		r.items, r.err = l.read(ctx) // an empty list may be a mistake: ask once more
+		// A list that was not empty before may have been returned empty by mistake, so request it again to confirm.
+		r.items, r.err = l.read(ctx)
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if r.err != nil {
-		l.answered, l.at = time.Time{}, time.Time{} // the next use reads the list again
+		// Expire the cache, so that the next caller requests the list again.
+		l.answered, l.at = time.Time{}, time.Time{}
 		return
 	}
 	l.answered = at
@@ -114,7 +124,11 @@ func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	}
 }
 
-// lackedJustNow reports whether several reconciles share the list, and no item has matched a moment ago or was written by us since.
+// lackedJustNow reports whether a very recent response shows that the list contains no matching item. It returns true
+// only if all of the following hold:
+//   - At least two running reconciles share the list.
+//   - The cache is valid, and the last response is less than justNow old.
+//   - No item matches, either in that response or among the items that the operator has written since.
 func (l *list[T]) lackedJustNow(match func(*T) bool) bool {
 	l.mu.Lock()
 	answer, items := l.answer, l.items
@@ -133,15 +147,14 @@ func (l *list[T]) lackedJustNow(match func(*T) bool) bool {
 	return true
 }
 
-// age returns the time since the server has answered a request for the list. It is huge after
-// a failure.
+// age returns how old the last response for the list is. If the last request failed, it returns a very large duration.
 func (l *list[T]) age() time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.now().Sub(l.answered)
 }
 
-// invalidate has the list read again at its next use.
+// invalidate expires the cached list, so that the next caller requests it from the server.
 func (l *list[T]) invalidate() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -149,8 +162,8 @@ func (l *list[T]) invalidate() {
 	l.at = time.Time{}
 }
 
-// wrote applies our own write to the list. After a write that failed nobody knows whether
-// it was done: the list is read again.
+// wrote updates the cached list after the operator has sent a write to the server. If the write returned an error, it
+// may or may not have taken effect, so the cached list is discarded instead.
 func (l *list[T]) wrote(err error, change func([]T) []T) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -162,14 +175,14 @@ func (l *list[T]) wrote(err error, change func([]T) []T) {
 	l.items = change(slices.Clone(l.items))
 }
 
-// lists are all lists of one server.
+// lists contains all cached lists for one terdut-server.
 type lists struct {
-	// teams are sorted by ID.
+	// teams caches the server's teams, sorted by ID.
 	teams        *list[terdutapi.Team]
 	capabilities *list[v1alpha1.ServerCapability]
 	users        *list[terdutapi.User]
 	accounts     *list[terdutapi.ServiceAccount]
-	// sharers counts the callers of Share that have not ended.
+	// sharers counts the reconciles that have called Share and have not finished yet.
 	sharers *atomic.Int32
 
 	mu           *sync.Mutex
@@ -188,7 +201,9 @@ func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time)
 	}
 	readAccounts := func(ctx context.Context) ([]terdutapi.ServiceAccount, error) {
 		accounts, err := api.ListServiceAccounts(ctx)
-		if NotOffered(err) { // a proxy says that of every route during an outage
+		// During an outage, a proxy may report every endpoint as missing. List the teams to confirm that the server is
+		// up before concluding that it does not support service accounts.
+		if NotOffered(err) {
 			_, err = api.ListTeams(ctx)
 			return nil, err
 		}
@@ -210,14 +225,15 @@ func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time)
 	}
 }
 
-// Share announces a reconcile that may read the lists of teams and of service accounts, until end is called. While there are
-// several, a request for one of these lists waits a moment for the others. A single one never waits.
+// Share registers a running reconcile that may read the list of teams or the list of service accounts. The caller must
+// call end when the reconcile finishes. While several reconciles are registered, requests for these lists are delayed
+// briefly so that the reconciles can share one response. A single reconcile is never delayed.
 func (l *lists) Share() (end func()) {
 	l.sharers.Add(1)
 	return func() { l.sharers.Add(-1) }
 }
 
-// ofTeam returns the list of a team, and makes it at the first call.
+// ofTeam returns the cached list for the given team from all, and creates it on first use.
 func ofTeam[T any](l *lists, all map[int64]*list[T], team int64, read func(context.Context, int64) ([]T, error)) *list[T] {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -229,8 +245,8 @@ func ofTeam[T any](l *lists, all map[int64]*list[T], team int64, read func(conte
 	return one
 }
 
-// Invalidate drops all lists except the teams, which Probe reads: the server may have
-// other data or another version than before.
+// Invalidate expires the cached lists, for use when the server's data or version may have changed. It does not expire
+// the list of teams, which Probe refreshes.
 func (l *lists) Invalidate() {
 	l.users.invalidate()
 	l.accounts.invalidate()
@@ -242,7 +258,8 @@ func (l *lists) Invalidate() {
 	clear(l.policies)
 }
 
-// ForgetTeam drops the lists of a team that is gone. Its ID may be used again.
+// ForgetTeam discards the cached lists that belong to a team. Call it when the team no longer exists, because the
+// server may reuse its ID.
 func (l *lists) ForgetTeam(team int64) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -8,10 +8,12 @@ import (
 	"unicode"
 )
 
-// pair matches one label=value of a matcher, with its comma. A value in quotes may contain commas.
+// pair matches the first label=value pair of an alert matcher, including the trailing comma. A quoted value may contain
+// commas.
 var pair = regexp.MustCompile(`^[^=,]*= *"(?:[^"\\]|\\.)*" *(?:,|$)|^[^,]*,?`)
 
-// pairsOf returns the label=value pairs of a matcher as they are written, without the spaces around them.
+// pairsOf splits an alert matcher into its label=value pairs. It trims the whitespace around each pair, but does not
+// otherwise normalize the pairs.
 func pairsOf(matcher string) (pairs []string) {
 	for matcher != "" {
 		next := pair.FindString(matcher)
@@ -21,8 +23,9 @@ func pairsOf(matcher string) (pairs []string) {
 	return pairs
 }
 
-// BareMatcher returns a matcher as the server is assumed to read it: a=b,c=d for Prometheus's a="b", c = "d". A pair that would
-// say something else without its quotes keeps them.
+// BareMatcher converts an alert matcher to the unquoted syntax that terdut-server is assumed to expect. For example,
+// the Prometheus-style matcher a="b", c = "d" becomes a=b,c=d. A value stays quoted if removing the quotes would change
+// its meaning.
 func BareMatcher(matcher string) string {
 	pairs := pairsOf(matcher)
 	for i := range pairs {
@@ -31,7 +34,8 @@ func BareMatcher(matcher string) string {
 	return strings.Join(pairs, ",")
 }
 
-// NeedsQuotes reports whether a matcher has a value that has no bare form, such as a value with a comma.
+// NeedsQuotes reports whether an alert matcher contains a value that cannot be written without quotes, such as a value
+// with a comma.
 func NeedsQuotes(matcher string) bool {
 	return slices.ContainsFunc(pairsOf(matcher), func(written string) bool {
 		_, exists := bare(written)
@@ -39,7 +43,8 @@ func NeedsQuotes(matcher string) bool {
 	})
 }
 
-// bare returns the bare form of a pair. If there is none, it returns the pair and false.
+// bare returns a label=value pair without quotes or surrounding spaces. If the pair cannot be written that way, bare
+// returns the pair with its quotes, and false.
 func bare(written string) (form string, exists bool) {
 	label, value, found := strings.Cut(written, "=")
 	label, value = strings.TrimSpace(label), strings.TrimSpace(value)
@@ -59,12 +64,13 @@ func bare(written string) (form string, exists bool) {
 	return label + "=" + value, true
 }
 
-// SameSpelling reports whether two matchers have the same pairs, written in the same way, in any order.
+// SameSpelling reports whether two alert matchers consist of identically written label=value pairs, in any order.
 func SameSpelling(a, b string) bool {
 	return slices.Equal(slices.Sorted(slices.Values(pairsOf(a))), slices.Sorted(slices.Values(pairsOf(b))))
 }
 
-// sameMatcher reports whether two matchers mean the same. A server may show a=b,c=d as Prometheus does, {a="b", c="d"}.
+// sameMatcher reports whether two alert matchers are equivalent. It ignores braces and optional quotes, because a
+// server may return a=b,c=d in the Prometheus style, as {a="b", c="d"}.
 func sameMatcher(a, b string) bool {
 	return SameSpelling(BareMatcher(withoutBraces(a)), BareMatcher(withoutBraces(b)))
 }

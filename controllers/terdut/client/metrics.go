@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Requests are the durations of all requests to terdut-servers, for the metrics of the manager.
+// Requests is a histogram of the duration of all requests to terdut-servers. It is exposed with the manager's metrics.
 var Requests = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 	Name:    "terdut_operator_server_request_duration_seconds",
 	Help:    "Requests to terdut-servers, by their status code, or \"none\" without an answer.",
@@ -21,7 +21,7 @@ func labelsOf(server types.NamespacedName) prometheus.Labels {
 	return prometheus.Labels{"namespace": server.Namespace, "name": server.Name}
 }
 
-// measured adds the requests to a server to Requests.
+// measured wraps a transport so that each request to the server is recorded in the Requests histogram.
 func measured(server types.NamespacedName, next http.RoundTripper) http.RoundTripper {
 	requests := Requests.MustCurryWith(labelsOf(server))
 	return promhttp.RoundTripperFunc(func(req *http.Request) (*http.Response, error) {

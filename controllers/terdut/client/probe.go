@@ -13,25 +13,30 @@ import (
 )
 
 const (
-	// ProbeInterval is the longest time between two requests to a server.
+	// ProbeInterval is how often the operator checks that a server responds, if no other request for the list of teams
+	// has done so.
 	ProbeInterval = time.Minute
-	// capabilitiesInterval is long, because capabilities are also read after each restart of a server.
+	// capabilitiesInterval is how long a server's capabilities are cached. It can be long, because the capabilities are
+	// also read again after each restart of the server.
 	capabilitiesInterval = time.Hour
 )
 
-// Probe returns an error unless the server has listed its teams for the operator's key within
-// ProbeInterval, or does so now. If fresh is true, and after a failure, it always asks.
+// Probe checks that the server responds and accepts the operator's API key, by listing the teams. It skips the request
+// if the teams were listed successfully within the last ProbeInterval. It always sends the request if fresh is true,
+// and after a failure.
 func (s *Server) Probe(ctx context.Context, fresh bool) error {
 	suspect := s.limits.suspect.Load()
 	_, err := s.Teams(ctx, suspect || fresh || s.NextProbe() <= 0)
-	if suspect && err == nil { // if it were cleared earlier, each rejected probe would wake the TerdutServer again
+	// Clear the suspect flag only after a successful probe. If it were cleared before the request, every rejected probe
+	// would set it again and trigger another reconcile of the TerdutServer.
+	if suspect && err == nil {
 		s.limits.suspect.Store(false)
 	}
 	return err
 }
 
-// Ping returns an error unless the server answers. It needs no key. A refusal is an answer, too: a
-// proxy in front of the server may not publish /healthz.
+// Ping checks that the server responds, without using an API key. An error response such as a 403 or 404 also counts as
+// success, because a proxy in front of the server may not expose /healthz.
 func (c *Clients) Ping(ctx context.Context, server *v1alpha1.TerdutServer) error {
 	api, err := c.With(ctx, server, "")
 	if err != nil {
@@ -44,17 +49,18 @@ func (c *Clients) Ping(ctx context.Context, server *v1alpha1.TerdutServer) error
 	return explain(err, "check the server's health")
 }
 
-// NextProbe returns the time until the last answer of the server is too old.
+// NextProbe returns the time until the next probe is due, which is ProbeInterval after the teams were last listed.
 func (s *Server) NextProbe() time.Duration { return ProbeInterval - s.teams.age() }
 
-// Capabilities returns which optional parts of the API the server has, sorted by name.
+// Capabilities returns the optional API features and whether the server supports each of them, sorted by name.
 func (s *Server) Capabilities(ctx context.Context) ([]v1alpha1.ServerCapability, error) {
 	all, err := s.capabilities.get(ctx, false)
 	return slices.Clone(all), explain(err, "read the capabilities")
 }
 
-// readCapabilities believes a server that lists its capabilities, and else tries those that the
-// operator uses.
+// readCapabilities determines which optional API features the server supports. If the version endpoint returns a list
+// of capabilities, it uses that list. Otherwise it calls each optional endpoint that the operator uses, to see whether
+// the endpoint exists.
 func readCapabilities(ctx context.Context, api *terdutapi.Client) ([]v1alpha1.ServerCapability, error) {
 	var all []v1alpha1.ServerCapability
 	add := func(name, source string, present bool) {
@@ -85,8 +91,9 @@ func readCapabilities(ctx context.Context, api *terdutapi.Client) ([]v1alpha1.Se
 	return all, nil
 }
 
-// explainProbe explains the error of a request for the list of teams. Any failure of that request is an outage, whatever the
-// server or a proxy has answered. The TerdutServer reports the same failure in its conditions.
+// explainProbe converts the error from listing the teams into a status.Error. It marks every such failure as an outage,
+// regardless of the response from the server or a proxy. The TerdutServer reports the same failure in its own
+// conditions.
 func explainProbe(err error) error {
 	explained := Explain(err, "list teams")
 	if known, ok := errors.AsType[*status.Error](explained); ok {
@@ -95,7 +102,9 @@ func explainProbe(err error) error {
 	return explained
 }
 
-// diagnose explains the error of a call. After an error answer it probes the server, and returns the outage if there is one.
+// diagnose converts the error from a call into a status.Error. If the server returned an error response, diagnose first
+// lists the teams to check whether the whole server is down. If that check fails, it returns the outage instead of the
+// original error.
 func (s *Server) diagnose(ctx context.Context, err error, format string, args ...any) error {
 	explained := explain(err, format, args...)
 	if _, answered := errors.AsType[*terdutapi.Error](err); !answered || IsOutage(explained) {

@@ -9,8 +9,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Refused reports whether the server has answered a write with a 4xx, so that nothing has changed. An answer about the
-// operator's key or about timing is no refusal, and neither is a failure to read the write back.
+// Refused reports whether the server rejected a write with a 4xx status, which means that nothing was changed. The
+// following errors do not count, because they are not about the content of the write:
+//   - a 401, which concerns the operator's API key
+//   - a 408 or 429, which concern timing
+//   - a failure of the GET request that reads the object back
 func Refused(err error) bool {
 	answer, answered := errors.AsType[*terdutapi.Error](err)
 	if !answered || answer.Method == http.MethodGet {
@@ -23,7 +26,8 @@ func Refused(err error) bool {
 	return answer.Status >= http.StatusBadRequest && answer.Status < http.StatusInternalServerError
 }
 
-// content says what a request takes from a spec. That decides the advice after a refusal.
+// content describes which data in a request came from the spec of a custom resource. If the server rejects the request,
+// this determines the advice in the status message.
 type content int
 
 const (
@@ -32,16 +36,17 @@ const (
 	nameOfSpec
 )
 
-// refusal is the error of a refused request, with its content.
+// refusal wraps the error from a rejected request, and records which data in the request came from the spec.
 type refusal struct {
 	error
 	sent content
 }
 
-// Unwrap returns the server's answer.
+// Unwrap returns the error response from the server.
 func (r refusal) Unwrap() error { return r.error }
 
-// sending adds the content of a request to its refusal. It returns other errors, and nil, as they are.
+// sending annotates the error from a rejected write with the kind of spec data that the request contained. It returns
+// nil and all other errors unchanged.
 func sending(sent content, err error) error {
 	if !Refused(err) {
 		return err
@@ -49,12 +54,14 @@ func sending(sent content, err error) error {
 	return refusal{err, sent}
 }
 
+// sentWith returns the kind of spec data that sending attached to err, or nothingOfSpec if err has no such annotation.
 func sentWith(err error) content {
 	refused, _ := errors.AsType[refusal](err)
 	return refused.sent
 }
 
-// explainRefusal explains a 400, 403, 409 or 422. It points to the spec only if the request had a part of it.
+// explainRefusal converts a 400, 403, 409 or 422 response into a status.Error. The message only suggests changing the
+// spec if the request contained data from the spec.
 func explainRefusal(e *terdutapi.Error, sent content, doing string) *status.Error {
 	said := ""
 	if e.Message != "" {

@@ -15,24 +15,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Teams returns all teams, sorted by ID. If fresh is false, the list may be as old as the last probe.
+// Teams returns all teams on the server, sorted by ID. If fresh is false, the result may come from the cache, and can
+// be as old as the last probe.
 func (s *Server) Teams(ctx context.Context, fresh bool) ([]terdutapi.Team, error) {
 	teams, err := s.teams.get(ctx, fresh)
 	return teams, explainProbe(err)
 }
 
-// HadNoTeamJustNow reports whether a list that several reconciles share has shown a moment ago that no team matches.
+// HadNoTeamJustNow reports whether a list of teams from less than a second ago contains no matching team. It always
+// returns false unless several reconciles are sharing that list (see Share).
 func (s *Server) HadNoTeamJustNow(match func(*terdutapi.Team) bool) bool {
 	return s.teams.lackedJustNow(match)
 }
 
-// Team returns the team with an ID, or nil if the list does not have it.
+// Team returns the team with the given ID, or nil if the server's list of teams does not contain it.
 func (s *Server) Team(ctx context.Context, id int64, fresh bool) (*terdutapi.Team, error) {
 	teams, err := s.Teams(ctx, fresh)
 	return FindTeam(teams, id), err
 }
 
-// FindTeam returns the team with an ID from a result of Teams, or nil.
+// FindTeam returns the team with the given ID, or nil if it is not found. The slice must be sorted by ID, as returned
+// by Teams.
 func FindTeam(teams []terdutapi.Team, id int64) *terdutapi.Team {
 	if i, found := position(teams, id); found {
 		return &teams[i]
@@ -44,22 +47,25 @@ func position(teams []terdutapi.Team, id int64) (i int, found bool) {
 	return slices.BinarySearchFunc(teams, id, func(t terdutapi.Team, id int64) int { return cmp.Compare(t.ID, id) })
 }
 
-// CreateTeam creates a team.
+// CreateTeam creates a team with the given name on the server.
 func (s *Server) CreateTeam(ctx context.Context, name string) (*terdutapi.Team, error) {
 	team, err := s.api.CreateTeam(ctx, name)
 	s.keepTeam(err, team)
-	if err == nil { // a server that was restored uses IDs again
+	// A server that was restored from a backup reuses IDs, so discard any cached data of an earlier team with the same
+	// ID.
+	if err == nil {
 		s.ForgetTeam(team.ID)
 		s.accounts.wrote(nil, without(func(a *terdutapi.ServiceAccount) bool { return ptr.Deref(a.TeamID, 0) == team.ID }))
 	}
 	return team, explain(err, "create team %q", name)
 }
 
-// RenameTeam renames a team.
+// RenameTeam renames a team on the server, and verifies that the new name took effect.
 func (s *Server) RenameTeam(ctx context.Context, id int64, name string) (*terdutapi.Team, error) {
 	team, err := s.api.RenameTeam(ctx, id, name)
 	s.keepTeam(err, team)
-	if Unreadable(err) { // such as a 204
+	// If the response does not contain the team (a 204, for example), read the team from the list instead.
+	if Unreadable(err) {
 		team, err = s.Team(ctx, id, true)
 	}
 	if err == nil && (team == nil || !remote.SameName(team.Name, name)) {
@@ -68,7 +74,7 @@ func (s *Server) RenameTeam(ctx context.Context, id int64, name string) (*terdut
 	return team, explain(sending(nameOfSpec, err), "rename team %d to %q", id, name)
 }
 
-// SetTeamGroups sets the single sign-on groups of a team, and reads them back.
+// SetTeamGroups sets the single sign-on groups of a team, and reads the team back to verify the change.
 func (s *Server) SetTeamGroups(ctx context.Context, id int64, groups terdutapi.OIDCGroups) (*terdutapi.Team, error) {
 	team, err := s.api.SetTeamOIDCGroups(ctx, id, groups)
 	s.keepTeam(err, team)
@@ -81,12 +87,14 @@ func (s *Server) SetTeamGroups(ctx context.Context, id int64, groups terdutapi.O
 			unless(got.OwnerGroup == groups.OwnerGroup, wire.TeamOwnerGroup)...)
 	}
 	if err != nil {
-		s.teams.invalidate() // it has what the server has answered, and not what it stores
+		// The cached team may come from the response to the write, which can differ from the data that the server
+		// stored.
+		s.teams.invalidate()
 	}
 	return team, explain(sending(valuesOfSpec, err), "set the groups of team %d", id)
 }
 
-// DeleteTeam deletes a team and everything on it. One that is not there is no error.
+// DeleteTeam deletes a team and all objects that belong to it. It succeeds if the team does not exist.
 func (s *Server) DeleteTeam(ctx context.Context, id int64) error {
 	err := s.api.DeleteTeam(ctx, id)
 	err = confirmDeleted(ctx, s.teams, wire.DeleteTeam, err, func(t *terdutapi.Team) bool { return t.ID == id })
@@ -94,6 +102,7 @@ func (s *Server) DeleteTeam(ctx context.Context, id int64) error {
 	return explain(err, "delete team %d", id)
 }
 
+// keepTeam updates the cached list of teams with the result of a write.
 func (s *Server) keepTeam(err error, team *terdutapi.Team) {
 	s.teams.wrote(err, func(all []terdutapi.Team) []terdutapi.Team {
 		i, found := position(all, team.ID)
@@ -111,8 +120,8 @@ func (s *Server) Switches(ctx context.Context, team int64, fresh bool) ([]terdut
 	return all, s.explainBelow(ctx, team, err, "list the dead man's switches of team %d", team)
 }
 
-// CreateSwitch creates a dead man's switch, and reads it back. One that exists and is not known
-// to be as requested is returned with an error.
+// CreateSwitch creates a dead man's switch, and reads it back to verify that it matches the request. If the switch was
+// created but the verification fails, CreateSwitch returns both the switch and an error.
 func (s *Server) CreateSwitch(ctx context.Context, team int64, r terdutapi.DeadmanSwitchRequest) (*terdutapi.DeadmanSwitch, error) {
 	made, err := s.api.CreateDeadmanSwitch(ctx, team, r)
 	s.switchesOf(team).invalidate()
@@ -129,7 +138,7 @@ func (s *Server) CreateSwitch(ctx context.Context, team int64, r terdutapi.Deadm
 	return made, s.explainBelow(ctx, team, sending(nameOfSpec, err), "create the dead man's switch")
 }
 
-// DeleteSwitch deletes a dead man's switch. One that is not there is no error.
+// DeleteSwitch deletes a dead man's switch. It succeeds if the switch does not exist.
 func (s *Server) DeleteSwitch(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteDeadmanSwitch(ctx, team, id)
 	isDeleted := func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id }
@@ -147,7 +156,8 @@ func (s *Server) Integrations(ctx context.Context, team int64, fresh bool) ([]te
 	return all, s.explainBelow(ctx, team, err, "list the integrations of team %d", team)
 }
 
-// CreateIntegration creates an integration. Its key is in this answer only.
+// CreateIntegration creates an integration for a team. The result contains the integration's key, which the server
+// never returns again.
 func (s *Server) CreateIntegration(ctx context.Context, team int64, kind, name string) (*terdutapi.CreatedIntegration, error) {
 	made, err := s.api.CreateIntegration(ctx, team, terdutapi.CreateIntegrationRequest{Kind: kind, Name: name})
 	s.integrationsOf(team).wrote(err, func(all []terdutapi.Integration) []terdutapi.Integration {
@@ -158,7 +168,8 @@ func (s *Server) CreateIntegration(ctx context.Context, team int64, kind, name s
 	return made, s.explainBelow(ctx, team, err, "create integration %q", name)
 }
 
-// RenameIntegration renames an integration, and reads it back. Its key stays.
+// RenameIntegration renames an integration, and reads it back to verify the change. The integration's key does not
+// change.
 func (s *Server) RenameIntegration(ctx context.Context, team, id int64, name string) (got terdutapi.Integration, err error) {
 	_, err = s.api.RenameIntegration(ctx, team, id, name)
 	s.integrationsOf(team).invalidate()
@@ -171,13 +182,14 @@ func (s *Server) RenameIntegration(ctx context.Context, team, id int64, name str
 	return got, s.explainBelow(ctx, team, sending(nameOfSpec, err), "rename integration %d to %q", id, name)
 }
 
-// CheckKind returns an error unless an integration is of the kind that it was created with.
+// CheckKind returns an error if the kind that the server reports for an integration differs from the kind that was
+// requested at creation.
 func CheckKind(got, want string) error {
 	differs := diff{}.unless(strings.EqualFold(got, want), wire.IntegrationKind)
 	return explain(noEffect(wire.CreateIntegration, differs...), "create the integration")
 }
 
-// DeleteIntegration deletes an integration. One that is not there is no error.
+// DeleteIntegration deletes an integration. It succeeds if the integration does not exist.
 func (s *Server) DeleteIntegration(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteIntegration(ctx, team, id)
 	isDeleted := func(i *terdutapi.Integration) bool { return i.ID == id }
@@ -198,7 +210,7 @@ func (s *Server) Policy(ctx context.Context, team int64, fresh bool) (*terdutapi
 	return &all[0], nil
 }
 
-// SetPolicy replaces the escalation policy of a team, and reads it back.
+// SetPolicy replaces the escalation policy of a team, and reads it back to verify the change.
 func (s *Server) SetPolicy(ctx context.Context, team int64, policy terdutapi.EscalationPolicy) error {
 	got, err := s.api.PutEscalation(ctx, team, policy)
 	s.policyOf(team).invalidate()
@@ -214,7 +226,8 @@ func (s *Server) SetPolicy(ctx context.Context, team int64, policy terdutapi.Esc
 func (s *Server) policyOf(team int64) *list[terdutapi.EscalationPolicy] {
 	return ofTeam(&s.lists, s.policies, team, func(ctx context.Context, team int64) ([]terdutapi.EscalationPolicy, error) {
 		policy, err := s.api.GetEscalation(ctx, team)
-		if errors.Is(err, terdutapi.ErrNotFound) { // a team that is listed has no policy then
+		// If the team itself still exists, a 404 means that it has no escalation policy.
+		if errors.Is(err, terdutapi.ErrNotFound) {
 			policy, err = &terdutapi.EscalationPolicy{}, s.checkListed(ctx, team)
 		}
 		if err != nil {
@@ -224,45 +237,50 @@ func (s *Server) policyOf(team int64) *list[terdutapi.EscalationPolicy] {
 	})
 }
 
-// Users returns all users.
+// Users returns all users on the server.
 func (s *Server) Users(ctx context.Context, fresh bool) ([]terdutapi.User, error) {
 	users, err := s.users.get(ctx, fresh)
 	return users, s.diagnose(ctx, err, "list users")
 }
 
-// ServiceAccounts returns all service accounts, or nil if the server does not offer them.
+// ServiceAccounts returns all service accounts on the server. It returns nil if the server does not support service
+// accounts.
 func (s *Server) ServiceAccounts(ctx context.Context, fresh bool) ([]terdutapi.ServiceAccount, error) {
 	accounts, err := s.accounts.get(ctx, fresh)
 	return accounts, s.diagnose(ctx, err, "list service accounts")
 }
 
-// CreateServiceAccount creates an account that reaches one team. Its key is in this answer
-// only.
+// CreateServiceAccount creates a service account whose access is limited to one team. The result contains the account's
+// key, which the server never returns again.
 func (s *Server) CreateServiceAccount(ctx context.Context, name string, team int64) (*terdutapi.CreatedServiceAccount, error) {
 	made, err := s.api.CreateServiceAccount(ctx, terdutapi.CreateServiceAccountRequest{Name: name, TeamID: &team})
 	s.accounts.wrote(err, func(all []terdutapi.ServiceAccount) []terdutapi.ServiceAccount {
 		return append(all, terdutapi.ServiceAccount{ID: made.ID, Name: made.Name, TeamID: made.TeamID, CreatedAt: made.CreatedAt})
 	})
-	if err == nil && ptr.Deref(made.TeamID, 0) != team { // its key might reach every team
+	// If the server did not limit the account to the requested team, its key might grant access to every team. Delete
+	// the account in that case.
+	if err == nil && ptr.Deref(made.TeamID, 0) != team {
 		err = cmp.Or(s.DeleteServiceAccount(ctx, made.ID), noEffect(wire.CreateServiceAccount, wire.CreatedServiceAccountTeamID))
 	}
 	return made, explain(err, "create service account %q", name)
 }
 
-// DeleteServiceAccount deletes an account and its keys. A missing account is no error.
+// DeleteServiceAccount deletes a service account and its keys. It succeeds if the account does not exist.
 func (s *Server) DeleteServiceAccount(ctx context.Context, id int64) error {
 	err := s.api.DeleteServiceAccount(ctx, id)
 	err = confirmDeleted(ctx, s.accounts, wire.DeleteServiceAccount, err, func(a *terdutapi.ServiceAccount) bool { return a.ID == id })
-	if NotOffered(err) { // during an outage, a proxy can report every route as missing
+	// During an outage, a proxy may report every endpoint as missing, so check whether the server is up.
+	if NotOffered(err) {
 		return s.diagnose(ctx, err, "delete service account %d", id)
 	}
 	return explain(err, "delete service account %d", id)
 }
 
-// API returns the client for everything that has no shared list.
+// API returns the underlying API client, for operations that do not involve a cached list.
 func (s *Server) API() *terdutapi.Client { return s.api }
 
-// readBack returns an item of a fresh list, or the zero value if there is none.
+// readBack requests the list from the server and returns the first matching item. It returns the zero value if no item
+// matches.
 func readBack[T any](ctx context.Context, l *list[T], match func(*T) bool) (item T, err error) {
 	all, err := l.get(ctx, true)
 	for i := range all {
@@ -273,8 +291,9 @@ func readBack[T any](ctx context.Context, l *list[T], match func(*T) bool) (item
 	return item, err
 }
 
-// confirmDeleted reads a list back after a DELETE. A success and a 404 both count only if the
-// item is gone: the 404 may be that of a missing route.
+// confirmDeleted verifies a DELETE request by reading the list again and checking that the item is gone. It does so
+// after a 404 as well as after a success, because the 404 may mean that the server does not implement the DELETE
+// endpoint.
 func confirmDeleted[T any](ctx context.Context, l *list[T], route string, err error, match func(*T) bool) error {
 	l.wrote(err, without(match))
 	if err != nil && !errors.Is(err, terdutapi.ErrNotFound) {
@@ -287,7 +306,8 @@ func confirmDeleted[T any](ctx context.Context, l *list[T], route string, err er
 	return err
 }
 
-// explainBelow is diagnose for calls below a team, whose 404 may mean that the team is gone.
+// explainBelow converts the error from a request for a team's subresource into a status.Error. After a 404, it checks
+// whether the team itself still exists, and reports a missing team instead. It passes all other errors to diagnose.
 func (s *Server) explainBelow(ctx context.Context, team int64, err error, format string, args ...any) error {
 	if !errors.Is(err, terdutapi.ErrNotFound) {
 		return s.diagnose(ctx, err, format, args...)
@@ -295,7 +315,8 @@ func (s *Server) explainBelow(ctx context.Context, team int64, err error, format
 	return cmp.Or(s.checkListed(ctx, team), explain(err, format, args...))
 }
 
-// checkListed returns an error unless the server lists a team now.
+// checkListed requests the current list of teams, and returns an error if the request fails or the team is not in the
+// list.
 func (s *Server) checkListed(ctx context.Context, team int64) error {
 	found, err := s.Team(ctx, team, true)
 	if err == nil && found == nil {
@@ -304,10 +325,13 @@ func (s *Server) checkListed(ctx context.Context, team int64) error {
 	return err
 }
 
+// without returns a function that removes the matching items from a slice, in place.
 func without[T any](match func(*T) bool) func([]T) []T {
 	return func(all []T) []T {
 		kept := all[:0]
-		for i := range all { // not slices.DeleteFunc: the address of each copy would be an allocation
+		// This loop avoids slices.DeleteFunc, which passes items by value. Taking the address of each copy for match
+		// would cause one allocation per item.
+		for i := range all {
 			if !match(&all[i]) {
 				kept = append(kept, all[i])
 			}
@@ -320,7 +344,8 @@ func explain(err error, format string, args ...any) error {
 	return Explain(err, fmt.Sprintf(format, args...))
 }
 
-// ignoreMissingTeam returns nil if a deletion has failed because the object went with its team.
+// ignoreMissingTeam returns nil if a deletion failed because the object's team no longer exists. The server deletes a
+// team's objects together with the team.
 func ignoreMissingTeam(err error) error {
 	if errors.Is(err, ErrTeamMissing) {
 		return nil

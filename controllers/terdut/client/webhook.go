@@ -12,20 +12,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// WebhookAnswer is what a server says about the key of an integration.
+// WebhookAnswer is the result of testing whether a server accepts the webhook key of an integration.
 type WebhookAnswer int
 
 const (
-	// WebhookUnknown means that the server was not asked, or gave no clear answer.
+	// WebhookUnknown means that no request was sent, or that the response was inconclusive.
 	WebhookUnknown WebhookAnswer = iota
-	// WebhookAccepted means a success.
+	// WebhookAccepted means that the server accepted the key and returned a success status.
 	WebhookAccepted
-	// WebhookRejected means the 401 of a terdut-server, and not the page of a proxy.
+	// WebhookRejected means that terdut-server itself rejected the key with a 401. An error page from a proxy does not
+	// count.
 	WebhookRejected
 )
 
-// WebhookPath returns the part of a webhook's URL, or of its path, that follows the address of the server. That address may have
-// a prefix such as /api/oncall.
+// WebhookPath strips the server's base URL from a webhook URL or path, and returns the remaining path and query. The
+// base URL may include a path prefix, such as /api/oncall.
 func WebhookPath(address string) string {
 	withoutQuery, _, _ := strings.Cut(address, "?")
 	for _, start := range []string{wire.WebhookPrefix, "/api/"} {
@@ -39,18 +40,22 @@ func WebhookPath(address string) string {
 	return address
 }
 
-// assumedKey returns what the URL of a webhook has in place of the key, and reports whether its path has the assumed form.
+// assumedKey extracts the key, still URL-escaped, from a webhook URL. isAssumed is false if the path does not have the
+// format that the operator expects terdut-server to use.
 func assumedKey(address string) (key string, isAssumed bool) {
 	path, _, _ := strings.Cut(WebhookPath(address), "?")
 	return wire.WebhookKey(path)
 }
 
-// HasKey reports whether the URL of a webhook has a key: in its place if the path has the assumed form, and otherwise anywhere.
+// HasKey reports whether a webhook URL contains the given key. If the path has the format that the operator expects,
+// the key must be in the expected position. If the path has an unknown format, the key may appear anywhere in the path
+// or query.
 func HasKey(address, key string) bool {
 	escaped, isAssumed := assumedKey(address)
 	if !isAssumed {
 		path := WebhookPath(address)
-		if strings.HasPrefix(path, wire.WebhookPrefix) { // what follows the key is cut short or mistyped
+		// The path starts in the expected format, so the part after the key must be truncated or mistyped.
+		if strings.HasPrefix(path, wire.WebhookPrefix) {
 			return false
 		}
 		return strings.Contains(path, key) || strings.Contains(path, url.QueryEscape(key))
@@ -59,13 +64,15 @@ func HasKey(address, key string) bool {
 	return err == nil && unescaped == key
 }
 
-// CanTryWebhook reports whether a webhook has the assumed form. TryWebhook sends nothing otherwise.
+// CanTryWebhook reports whether TryWebhook can test a webhook. The URL must have the expected path format and contain
+// the key, and the key must not need URL escaping.
 func CanTryWebhook(address, key string) bool {
 	_, isAssumed := assumedKey(address)
 	return isAssumed && HasKey(address, key) && url.PathEscape(key) == key
 }
 
-// TryWebhook is Server.TryWebhook for a server that may have no key of the operator.
+// TryWebhook tests whether a server accepts a webhook key. Unlike the method of the same name on Server, it works even
+// if the operator has no API key for the server.
 func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer, address, key string) WebhookAnswer {
 	one, err := c.connection(ctx, server)
 	if err != nil {
@@ -74,9 +81,12 @@ func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer,
 	return one.TryWebhook(ctx, address, key)
 }
 
-// TryWebhook posts a notification without alerts, which opens no incident. Tenants write address and key, so the address only
-// decides whether anything is sent: the request goes to the server's own address and to the assumed path. SendAlerts sends no API
-// key, and follows no redirect.
+// TryWebhook tests whether the server accepts a webhook key. It posts a notification that contains no alerts, which
+// does not open an incident.
+//
+// Tenants control both address and key, so the request is never sent to address itself. The address only determines
+// whether the test is possible (see CanTryWebhook). The request always goes to the expected webhook path on the
+// server's own URL. It does not include an API key, and redirects are not followed.
 func (one *connection) TryWebhook(ctx context.Context, address, key string) WebhookAnswer {
 	if !CanTryWebhook(address, key) {
 		return WebhookUnknown
@@ -84,9 +94,10 @@ func (one *connection) TryWebhook(ctx context.Context, address, key string) Webh
 	empty := terdutapi.AlertmanagerWebhook{
 		Version: "4", GroupKey: v1alpha1.ManagedBy, Status: terdutapi.AlertResolved, Alerts: []terdutapi.AlertmanagerAlert{},
 	}
-	// The request changes nothing, and its path contains the key.
+	// Do not log this request: it changes nothing on the server, and its path contains the webhook key.
 	ctx = logging.Silent(ctx)
-	for range 2 { // one lost answer must not leave a key unchecked
+	// Try twice, so that a single lost response does not leave the key untested.
+	for range 2 {
 		switch err := one.api.SendAlerts(ctx, key, empty); {
 		case err == nil, Unreadable(err):
 			return WebhookAccepted

@@ -9,14 +9,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 )
 
-// claim is the right of a resource to the name in its spec. The greater claim wins.
+// claim ranks how strongly a custom resource is entitled to the name in its spec. If two resources request the same
+// name on a server, the one with the greater claim wins.
 type claim int
 
 const (
 	noClaim claim = iota
-	// creating means that the resource's object still has the provisional name.
+	// creating means that the resource has created its object on the server, but the object still has its temporary
+	// name.
 	creating
-	// holding means that the resource's object had the name when it was last seen.
+	// holding means that the resource's object on the server had the requested name when the operator last saw it.
 	holding
 )
 
@@ -32,8 +34,11 @@ func claimOf(resource Resource) claim {
 	return noClaim
 }
 
-// Claimant returns another resource that wants the same name and has a better claim to it, or nil. It returns nil in the first
-// reconcile of a resource, or else each new team would read all other teams of its server.
+// Claimant returns another custom resource that requests the same name on the server and has a stronger claim to it. It
+// returns nil if there is no such resource.
+//
+// The search is skipped in the first reconcile of a resource. Otherwise every new TerdutTeam would have to scan all the
+// other TerdutTeams of its server.
 func (r *Recorder) Claimant(ctx context.Context) (client.Object, error) {
 	own := claimOf(r.Resource)
 	if own == holding || Ready(r.Resource).Reason == "" {
@@ -52,7 +57,9 @@ func (r *Recorder) Claimant(ctx context.Context) (client.Object, error) {
 	return nil, err
 }
 
-// Successor returns another TerdutTeam of the namespace that waits for the team that this one has recorded, or nil.
+// Successor returns another TerdutTeam in the same namespace that is waiting to take over this TerdutTeam's team on the
+// server. A successor requests the same team name, has no team of its own yet, is not being deleted, and allows
+// adoption. The result is nil if there is no successor.
 func Successor(ctx context.Context, cache client.Reader, team *v1alpha1.TerdutTeam) (*v1alpha1.TerdutTeam, error) {
 	recorded := Of(team)
 	if recorded == nil {

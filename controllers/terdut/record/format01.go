@@ -1,4 +1,4 @@
-// This file reads what format 0.1 has stored.
+// This file reads the status fields that operator version 0.1 wrote.
 
 //nolint:staticcheck // it reads what is deprecated
 package record
@@ -13,8 +13,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Migrate adds the server to a record of format 0.1, which had other fields for it, and writes the status. If the CRDs of 0.2
-// have pruned those fields, it follows the references, which were immutable in both releases.
+// Migrate fills in status.remote.server for a resource that was last reconciled by operator version 0.1, and saves the
+// status. That version stored the server's name and namespace in two other fields.
+//
+// The CRDs of version 0.2 may have pruned those fields. In that case, Migrate finds the server through teamRef and
+// serverRef, which is safe because both references were immutable in versions 0.1 and 0.2.
 func Migrate(ctx context.Context, w *status.Writer, resource Resource) error {
 	recorded := Of(resource)
 	if recorded == nil || recorded.Server != "" {
@@ -35,7 +38,8 @@ func Migrate(ctx context.Context, w *status.Writer, resource Resource) error {
 	return w.Save(ctx)
 }
 
-// provisionalOfFormat01 returns the name under which 0.1 was about to create an object, or "".
+// provisionalOfFormat01 returns the temporary name that operator version 0.1 saved in status.pendingCreate before
+// creating an object on the server. It returns "" if the status contains no such name.
 func provisionalOfFormat01(resource Resource) string {
 	pending := resource.RemoteStatus().PendingCreate
 	if pending != nil && strings.HasSuffix(pending.Name, "-terdut-"+string(resource.GetUID())[:8]) {
@@ -44,5 +48,5 @@ func provisionalOfFormat01(resource Resource) string {
 	return ""
 }
 
-// clearFormat01 forgets that name.
+// clearFormat01 removes status.pendingCreate, which only operator version 0.1 wrote.
 func clearFormat01(resource Resource) { resource.RemoteStatus().PendingCreate = nil }

@@ -16,21 +16,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// The indexes of the cache.
+// Names of the field indexes that Index adds to the informer cache.
 const (
-	// byServer finds TerdutTeams by the namespace/name of their TerdutServer.
+	// byServer indexes TerdutTeams by the namespace/name of their TerdutServer.
 	byServer = "server"
-	// byWanted finds the TerdutTeams without a team by their server and the name that they want.
+	// byWanted indexes the TerdutTeams that have no team on the server yet, by their TerdutServer and the team name
+	// that they request.
 	byWanted = "wanted"
-	// byTeam finds rules, switches and sources by the name of their TerdutTeam.
+	// byTeam indexes escalation rules, dead man's switches and alert sources by the name of their TerdutTeam.
 	byTeam = "team"
-	// byObject finds resources by the object that they have recorded.
+	// byObject indexes custom resources by the server-side object that is recorded in their status.
 	byObject = "object"
-	// byReason finds resources by the reason of their condition Ready.
+	// byReason indexes custom resources by the reason of their Ready condition.
 	byReason = "reason"
 )
 
-// Index adds the indexes to the cache. It is called once, before the manager starts.
+// Index registers this package's field indexes with the informer cache. Call it once, before the manager starts.
 func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	var errs []error
 	index := func(kind Resource, name string, key func(Resource) string) {
@@ -57,7 +58,8 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 	return errors.Join(errs...)
 }
 
-// Key returns a text that identifies the object that a resource has recorded, or "".
+// Key returns a string that identifies the server-side object recorded in a resource's status. It returns "" if no
+// object is recorded.
 func Key(resource Resource) string {
 	recorded := Of(resource)
 	if recorded == nil {
@@ -70,7 +72,8 @@ func objectKey(place Place, id int64) string {
 	return fmt.Sprintf("%s/%d/%d", place.Server, place.TeamID, id)
 }
 
-// wantedKey returns the server and the wanted name of a TerdutTeam that has no team yet, or "".
+// wantedKey returns the byWanted index key of a TerdutTeam, which consists of its server and the requested team name.
+// It returns "" if the status already records a team.
 func wantedKey(team *v1alpha1.TerdutTeam) string {
 	if Of(team) != nil {
 		return ""
@@ -78,25 +81,30 @@ func wantedKey(team *v1alpha1.TerdutTeam) string {
 	return ServerOf(team).String() + "/" + team.Spec.DisplayName
 }
 
-// OnServer selects the cached TerdutTeams that refer to a TerdutServer.
+// OnServer returns a list option that selects the TerdutTeams that refer to the given TerdutServer. It only works with
+// the cached client.
 func OnServer(server types.NamespacedName) client.ListOption {
 	return client.MatchingFields{byServer: server.String()}
 }
 
-// InTeam selects the cached rules, switches or sources that refer to a TerdutTeam.
+// InTeam returns a list option that selects the escalation rules, dead man's switches or alert sources that refer to
+// the given TerdutTeam. It only works with the cached client.
 func InTeam(team types.NamespacedName) client.ListOption {
 	return &client.ListOptions{Namespace: team.Namespace, FieldSelector: fields.OneTermEqualSelector(byTeam, team.Name)}
 }
 
-// At selects the cached TerdutTeams that have recorded a team. There are two during a handover.
+// At returns a list option that selects the TerdutTeams whose status records the given server-side team. Two
+// TerdutTeams match while one is handing the team over to the other. The option only works with the cached client.
 func At(place Place) client.ListOption {
 	return client.MatchingFields{byObject: objectKey(place, place.TeamID)}
 }
 
-// WithReason selects the cached resources whose condition Ready has a reason.
+// WithReason returns a list option that selects the resources whose Ready condition has the given reason. It only works
+// with the cached client.
 func WithReason(reason string) client.ListOption { return client.MatchingFields{byReason: reason} }
 
-// List returns the resources that have the same kind as an example. Without the CRD there are none.
+// List lists the custom resources that have the same type as the kind argument. It returns an empty result if the CRD
+// is not installed.
 func List[T Resource](ctx context.Context, from client.Reader, kind T, options ...client.ListOption) ([]T, error) {
 	list := newList(kind)
 	if err := from.List(ctx, list, options...); err != nil && !apply.NotServed(err) {

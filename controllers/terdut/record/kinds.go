@@ -14,12 +14,13 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// MemberKinds returns an empty resource of each kind that belongs to a team.
+// MemberKinds returns an empty object of each kind that belongs to a team: escalation rules, dead man's switches and
+// alert sources.
 func MemberKinds() []Resource {
 	return []Resource{&v1alpha1.TerdutEscalationRule{}, &v1alpha1.TerdutDeadmanSwitch{}, &v1alpha1.TerdutAlertSource{}}
 }
 
-// newList returns an empty list for the kind of a resource.
+// newList returns an empty list object for the kind of the given resource.
 func newList(kind Resource) client.ObjectList {
 	switch kind.(type) {
 	case *v1alpha1.TerdutTeam:
@@ -34,13 +35,14 @@ func newList(kind Resource) client.ObjectList {
 	panic(fmt.Sprintf("%T has no object on a server", kind))
 }
 
-// ServerOf returns the TerdutServer that a team refers to.
+// ServerOf returns the namespace and name of the TerdutServer that a TerdutTeam refers to.
 func ServerOf(team *v1alpha1.TerdutTeam) types.NamespacedName {
 	ref := team.Spec.ServerRef
 	return types.NamespacedName{Namespace: cmp.Or(ref.Namespace, team.Namespace), Name: ref.Name}
 }
 
-// TeamOf returns the TerdutTeam that a rule, a switch or a source refers to. The name is empty for a team.
+// TeamOf returns the namespace and name of the TerdutTeam that an escalation rule, a dead man's switch or an alert
+// source refers to. If the argument is itself a TerdutTeam, the returned name is empty.
 func TeamOf(member Resource) types.NamespacedName {
 	team := types.NamespacedName{Namespace: member.GetNamespace()}
 	switch member := member.(type) {
@@ -54,7 +56,8 @@ func TeamOf(member Resource) types.NamespacedName {
 	return team
 }
 
-// wantedName returns the name that a resource wants on the server. A rule has none.
+// wantedName returns the name that the spec requests for the resource's object on the server. It returns "" for an
+// escalation rule, because escalation policies have no name.
 func wantedName(resource Resource) string {
 	switch resource := resource.(type) {
 	case *v1alpha1.TerdutTeam:
@@ -67,7 +70,7 @@ func wantedName(resource Resource) string {
 	return ""
 }
 
-// Ready returns the condition Ready of a resource, or the zero value before its first reconcile.
+// Ready returns the Ready condition of a resource, or the zero value if the resource has not been reconciled yet.
 func Ready(resource Resource) metav1.Condition {
 	return ptr.Deref(meta.FindStatusCondition(resource.RemoteStatus().Conditions, v1alpha1.ConditionReady), metav1.Condition{})
 }

@@ -1,7 +1,8 @@
-// Package record says which custom resource holds which object on a server.
+// Package record tracks which custom resource manages which object on a terdut-server.
 //
-// A server keeps no label of the operator. Instead, each resource records its object in status.remote, and the indexes of
-// the cache find a resource by its record.
+// The operator cannot label objects on the server. Instead, each custom resource stores the identity of its object in
+// status.remote, which this package calls its record. Indexes on the informer cache provide the reverse lookup, from an
+// object to the resources that have recorded it.
 package record
 
 import (
@@ -23,13 +24,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Resource is a custom resource that has an object on a server: a team, a rule, a switch or a source.
+// Resource is a custom resource that manages an object on a terdut-server: a TerdutTeam, TerdutEscalationRule,
+// TerdutDeadmanSwitch or TerdutAlertSource.
 type Resource interface {
 	status.Object
 	RemoteStatus() *v1alpha1.RemoteStatus
 }
 
-// Of returns the object that a resource has recorded, or nil. A record that was copied from another resource does not count.
+// Of returns the identity of the server-side object that is recorded in a resource's status. It returns nil if nothing
+// is recorded, or if the status was copied from another resource, which it detects by the owner UID.
 func Of(resource Resource) *v1alpha1.RemoteIdentity {
 	if recorded := resource.RemoteStatus().Remote; recorded != nil && recorded.OwnerUID == resource.GetUID() {
 		return recorded
@@ -37,14 +40,16 @@ func Of(resource Resource) *v1alpha1.RemoteIdentity {
 	return nil
 }
 
-// Place is a team on a server.
+// Place identifies a team on a terdut-server.
 type Place struct {
-	// Server is the TerdutServer, as namespace/name.
+	// Server is the namespace/name of the TerdutServer.
 	Server string
+	// TeamID is the ID of the team on that server.
 	TeamID int64
 }
 
-// PlaceOf returns the team in which a resource has recorded its object, or the zero value.
+// PlaceOf returns the server and team that contain a resource's object, according to the resource's status. It returns
+// the zero value if no object is recorded.
 func PlaceOf(resource Resource) Place {
 	recorded := Of(resource)
 	if recorded == nil {
@@ -53,7 +58,8 @@ func PlaceOf(resource Resource) Place {
 	return Place{Server: recorded.Server, TeamID: recorded.TeamID}
 }
 
-// FormerPlace returns the team of an object that a change of teamRef has left behind.
+// FormerPlace returns the server and team that contain an object that was left behind when a resource's teamRef
+// changed.
 func FormerPlace(former *v1alpha1.FormerObject) Place {
 	return Place{Server: former.Server, TeamID: former.TeamID}
 }
@@ -64,21 +70,24 @@ func (p Place) ServerKey() types.NamespacedName {
 	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
-// IsListed reports whether a list of teams has the recorded one. The ID is not enough: after a restore of the server, another
-// tenant's team may have it. Where a creation time is missing, the name must be the recorded one.
+// IsListed reports whether the team recorded in a status is in the server's list of teams. A matching ID is not enough,
+// because a server that was restored from a backup may have given the ID to another tenant's team. The creation time
+// must therefore match as well. If either creation time is unknown, the names are compared instead.
 func IsListed(recorded *v1alpha1.RemoteIdentity, teams []terdutapi.Team) bool {
 	team := terdut.FindTeam(teams, recorded.ID)
 	switch {
 	case team == nil:
 		return false
 	case recorded.CreatedAt == nil || team.CreatedAt == nil:
-		return recorded.Name == "" || recorded.Name == team.Name // format 0.1 has no name
+		// Operator version 0.1 did not record the name, so an empty name matches any team.
+		return recorded.Name == "" || recorded.Name == team.Name
 	}
 	return remote.SameTime(Time(recorded.CreatedAt), Created(team.CreatedAt))
 }
 
-// HasPolicyOf reports whether a rule has recorded the policy of a team, which may be nil. A policy has no identity of its own,
-// so the rule records the team's ID and creation time.
+// HasPolicyOf reports whether the status of a TerdutEscalationRule records the escalation policy of the given team. A
+// policy has no ID of its own, so the rule records the ID and creation time of the team instead. The result is false if
+// team is nil.
 func HasPolicyOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity) bool {
 	recorded := Of(rule)
 	if recorded == nil || team == nil {
@@ -87,32 +96,39 @@ func HasPolicyOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdent
 	return recorded.Server == team.Server && recorded.TeamID == team.ID && remote.SameTime(Time(recorded.CreatedAt), Time(team.CreatedAt))
 }
 
-// IsIn reports whether a member has recorded its object in the team that a TerdutTeam has recorded. An older object was in a lost
-// team with the same ID.
+// IsIn reports whether the server-side object of member belongs to the team that the TerdutTeam currently records. An
+// object that is older than the team does not count: it belonged to an earlier team that had the same ID and that the
+// server has lost.
 func IsIn(member Resource, team *v1alpha1.TerdutTeam) bool {
 	return Of(member) != nil && PlaceOf(member) == PlaceOf(team) && !Of(member).CreatedAt.Before(Of(team).CreatedAt)
 }
 
-// HasStayed reports whether a rule refers to the TerdutTeam for which it has recorded a policy. It is false for other kinds, and
-// for the records of releases before 0.7, which do not name the TerdutTeam.
+// HasStayed reports whether the teamRef of a TerdutEscalationRule still names the TerdutTeam for which the rule
+// recorded its escalation policy. It returns false for other kinds. It also returns false if an operator version before
+// 0.7 wrote the status, because those versions did not record the name of the TerdutTeam.
 func HasStayed(resource Resource) bool {
 	rule, isRule := resource.(*v1alpha1.TerdutEscalationRule)
 	return isRule && Of(rule) != nil && Of(rule).Name == rule.Spec.TeamRef.Name
 }
 
-// Recorder reads and changes the record of one resource. It is the part of remote.Kind that all kinds share.
+// Recorder reads and updates status.remote of one custom resource. It implements the methods of remote.Kind that are
+// the same for all kinds.
 type Recorder struct {
+	// Resource is the custom resource that is being reconciled.
 	Resource Resource
-	// Place is where the object belongs. Its TeamID is 0 if the object is a team.
+	// Place is the server and team that should contain the resource's object. Its TeamID is 0 if the object is itself a
+	// team.
 	Place Place
-	// Cache finds the other resources of the kind.
+	// Cache is used to look up other resources of the same kind.
 	Cache client.Reader
 }
 
-// Provisional returns the name of an object that is not recorded yet.
+// Provisional returns the temporary name under which the resource's object is created on the server. The object is
+// renamed after its ID has been saved in the status.
 func (r *Recorder) Provisional() string { return provisionalName(r.Resource) }
 
-// IsUnnamed reports whether the recorded object of a resource still has its provisional name.
+// IsUnnamed reports whether the server-side object recorded in a resource's status still has the temporary name under
+// which it was created.
 func IsUnnamed(resource Resource) bool {
 	recorded := Of(resource)
 	return recorded != nil && recorded.Name != wantedName(resource) && recorded.Name == provisionalName(resource)
@@ -122,7 +138,7 @@ func provisionalName(resource Resource) string {
 	return cmp.Or(provisionalOfFormat01(resource), "new-"+string(resource.GetUID())[:8])
 }
 
-// Load returns what the status records.
+// Load returns the server-side object that is recorded in the resource's status.
 func (r *Recorder) Load() remote.State {
 	recorded := Of(r.Resource)
 	if recorded == nil {
@@ -131,7 +147,8 @@ func (r *Recorder) Load() remote.State {
 	return remote.State{Current: &remote.Record{ID: recorded.ID, CreatedAt: Time(recorded.CreatedAt), Name: recorded.Name}}
 }
 
-// Store records the object. It does not write the status.
+// Store records the server-side object in the resource's status. It only changes the resource in memory, so the caller
+// must save the status.
 func (r *Recorder) Store(state remote.State) {
 	object := state.Current
 	if object == nil {
@@ -145,7 +162,8 @@ func (r *Recorder) Store(state remote.State) {
 	clearFormat01(r.Resource)
 }
 
-// Holders returns the other resources of the kind that have recorded an object, in all namespaces.
+// Holders returns the other resources of the same kind, in any namespace, whose status records the given server-side
+// object.
 func (r *Recorder) Holders(ctx context.Context, object remote.Object) ([]client.Object, error) {
 	place := Place{Server: r.Place.Server, TeamID: cmp.Or(r.Place.TeamID, object.ID)}
 	others, err := r.others(ctx, client.MatchingFields{byObject: objectKey(place, object.ID)})
@@ -158,13 +176,13 @@ func (r *Recorder) Holders(ctx context.Context, object remote.Object) ([]client.
 	return holders, err
 }
 
-// others lists the kind without the resource itself.
+// others lists the resources of the same kind as r.Resource, excluding r.Resource itself.
 func (r *Recorder) others(ctx context.Context, options ...client.ListOption) ([]Resource, error) {
 	all, err := List(ctx, r.Cache, r.Resource, options...)
 	return slices.DeleteFunc(all, func(other Resource) bool { return other.GetUID() == r.Resource.GetUID() }), err
 }
 
-// Time returns a time of a status, or the zero time for nil.
+// Time converts a timestamp from a status to a time.Time. It returns the zero time for nil.
 func Time(t *metav1.Time) time.Time {
 	if t == nil {
 		return time.Time{}
@@ -172,7 +190,7 @@ func Time(t *metav1.Time) time.Time {
 	return t.Time
 }
 
-// MetaTime returns a time as the status records it, or nil for the zero time.
+// MetaTime converts a time to a status timestamp, truncated to whole seconds. It returns nil for the zero time.
 func MetaTime(t time.Time) *metav1.Time {
 	if t.IsZero() {
 		return nil
@@ -180,5 +198,6 @@ func MetaTime(t time.Time) *metav1.Time {
 	return &metav1.Time{Time: t.Truncate(time.Second)}
 }
 
-// Created returns the creation time in a server's answer, or the zero time if the answer has none.
+// Created dereferences the creation time in a response from the server. It returns the zero time if the response
+// omitted the creation time.
 func Created(t *time.Time) time.Time { return ptr.Deref(t, time.Time{}) }

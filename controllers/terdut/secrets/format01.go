@@ -1,4 +1,4 @@
-// This file reads what format 0.1 has stored.
+// This file reads the Secret annotations that operator version 0.1 wrote.
 
 //nolint:staticcheck // it reads what is deprecated
 package secrets
@@ -11,13 +11,14 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// keyOwnerOfFormat01 returns the ID and the creation time in the Secret of a source or a team.
+// keyOwnerOfFormat01 returns the ID and creation time of the key's owner from the annotations that operator version 0.1
+// wrote on the Secret of an alert source or a team.
 func keyOwnerOfFormat01(secret *corev1.Secret) (id, created string) {
 	a := secret.Annotations
 	return cmp.Or(a[v1alpha1.AnnotationIntegrationID], a[v1alpha1.AnnotationUserID]), a[v1alpha1.AnnotationIntegrationCreatedAt]
 }
 
-// IsWebhookOfFormat01 reports whether 0.1 has written the key of an integration into a Secret.
+// IsWebhookOfFormat01 reports whether a Secret contains an integration's webhook key that operator version 0.1 wrote.
 func IsWebhookOfFormat01(secret *corev1.Secret) bool {
 	return secret.Annotations[v1alpha1.AnnotationIntegrationID] != ""
 }

@@ -13,7 +13,7 @@ import (
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 )
 
-// Key returns the key in a Secret, or "" if there is none or the Secret is nil.
+// Key returns the API or webhook key stored in a Secret. It returns "" if the Secret is nil or contains no key.
 func Key(secret *corev1.Secret) string {
 	if secret == nil {
 		return ""
@@ -21,12 +21,14 @@ func Key(secret *corev1.Secret) string {
 	return string(secret.Data[v1alpha1.KeyKey])
 }
 
-// IsMalformed reports whether a key has spaces, control characters or non-ASCII characters, which no header can carry.
+// IsMalformed reports whether a key contains spaces, control characters or non-ASCII characters, which make it unusable
+// in an HTTP header.
 func IsMalformed(key string) bool {
 	return strings.ContainsFunc(key, func(r rune) bool { return r <= ' ' || r > '~' })
 }
 
-// APIKeyData returns the data of a Secret with which a tenant's tools can call a server.
+// APIKeyData returns the Secret data that a tenant's tools need to call a server: the API key and the server's public
+// and internal URLs.
 func APIKeyData(server *v1alpha1.TerdutServer, key string) map[string][]byte {
 	return map[string][]byte{
 		v1alpha1.KeyKey:         []byte(key),
@@ -35,7 +37,8 @@ func APIKeyData(server *v1alpha1.TerdutServer, key string) map[string][]byte {
 	}
 }
 
-// GracePeriod returns how long a replaced key works: the duration in a field, or the default if the field is not set.
+// GracePeriod returns how long the old key stays valid after a rotation. It parses the duration in field, and returns
+// otherwise if the field is not set.
 func GracePeriod(field *v1alpha1.Grace, otherwise time.Duration) time.Duration {
 	if d, err := time.ParseDuration(string(ptr.Deref(field, ""))); err == nil {
 		return d
@@ -43,15 +46,17 @@ func GracePeriod(field *v1alpha1.Grace, otherwise time.Duration) time.Duration {
 	return otherwise
 }
 
-// KeyOwner is the integration or the service account that a key belongs to. The ID alone does not identify it, because a
-// server that was restored from a backup uses IDs again.
+// KeyOwner identifies the integration or service account that a key belongs to. It includes the creation time as well
+// as the ID, because a server that was restored from a backup reuses IDs.
 type KeyOwner struct {
+	// ID is the ID of the integration or service account on the server.
 	ID int64
-	// CreatedAt is zero if it is not known.
+	// CreatedAt is the owner's creation time, or zero if it is unknown.
 	CreatedAt time.Time
 }
 
-// KeyOwnerOf returns the owner that a Secret records. The ID is 0 if the Secret has no key, or is nil.
+// KeyOwnerOf returns the owner of the key in a Secret, as recorded in the Secret's annotations. The returned ID is 0 if
+// the Secret is nil or contains no key.
 func KeyOwnerOf(secret *corev1.Secret) KeyOwner {
 	if Key(secret) == "" {
 		return KeyOwner{}
@@ -60,16 +65,17 @@ func KeyOwnerOf(secret *corev1.Secret) KeyOwner {
 	if id == "" {
 		id, created = keyOwnerOfFormat01(secret)
 	}
-	createdAt, _ := time.Parse(time.RFC3339, created) // zero if there is none
+	// A missing or invalid annotation yields the zero time, which means that the creation time is unknown.
+	createdAt, _ := time.Parse(time.RFC3339, created)
 	return KeyOwner{ID: ParseID(id), CreatedAt: createdAt}
 }
 
-// Is reports whether the owner is the object with an ID and a creation time.
+// Is reports whether the key's owner is the server-side object with the given ID and creation time.
 func (o KeyOwner) Is(id int64, created time.Time) bool {
 	return o.ID == id && remote.SameTime(o.CreatedAt, created)
 }
 
-// Annotations returns the annotations that record the owner.
+// Annotations returns the Secret annotations that record the key's owner.
 func (o KeyOwner) Annotations() map[string]string {
 	return map[string]string{
 		v1alpha1.AnnotationObjectID:        FormatID(o.ID),
@@ -77,7 +83,7 @@ func (o KeyOwner) Annotations() map[string]string {
 	}
 }
 
-// ParseID returns the ID in an annotation, or 0 if it has none.
+// ParseID parses an ID from an annotation value. It returns 0 if the value is empty or not a number.
 func ParseID(text string) int64 {
 	id, err := strconv.ParseInt(text, 10, 64)
 	if err != nil {
@@ -86,7 +92,7 @@ func ParseID(text string) int64 {
 	return id
 }
 
-// FormatID returns an ID as the value of an annotation, or "" for 0.
+// FormatID formats an ID as an annotation value. It returns "" if the ID is 0.
 func FormatID(id int64) string {
 	if id == 0 {
 		return ""

@@ -18,40 +18,45 @@ import (
 )
 
 const (
-	// WriteTimeout is how long a reconcile tries to store a key that exists nowhere else, also while the process ends.
+	// WriteTimeout is how long a reconcile keeps trying to store a new key that exists only in memory. The attempt
+	// continues even while the operator is shutting down.
 	WriteTimeout = 20 * time.Second
-	// storeRetry is the time until the next reconcile tries again.
+	// storeRetry is the requeue delay after a new key could not be stored.
 	storeRetry = 10 * time.Second
 )
 
-// Outbox writes the Secrets with the keys of one kind of resource. The server shows a key once,
-// so a Secret that cannot be written is held in memory until it can. The exported fields are
-// required.
+// Outbox writes the Secrets that contain the keys for one kind of custom resource. The server returns a new key only
+// once, so if a Secret cannot be written, the Outbox keeps it in memory until a later attempt succeeds. All exported
+// fields are required.
 type Outbox struct {
+	// Client writes the Secrets.
 	Client client.Client
-	Live   client.Reader
-	// Condition is the type of the condition that reports a failure.
+	// Live reads Secrets directly from the API server, bypassing the cache.
+	Live client.Reader
+	// Condition is the type of the status condition in which a failed write is reported.
 	Condition string
 
-	// held has a heldSecret by the name of its resource.
+	// held maps the namespaced name of a custom resource to the *heldSecret that is waiting to be written for it.
 	held sync.Map
 }
 
+// heldSecret is a Secret with a new key that could not be written yet.
 type heldSecret struct {
 	owner types.UID
-	// replaces is the Secret as it was when the key was made, or nil.
+	// replaces is the Secret as it was when the new key was created, or nil if the Secret did not exist.
 	replaces *corev1.Secret
 	want     *corev1ac.SecretApplyConfiguration
 }
 
-// Write applies a Secret that has no new key, and returns it. live is nil if there is none.
+// Write applies a Secret that does not contain a new key, and returns the result. live is the existing Secret, or nil
+// if it does not exist.
 func (o *Outbox) Write(ctx context.Context, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
 	secret, err := apply.Secret(ctx, o.Client, live, want)
 	return secret, status.Refused(err, o.Condition, fmt.Sprintf("Secret %q", *want.Name))
 }
 
-// WriteKey applies a Secret with a new key, also while the process ends. If that fails, it
-// holds the Secret for Flush.
+// WriteKey applies a Secret that contains a new key. It ignores the cancellation of ctx, so that the key is stored even
+// while the operator is shutting down. If the write fails, the Secret is kept in memory so that Flush can retry it.
 func (o *Outbox) WriteKey(ctx context.Context, owner client.Object, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), WriteTimeout)
 	defer cancel()
@@ -66,8 +71,9 @@ func (o *Outbox) WriteKey(ctx context.Context, owner client.Object, live *corev1
 	return nil
 }
 
-// Flush writes the Secret that is held for a resource. It is dropped if the Secret has got
-// another key or was made by somebody else meanwhile.
+// Flush retries the write of a Secret that WriteKey could not store for the given resource. It discards the pending
+// write instead if, in the meantime, the key in the Secret has changed, another client has created the Secret, or the
+// resource has been recreated.
 func (o *Outbox) Flush(ctx context.Context, owner client.Object) error {
 	value, _ := o.held.Load(client.ObjectKeyFromObject(owner))
 	held, found := value.(*heldSecret)
@@ -86,10 +92,10 @@ func (o *Outbox) Flush(ctx context.Context, owner client.Object) error {
 	return nil
 }
 
-// Forget drops what is held for a resource.
+// Forget discards the Secret, if any, that is waiting to be written for the given resource.
 func (o *Outbox) Forget(owner types.NamespacedName) { o.held.Delete(owner) }
 
-// NotStored returns the error for a new key that could not be written to its Secret.
+// NotStored returns the status error to report when a new key could not be written to its Secret.
 func NotStored(condition, secret string, cause error) error {
 	e := status.Waiting(condition, v1alpha1.ReasonApplyFailed,
 		"a new key is only in the operator's memory, because Secret %q cannot be written: %s. "+

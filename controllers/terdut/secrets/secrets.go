@@ -1,4 +1,5 @@
-// Package secrets keeps keys in Secrets. A terdut-server shows a key only once, so a key that is not stored is lost.
+// Package secrets stores API keys and webhook keys in Kubernetes Secrets. A terdut-server returns a new key only once,
+// so a key that the operator fails to store is lost.
 package secrets
 
 import (
@@ -14,12 +15,13 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// New returns the configuration of an empty Secret with the operator's label.
+// New returns the apply configuration for an empty Secret with the operator's managed-by label.
 func New(name types.NamespacedName) *corev1ac.SecretApplyConfiguration {
 	return corev1ac.Secret(name.Name, name.Namespace).WithLabels(map[string]string{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
 }
 
-// Read returns a Secret from the first reader that has it, or nil.
+// Read tries the readers in order, and returns the Secret from the first reader that finds it. It returns nil if none
+// of them does.
 func Read(ctx context.Context, name types.NamespacedName, from ...client.Reader) (*corev1.Secret, error) {
 	for _, reader := range from {
 		secret := &corev1.Secret{}
