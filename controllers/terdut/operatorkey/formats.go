@@ -1,4 +1,4 @@
-// This file reads what the formats 0.1 and 0.2 have stored.
+// This file reads the Secrets and status fields that operator versions 0.1 and 0.2 wrote.
 
 //nolint:staticcheck // it reads what is deprecated
 package operatorkey
@@ -19,34 +19,43 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
-// revokeAnnotation is the ID of the one retiring key of format 0.2.
+// revokeAnnotation is the annotation in which operator version 0.2 stored the ID of the one replaced key that still had
+// to be revoked.
 const revokeAnnotation = v1alpha1.Domain + "/revoke-key-id"
 
-// ownedByServer reports whether a TerdutServer controls a Secret, as it did in format 0.1.
+// ownedByServer reports whether a TerdutServer is the controller owner of a Secret. Operator version 0.1 set this owner
+// reference.
 func ownedByServer(secret *corev1.Secret) bool {
 	owner := metav1.GetControllerOf(secret)
 	return owner != nil && owner.Kind == "TerdutServer"
 }
 
-// convertKeyring completes a keyring that was parsed from the Secret of an earlier release.
+// convertKeyring fills in the fields of a keyring that operator versions 0.1 and 0.2 stored in other annotations or in
+// the TerdutServer's status.
 func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 	annotations := ring.live.Annotations
 	if id := secrets.ParseID(annotations[revokeAnnotation]); id != 0 {
 		old := apiKey{id: id, owner: ring.owner, account: ring.account}
 		ring.retiring = append(ring.retiring, old.retire(ring.live.CreationTimestamp.Time))
 	}
-	if ring.issuer != "" || ring.source == "" { // only 0.1 wrote a source without an issuer
+	// The rest applies only to Secrets from operator version 0.1, the only version that recorded a key's source without
+	// its issuer.
+	if ring.issuer != "" || ring.source == "" {
 		return
 	}
 	ring.owner = secrets.ParseID(annotations[v1alpha1.AnnotationUserID])
 	if annotations[v1alpha1.AnnotationServiceAccount] == "true" {
 		ring.owner, ring.account = 0, ring.owner
 	}
-	if ring.source == sourceBootstrap { // an upgrade rotates no key
+	// Treat the bootstrap key as one that the operator created, so that upgrading the operator does not trigger a
+	// rotation.
+	if ring.source == sourceBootstrap {
 		ring.source = sourceMinted
 	}
 	recorded := server.Status.Credentials
-	if recorded == nil { // the definitions of 0.2 have pruned it
+	// The CRDs of operator version 0.2 may have pruned status.credentials. In that case, treat the current rotate
+	// annotation as already handled.
+	if recorded == nil {
 		ring.rotated = v1alpha1.Token(server, v1alpha1.AnnotationRotate)
 		return
 	}
@@ -56,12 +65,15 @@ func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 	}
 	isExposed := slices.ContainsFunc(recorded.Exposed, func(e v1alpha1.ExposedKey) bool { return e.KeyID == ring.id })
 	if ring.source == sourceMinted && isExposed {
-		ring.source = sourceBootstrap // 0.1 was about to rotate it
+		// Version 0.1 had marked this key as exposed and was about to rotate it. Setting the source to Bootstrap
+		// triggers that rotation.
+		ring.source = sourceBootstrap
 	}
 }
 
-// migrate writes the keyring in today's format, and deletes the other Secrets that format 0.1
-// had for a server. The key of an unfinished rotation is kept as the previous one, and revoked.
+// migrate writes the credentials Secret in the current format, and deletes the other Secrets that operator version 0.1
+// created for the server. If version 0.1 left a rotation unfinished, the new key from that rotation is kept as the
+// previous key and scheduled for revocation.
 func (k *Keeper) migrate(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) error {
 	var obsolete []*corev1.Secret
 	for _, name := range []string{v1alpha1.NextCredentialsSecretName(server.Name), v1alpha1.DatabaseHMACSecretName(server.Name)} {
@@ -89,7 +101,8 @@ func (k *Keeper) migrate(ctx context.Context, server *v1alpha1.TerdutServer, rin
 	return nil
 }
 
-// retireUnfinished keeps the key of a rotation that 0.1 has not finished as the previous key, and makes it due for revocation.
+// retireUnfinished handles a key rotation that operator version 0.1 started but did not finish. It stores the unused
+// new key as the previous key, and schedules that key for immediate revocation.
 func (r *keyring) retireUnfinished(next *keyring, now time.Time) {
 	if next.source == "" || next.key == "" || next.key == r.key || next.key == r.previous {
 		return

@@ -23,11 +23,11 @@ import (
 )
 
 const (
-	// Keys of the Secret with the operator's key.
+	// Data keys of the Secret that stores the operator's API key.
 	previousKey = "previous-key"
 	answerKey   = "bootstrap-answer"
 
-	// Its annotations.
+	// Annotations of the Secret that stores the operator's API key.
 	sourceAnnotation   = v1alpha1.Domain + "/key-source"
 	keyIDAnnotation    = v1alpha1.Domain + "/key-id"
 	ownerAnnotation    = v1alpha1.Domain + "/key-owner-id"
@@ -37,25 +37,29 @@ const (
 	retiringAnnotation = v1alpha1.Domain + "/retiring-keys"
 	attemptAnnotation  = v1alpha1.Domain + "/bootstrap-attempt"
 	problemAnnotation  = v1alpha1.Domain + "/bootstrap-problem"
-	// bootstrappedAnnotation is written with the key of a bootstrap, so that no crash can come between the two.
+	// bootstrappedAnnotation records when the operator last bootstrapped the server. It is stored in the same write as
+	// the bootstrap key, so that a crash cannot leave one without the other.
 	bootstrappedAnnotation = v1alpha1.Domain + "/bootstrapped-at"
 
 	attemptRefused = "refused"
 
-	// Sources of a key. The key of a bootstrap has no known ID, and is replaced at once.
+	// The possible sources of the operator's key. A Bootstrap key comes from the response to the bootstrap request. Its
+	// ID is unknown, so the operator replaces it immediately. A Minted key was created by the operator, and a Provided
+	// key is the administrator's key that the spec refers to.
 	sourceBootstrap = "Bootstrap"
 	sourceMinted    = "Minted"
 	sourceProvided  = "Provided"
 )
 
-// apiKey is a key of the operator.
+// apiKey is one of the operator's API keys, with the IDs that are needed to revoke it.
 type apiKey struct {
 	key, source string
-	// id of the key, and of the user or the service account that it belongs to; 0 if not known.
+	// id is the ID of the key. owner and account are the IDs of the user or the service account that the key belongs
+	// to. Each is 0 if it is unknown.
 	id, owner, account int64
 }
 
-// retire returns what is needed to revoke the key later.
+// retire returns a list entry that schedules the key for revocation at the given time.
 func (k *apiKey) retire(at time.Time) v1alpha1.RetiringKey {
 	return v1alpha1.RetiringKey{
 		KeyID:          k.id,
@@ -65,27 +69,31 @@ func (k *apiKey) retire(at time.Time) v1alpha1.RetiringKey {
 	}
 }
 
-// keyring is the content of the Secret with the operator's key.
+// keyring is the parsed content of the Secret that stores the operator's API key for one server.
 type keyring struct {
 	name types.NamespacedName
-	// live is the Secret that it was read from, or nil.
+	// live is the Secret that the keyring was parsed from, or nil if the Secret does not exist.
 	live *corev1.Secret
 
 	apiKey
-	// issuer is the host that the keys may be sent to, and issued is when the key was created.
+	// issuer is the host that issued the keys, and the only host that they may be sent to. issued is the creation time
+	// of the current key.
 	issuer, issued string
-	// rotated is the last value of the annotation rotate that was handled.
+	// rotated is the last value of the TerdutServer's `rotate` annotation that the operator has handled.
 	rotated string
-	// previous is the key before the last rotation: a server that is restored from a backup
-	// may know only that one.
+	// previous is the key that was in use before the last rotation. It is kept because a server that is restored from a
+	// backup may accept only that key.
 	previous string
-	// retiring are the keys that were replaced and are not revoked yet.
+	// retiring lists the keys that have been replaced but not revoked yet.
 	retiring []v1alpha1.RetiringKey
-	// attempt is the time of the first bootstrap call, or attemptRefused.
+	// attempt is the time of the operator's first bootstrap request. It is attemptRefused if the server rejected that
+	// request because it already had users.
 	attempt string
-	// bootstrapped is the time of the operator's last successful bootstrap. Releases before 0.7 did not record it.
+	// bootstrapped is the time of the operator's last successful bootstrap. Operator versions before 0.7 did not record
+	// it.
 	bootstrapped string
-	// answer is a successful bootstrap that could not be read, and problem says why.
+	// answer is the raw response to a successful bootstrap request that the operator could not parse. problem describes
+	// why parsing failed.
 	answer, problem string
 }
 
@@ -93,7 +101,7 @@ func keyringName(server *v1alpha1.TerdutServer) types.NamespacedName {
 	return types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.CredentialsSecretName(server.Name)}
 }
 
-// parseKeyring returns the content of a Secret, which may be nil.
+// parseKeyring parses the Secret that stores the operator's API key. It returns an empty keyring if secret is nil.
 func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring {
 	if secret == nil {
 		return &keyring{name: keyringName(server)}
@@ -123,13 +131,15 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 		ring.retiring = nil
 	}
 	convertKeyring(server, ring)
-	if ring.readOnly() { // their revocation could not be recorded
+	// Do not revoke old keys if the Secret is read-only, because the operator could not record that they have been
+	// revoked.
+	if ring.readOnly() {
 		ring.retiring = nil
 	}
 	return ring
 }
 
-// render returns the Secret.
+// render returns the apply configuration of the Secret that stores the keyring.
 func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 	annotations := map[string]string{
 		sourceAnnotation:          r.source,
@@ -152,19 +162,22 @@ func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 	return secrets.New(r.name).WithAnnotations(annotations).WithData(data)
 }
 
-// isFor reports whether the keys may be sent to the host that the server has now.
+// isFor reports whether the stored keys may be sent to the host that the TerdutServer currently points to. That is the
+// case if the same host issued them, or if no issuer is recorded.
 func (r *keyring) isFor(server *v1alpha1.TerdutServer) bool {
 	return r.issuer == "" || r.issuer == terdut.Host(server)
 }
 
-// readOnly reports whether the Secret belongs to somebody else, such as a tool that syncs
-// it from a vault. Its key is used, and never replaced.
+// readOnly reports whether the operator must not modify the Secret, because it is immutable or belongs to another
+// controller, such as a tool that syncs it from a vault. The operator uses the key in a read-only Secret, but never
+// replaces it.
 func (r *keyring) readOnly() bool {
 	return r.live != nil && (ptr.Deref(r.live.Immutable, false) || metav1.GetControllerOf(r.live) != nil && !ownedByServer(r.live))
 }
 
-// read returns the operator's keys, from the cache or live. A Secret that does not exist is
-// returned empty, and one that disappeared is created again.
+// read returns the operator's keys for a server. It reads the Secret from the cache, and falls back to the API server
+// if the cache contains no key. If the Secret has been deleted, read recreates it from the copy in memory, unless it
+// was read-only. In all other cases, a missing Secret yields an empty keyring.
 func (k *Keeper) read(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) (*keyring, error) {
 	secret, err := secrets.Read(ctx, keyringName(server), k.Client)
 	if err == nil && secrets.Key(secret) == "" {
@@ -189,13 +202,15 @@ func (k *Keeper) read(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 	return ring, nil
 }
 
-// LastBootstrap returns a text that changes each time the operator bootstraps a server, or "" if no bootstrap is recorded.
+// LastBootstrap returns an opaque value that changes each time the operator bootstraps the server. It returns "" if no
+// bootstrap is recorded.
 func LastBootstrap(ctx context.Context, from client.Reader, server *v1alpha1.TerdutServer) (string, error) {
 	secret, err := secrets.Read(ctx, keyringName(server), from)
 	return parseKeyring(server, secret).bootstrapped, err
 }
 
-// refresh reads the keys live, in place. They stay as they are if the Secret does not exist.
+// refresh reloads ring from the API server, bypassing the cache. If the Secret does not exist, the keys in ring are
+// left unchanged.
 func (k *Keeper) refresh(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) error {
 	secret, err := secrets.Read(ctx, ring.name, k.Live)
 	switch {
@@ -207,7 +222,8 @@ func (k *Keeper) refresh(ctx context.Context, server *v1alpha1.TerdutServer, rin
 	return err
 }
 
-// remember keeps a copy of a Secret with a key, and returns its content.
+// remember parses a Secret into a keyring. If the Secret contains a key, remember also keeps a copy in memory, from
+// which read can recreate the Secret.
 func (k *Keeper) remember(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring {
 	if secrets.Key(secret) != "" {
 		k.copies.Store(keyringName(server), secret)
@@ -215,7 +231,8 @@ func (k *Keeper) remember(server *v1alpha1.TerdutServer, secret *corev1.Secret) 
 	return parseKeyring(server, secret)
 }
 
-// write applies the Secret. A conflict is returned as such: another instance was faster.
+// write applies the Secret that stores the keyring, and updates ring from the result. A conflict error is returned
+// unchanged. It means that another instance of the operator wrote the Secret first.
 func (k *Keeper) write(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) error {
 	if ring.readOnly() {
 		return notWritable(ring)
@@ -235,8 +252,8 @@ func notWritable(ring *keyring) error {
 			"put a valid key into it, or let the operator have a Secret of this name", ring.name.Name)
 }
 
-// Restore creates the Secret with the operator's key again if somebody has deleted it, and
-// takes over the Secrets of earlier releases. It makes no call to the server.
+// Restore recreates the Secret with the operator's API key if it has been deleted. It also migrates the Secrets that
+// earlier operator versions wrote. It does not send any request to terdut-server.
 func (k *Keeper) Restore(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	ring, err := k.read(ctx, w, server)
 	if err != nil || ring.live == nil || ring.readOnly() || ring.live.Labels[v1alpha1.LabelManagedBy] != v1alpha1.ManagedBy {

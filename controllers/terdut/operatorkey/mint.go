@@ -13,23 +13,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// mint creates a key for the operator, and checks it. It signs in with another key. user is the owner of that key, or 0 if
-// unknown. It returns nil if the server offers no way to create a key.
+// mint creates a new API key for the operator, and verifies that the server accepts it. The request authenticates with
+// the existing key in the with argument. user is the ID of the user who owns that key, or 0 if it is unknown. mint
+// returns nil if the server offers no way to create a key.
 //
-// An answer without a usable key is not retried by itself: each attempt would leave an
-// administrator's key on the server that cannot be revoked.
+// If the server creates a key that the operator cannot use, mint does not try again until the spec or the `reconcile`
+// annotation changes. Every attempt would leave another administrator's key on the server that the operator cannot
+// revoke.
 func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, with string, user int64) (*apiKey, error) {
 	if refusal := earlierUnusableKey(w, server); refusal != nil {
 		return nil, refusal
 	}
-	if err := w.CheckFresh(ctx); err != nil { // the server may be deleted, or its annotation rotate be an older one
+	// Do not create a key based on a stale cache. The TerdutServer may have been deleted, or its `rotate` annotation
+	// may have changed.
+	if err := w.CheckFresh(ctx); err != nil {
 		return nil, err
 	}
 	api, err := k.Servers.With(ctx, server, with)
 	if err != nil {
 		return nil, err
 	}
-	ctx = context.WithoutCancel(ctx) // a process that is told to end still gets the key
+	// Finish the request even if the operator is shutting down, so that the new key is not lost.
+	ctx = context.WithoutCancel(ctx)
 	made, err := createKey(ctx, api, v1alpha1.ManagedBy+"/"+server.Namespace+"/"+server.Name, user)
 	if terdut.Unreadable(err) {
 		return nil, unusableKey(err.Error())
@@ -37,7 +42,8 @@ func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 	if made == nil {
 		return nil, terdut.Explain(err, "create a key")
 	}
-	// A key that cannot be checked now is kept. If it is rejected later, the previous one is still there.
+	// If the new key cannot be verified right now, keep it anyway. If the server rejects it later, the operator can
+	// fall back to the previous key.
 	if accepted, tryErr := k.try(ctx, server, made.key); tryErr == nil && !accepted {
 		rejected := unusableKey(wire.ListTeams + `: the server rejects the "key" that it has just created`)
 		return nil, errors.Join(rejected, k.revoke(ctx, server, with, made.retire(k.Now())))
@@ -52,8 +58,11 @@ func unusableKey(problem string) error {
 		problem, v1alpha1.AnnotationReconcile)
 }
 
-// earlierUnusableKey returns the error of unusableKey if the status has it for this spec, or nil. An unreadable bootstrap stalls
-// with the same reason, but leaves Bootstrapped Unknown.
+// earlierUnusableKey returns the unusableKey error from an earlier reconcile if the status still reports it for the
+// current generation. It returns nil otherwise, and also if the `reconcile` annotation requests a retry.
+//
+// A bootstrap response that cannot be parsed sets the Stalled condition with the same reason. The two cases differ in
+// the Bootstrapped condition, which is False for an unusable key and Unknown for that response.
 func earlierUnusableKey(w *status.Writer, server *v1alpha1.TerdutServer) error {
 	stalled := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionStalled)
 	isUnusable := stalled != nil && stalled.Reason == v1alpha1.ReasonUnexpectedAnswer &&
@@ -64,8 +73,8 @@ func earlierUnusableKey(w *status.Writer, server *v1alpha1.TerdutServer) error {
 	return status.Stalled(v1alpha1.ConditionBootstrapped, stalled.Reason, "%s", stalled.Message)
 }
 
-// createKey creates a key for the operator's service account where the server has them, else
-// for the user of the client's key.
+// createKey creates an API key for the operator's service account, and creates the account if necessary. If the server
+// does not support service accounts, the key is created for the user that the client authenticates as.
 func createKey(ctx context.Context, api *terdutapi.Client, name string, user int64) (*apiKey, error) {
 	made, err := api.CreateServiceAccount(ctx, terdutapi.CreateServiceAccountRequest{Name: name})
 	switch {
@@ -81,7 +90,8 @@ func createKey(ctx context.Context, api *terdutapi.Client, name string, user int
 	return nil, err
 }
 
-// createAccountKey adds a key to the service account that exists already.
+// createAccountKey adds an API key to the operator's existing service account. conflict is the error with which the
+// server rejected the attempt to create that account again.
 func createAccountKey(ctx context.Context, api *terdutapi.Client, name string, conflict error) (*apiKey, error) {
 	account, err := api.FindServiceAccount(ctx, name)
 	if err != nil {
@@ -94,8 +104,9 @@ func createAccountKey(ctx context.Context, api *terdutapi.Client, name string, c
 	return addKey(ctx, api, account)
 }
 
-// createKeyWithoutNewAccount creates a key on a server that expects another request for a service account. An account that the
-// operator has already stays in use.
+// createKeyWithoutNewAccount creates an API key after the server has rejected the request for a new service account as
+// invalid. If the operator already has a service account, the key is added to that account. Otherwise the key is
+// created for the authenticated user.
 func createKeyWithoutNewAccount(ctx context.Context, api *terdutapi.Client, name string, user int64) (*apiKey, error) {
 	account, err := api.FindServiceAccount(ctx, name)
 	switch {
@@ -115,7 +126,9 @@ func addKey(ctx context.Context, api *terdutapi.Client, account *terdutapi.Servi
 	return &apiKey{key: key.Key, source: sourceMinted, id: key.ID, account: account.ID}, nil
 }
 
-// createUserKey creates a key for the client's user. It returns nil if the user's ID is unknown: servers before v0.10.2 do not tell it.
+// createUserKey creates an API key for the user that the client authenticates as. Servers before v0.10.2 have no
+// endpoint that returns that user's ID, so the user argument is the fallback. If that is 0 too, createUserKey returns
+// nil.
 func createUserKey(ctx context.Context, api *terdutapi.Client, name string, user int64) (*apiKey, error) {
 	me, err := api.Me(ctx)
 	switch {

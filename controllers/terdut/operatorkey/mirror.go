@@ -19,12 +19,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
-// maxMirrorNamespaces is the length of the list in the status.
+// maxMirrorNamespaces is the maximum length of status.credentials.mirrorNamespaces.
 const maxMirrorNamespaces = 50
 
-// Mirror keeps a copy of the operator's key in the namespaces that wanted returns, from the
-// cache or live, and deletes every other copy. When all copies have the latest key, it revokes
-// the keys that are due. It reports keys and copies in the status.
+// Mirror copies the operator's API key into a Secret in each namespace that wanted returns, and deletes the copies in
+// all other namespaces. After the copies have been updated to the current key, it revokes the old keys whose grace
+// period has ended. Finally, it reports the keys and the copies in the status.
+//
+// Mirror first calls wanted with live set to false, which allows cached reads. Before it changes anything, it calls
+// wanted again with live set to true.
 func (k *Keeper) Mirror(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, wanted func(live bool) ([]string, error),
 ) error {
@@ -55,7 +58,8 @@ func (k *Keeper) Mirror(
 	return nil
 }
 
-// report puts the keys and their copies into the status, and requeues for the next revocation.
+// report writes the state of the operator's keys and their copies to status.credentials. It also schedules a reconcile
+// for the time at which the next old key must be revoked.
 func report(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, mirrors []string) {
 	before := ptr.Deref(server.Status.Credentials, v1alpha1.ServerCredentialsStatus{})
 	server.Status.Credentials = &v1alpha1.ServerCredentialsStatus{
@@ -70,7 +74,8 @@ func report(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, mirr
 	}
 }
 
-// syncMirrors does the work of Mirror with live reads, and returns the copies that are left.
+// syncMirrors writes and deletes the copies of the operator's key, and revokes the old keys that are due. It reads
+// directly from the API server instead of the cache. It returns the remaining copies, indexed by namespace.
 func (k *Keeper) syncMirrors(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, namespaces []string,
 ) (map[string]*corev1.Secret, error) {
@@ -104,8 +109,9 @@ func (k *Keeper) syncMirrors(
 	return left, nil
 }
 
-// withdraw makes every key due that the namespaces of the surplus copies may have read. It
-// rotates the operator's key if one of them has it.
+// withdraw handles namespaces that are about to lose their copy of the operator's key. It schedules every key that
+// those namespaces may have read for immediate revocation. If one of the surplus copies contains the current key,
+// withdraw rotates that key first.
 func (k *Keeper) withdraw(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, surplus []*corev1.Secret,
 ) error {
@@ -119,7 +125,7 @@ func (k *Keeper) withdraw(
 	return k.write(ctx, server, ring)
 }
 
-// copiesOf returns the copies of a server's key, by namespace.
+// copiesOf returns the Secrets that contain a copy of the operator's key for a server, indexed by namespace.
 func copiesOf(ctx context.Context, from client.Reader, server *v1alpha1.TerdutServer) (map[string]*corev1.Secret, error) {
 	copies := &corev1.SecretList{}
 	if err := from.List(ctx, copies, client.MatchingLabels{v1alpha1.LabelCredentials: v1alpha1.CredentialsMirror}); err != nil {
@@ -142,8 +148,11 @@ func renderMirror(server *v1alpha1.TerdutServer, ring *keyring, namespace string
 		WithData(secrets.APIKeyData(server, ring.key))
 }
 
-// mirror writes the copy of one namespace, and returns it or nil. What a tenant can prevent is
-// only an Event: it must not stop the server, nor the revocation of a key.
+// mirror writes the copy of the operator's key to one namespace. It returns the Secret, or nil if the copy could not be
+// written.
+//
+// A failure that a tenant can cause, such as a name conflict or an immutable Secret, is only reported as an Event. A
+// tenant must not be able to block the reconcile of the TerdutServer or the revocation of a key.
 func (k *Keeper) mirror(
 	ctx context.Context, w *status.Writer, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration,
 ) (*corev1.Secret, error) {

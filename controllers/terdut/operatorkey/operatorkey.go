@@ -1,8 +1,16 @@
-// Package operatorkey obtains, checks, rotates and revokes the operator's API key on each server.
+// Package operatorkey obtains, checks, rotates and revokes the API key with which the operator authenticates to each
+// terdut-server. Start reading at [Keeper.Ensure].
 //
-// The key and everything that is known about it are in one Secret. It outlives its
-// TerdutServer: it may hold the only administrator's key of a database that lives on. So it
-// has no owner reference, no finalizer, and no label by which a GitOps tool would prune it.
+// The operator gets its first key either by bootstrapping a new server, which creates the first administrator, or from
+// an administrator's key that the spec refers to. It then uses that key to create ("mint") a key of its own. A replaced
+// key is "retiring" until it is revoked. A "mirror" is a copy of the key in the namespace of a team.
+//
+// The key and all of its metadata are stored in one Secret, which the keyring type represents. Two invariants protect
+// the key:
+//   - The Secret must outlive its TerdutServer, because it may contain the only administrator's key for a database that
+//     still exists. It therefore has no owner reference, no finalizer, and no label that would cause a GitOps tool to
+//     prune it.
+//   - The server returns a new key only once, so the key stays in memory until it has been written to the Secret.
 package operatorkey
 
 import (
@@ -26,25 +34,30 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch;delete
 
-// lostAfter is how long another instance may take to write a bootstrap key.
+// lostAfter is how long to wait for another instance of the operator to store the key from a bootstrap request. After
+// this time, the key is reported as lost.
 const lostAfter = time.Minute
 
-// Keeper keeps the operator's keys. The exported fields are required.
+// Keeper manages the operator's API key for each TerdutServer. All exported fields are required.
 type Keeper struct {
-	Client  client.Client
-	Live    client.Reader
+	// Client writes Secrets and reads them from the cache.
+	Client client.Client
+	// Live reads directly from the API server, bypassing the cache.
+	Live client.Reader
+	// Servers provides the clients for the terdut-servers.
 	Servers *terdut.Clients
-	Now     func() time.Time
+	// Now returns the current time.
+	Now func() time.Time
 
-	// copies has the last version of each Secret with the operator's key, by its name: it
-	// is created again if somebody deletes it.
+	// copies maps the name of each Secret that stores an operator key to the last version that was seen. It is used to
+	// recreate the Secret if it is deleted.
 	copies sync.Map
-	// pending has a pendingKey by the name of its Secret.
+	// pending maps the name of a Secret to the *pendingKey that has not been written to it yet.
 	pending sync.Map
 }
 
-// Probe reports whether the server accepts the operator's key. It returns an error if the server
-// does not answer as it should. If fresh is false, an answer of the last minute is enough.
+// Probe reports whether the server accepts the operator's API key. It returns an error if the server is unreachable or
+// returns an unexpected response. If fresh is false, a successful response from the last minute is reused.
 func (k *Keeper) Probe(ctx context.Context, server *v1alpha1.TerdutServer, fresh bool) (accepted bool, err error) {
 	at, err := k.Servers.Unthrottled(ctx, server)
 	if at == nil {
@@ -56,9 +69,12 @@ func (k *Keeper) Probe(ctx context.Context, server *v1alpha1.TerdutServer, fresh
 	return err == nil, err
 }
 
-// Ensure returns the condition Bootstrapped. Unless Probe has found the operator's key accepted,
-// it gets one: the previous key, the first administrator's key of a new server, or a key of our
-// own made with the administrator's key that the spec names. It rotates a key that is due.
+// Ensure makes sure that the operator has a working API key, rotates the key if a rotation is due, and returns the
+// Bootstrapped condition. accepted is the result of Probe. If it is false, Ensure tries these ways to get a key, in
+// order:
+//   - Use the current or the previous key from the Secret.
+//   - Bootstrap a new server, which returns the key of its first administrator.
+//   - Create a key with the administrator's key that the spec refers to.
 func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, accepted bool) (metav1.Condition, error) {
 	ring, err := k.read(ctx, w, server)
 	if err == nil && !accepted {
@@ -78,7 +94,7 @@ func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.
 		fmt.Sprintf("the operator's key is in Secret %q", ring.name.Name)), nil
 }
 
-// try reports whether the server accepts a key, by a read.
+// try reports whether the server accepts a key, by listing the teams with it.
 func (k *Keeper) try(ctx context.Context, server *v1alpha1.TerdutServer, key string) (bool, error) {
 	if key == "" {
 		return false, nil
@@ -93,15 +109,16 @@ func (k *Keeper) try(ctx context.Context, server *v1alpha1.TerdutServer, key str
 	return err == nil, terdut.Explain(err, "check a key")
 }
 
-// keyRejected reports whether a call has failed because of its key.
+// keyRejected reports whether a request failed because its API key was rejected or could not be used.
 func keyRejected(err error) bool {
 	return errors.Is(err, terdutapi.ErrUnauthorized) || errors.Is(err, terdutapi.ErrForbidden) || errors.Is(err, terdutapi.ErrUnusableKey)
 }
 
-// obtain gets a key for a server that has rejected ours. A rejected key stays in the Secret
-// until another one is accepted.
+// obtain gets a working API key when the operator has none or the server has rejected it. A rejected key stays in the
+// Secret until the server accepts another one.
 func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) error {
-	if err := k.refresh(ctx, server, ring); err != nil { // another instance may have been faster
+	// Reload the Secret, because another instance of the operator may have stored a key already.
+	if err := k.refresh(ctx, server, ring); err != nil {
 		return err
 	}
 	done, err := k.tryKnown(ctx, server, ring)
@@ -118,8 +135,9 @@ func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.
 	return k.fromAdministrator(ctx, w, server, ring)
 }
 
-// tryKnown tries the keys in the Secret. A server that was restored from a backup may accept only the previous key, which then
-// becomes the current one again.
+// tryKnown reports whether the server accepts the current or the previous key from the Secret. A server that was
+// restored from a backup may accept only the previous key. In that case, tryKnown stores the previous key as the
+// current one.
 func (k *Keeper) tryKnown(ctx context.Context, server *v1alpha1.TerdutServer, ring *keyring) (accepted bool, err error) {
 	if !ring.isFor(server) {
 		return false, nil
@@ -130,11 +148,13 @@ func (k *Keeper) tryKnown(ctx context.Context, server *v1alpha1.TerdutServer, ri
 	if accepted, err = k.try(ctx, server, ring.previous); err != nil || !accepted {
 		return false, err
 	}
-	ring.key, ring.id, ring.source = ring.previous, 0, sourceBootstrap // rotate at once
+	// Setting the source to Bootstrap causes the restored key to be rotated immediately.
+	ring.key, ring.id, ring.source = ring.previous, 0, sourceBootstrap
 	return true, k.write(ctx, server, ring)
 }
 
-// fromAdministrator creates a key with the administrator's key that the spec names.
+// fromAdministrator creates and stores a key for the operator, using the administrator's key that the spec refers to.
+// If the server offers no way to create a key, it stores the administrator's key itself.
 func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) error {
 	field, ref := adminKeyRef(server)
 	if ref == nil || ref.Name == "" {
@@ -162,8 +182,8 @@ func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server
 	return k.replace(ctx, w, server, ring, &pendingKey{apiKey: *made})
 }
 
-// bootstrap creates the first administrator of a new server, whose key is in this one answer
-// only. done is false if the server has users already.
+// bootstrap creates the first administrator of a new server and stores that user's API key, which the server returns
+// only in this response. done is false if the server already has users.
 func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) (done bool, err error) {
 	first := ring.attempt == ""
 	if first {
@@ -181,7 +201,9 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	result, err := api.Bootstrap(context.WithoutCancel(ctx), administrator)
 	var failure *terdutapi.Error
 	switch {
-	case errors.Is(err, terdutapi.ErrForbidden) && first: // so it was not our answer that was lost
+	// If the very first attempt is rejected, the server had users before the operator contacted it. Record this, so
+	// that it is not mistaken for an earlier bootstrap whose response was lost.
+	case errors.Is(err, terdutapi.ErrForbidden) && first:
 		ring.attempt = attemptRefused
 		return false, k.write(ctx, server, ring)
 	case errors.Is(err, terdutapi.ErrForbidden):
@@ -200,7 +222,8 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	})
 }
 
-// refusedBootstrap returns the error for a server that has users, and accepts no key of the operator.
+// refusedBootstrap returns the status error for a server that already has users, and so cannot be bootstrapped, when
+// the operator has no key that the server accepts.
 func refusedBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time) error {
 	field, _ := adminKeyRef(server)
 	attempt, err := time.Parse(time.RFC3339, ring.attempt)
@@ -230,7 +253,8 @@ func refusedBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Tim
 		ring.attempt, field)
 }
 
-// adminKeyRef returns where the spec names an administrator's key.
+// adminKeyRef returns the reference to the Secret with an administrator's key, and the path of the spec field for use
+// in messages. The reference is nil if the spec does not set it.
 func adminKeyRef(server *v1alpha1.TerdutServer) (field string, ref *v1alpha1.SecretKeyRef) {
 	switch {
 	case server.Spec.External != nil:
@@ -241,7 +265,7 @@ func adminKeyRef(server *v1alpha1.TerdutServer) (field string, ref *v1alpha1.Sec
 	return "spec.bootstrap.adminKeySecretRef", nil
 }
 
-// readAdminKey reads the administrator's key that the spec names.
+// readAdminKey reads and validates the administrator's API key from the Secret that the spec refers to.
 func (k *Keeper) readAdminKey(
 	ctx context.Context, server *v1alpha1.TerdutServer, field string, ref *v1alpha1.SecretKeyRef,
 ) (string, error) {

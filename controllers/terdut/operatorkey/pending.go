@@ -16,24 +16,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
-// pendingKey is a new key of the operator that is not in the Secret yet.
+// pendingKey is a new API key for the operator that has not been written to the Secret yet.
 type pendingKey struct {
 	apiKey
-	// answer and problem take the place of the key if a bootstrap could not be read.
+	// answer and problem are set instead of the key if the bootstrap response could not be parsed. They contain the raw
+	// response and the parse error.
 	answer, problem string
-	// issuer and rotated are the TerdutServer's host and annotation rotate when the key was made.
+	// issuer is the server's host, and rotated is the value of the TerdutServer's `rotate` annotation, at the time when
+	// the key was created.
 	issuer, rotated string
-	// replaces is the key that the Secret had then.
+	// replaces is the key that the Secret contained when the new key was created.
 	replaces string
-	// rotation is true if that key still works. It is revoked after the grace period.
+	// rotation is true if the replaced key still works. That key is then revoked after the grace period.
 	rotation bool
 	grace    time.Duration
-	// reason and message are the Event for when it is stored.
+	// reason and message describe the Event to record once the key has been stored.
 	reason, message string
 }
 
-// replace puts a new key into the Secret. The server shows a key once, so it is held in memory
-// until that has succeeded.
+// replace writes a new key to the Secret, and retries for up to secrets.WriteTimeout. The server returns a key only
+// once, so the key stays in memory until a write succeeds.
 func (k *Keeper) replace(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, next *pendingKey,
 ) (err error) {
@@ -45,12 +47,13 @@ func (k *Keeper) replace(
 		err = k.store(ctx, w, server, ring, next)
 		return !k.isPending(ring.name), nil
 	}
-	// If the time runs out, the error of the last attempt says more.
+	// Ignore the timeout error, because the error from the last attempt is more informative.
 	_ = wait.PollUntilContextTimeout(context.WithoutCancel(ctx), time.Second, secrets.WriteTimeout, true, attempt)
 	return k.explainPending(ring.name, err)
 }
 
-// StorePending stores a key of the operator that an earlier reconcile could not.
+// StorePending retries storing a new API key that an earlier reconcile could not write to the Secret. It does nothing
+// if there is no such key.
 func (k *Keeper) StorePending(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	ring := parseKeyring(server, nil)
 	next, pending := k.pending.Load(ring.name)
@@ -72,14 +75,16 @@ func (k *Keeper) explainPending(name types.NamespacedName, err error) error {
 	return err
 }
 
-// store is one attempt to store a pending key. If another instance has stored a key meanwhile,
-// a bootstrap's key is written all the same, and a minted key is revoked.
+// store makes one attempt to write a pending key to the Secret. Another instance of the operator may have stored a
+// different key in the meantime. In that case, a pending key from a bootstrap overwrites the stored key, whereas a
+// pending key that the operator created itself is revoked.
 func (k *Keeper) store(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, next *pendingKey) error {
 	if err := k.refresh(ctx, server, ring); err != nil {
 		return err
 	}
 	switch {
-	case next.key != "" && ring.key == next.key: // the answer to the write was lost
+	// An earlier attempt succeeded, but the API server's response was lost.
+	case next.key != "" && ring.key == next.key:
 	case next.source == sourceMinted && ring.key != "" && ring.key != next.replaces:
 		k.pending.Delete(ring.name)
 		return k.revoke(ctx, server, ring.key, next.retire(k.Now()))
@@ -97,12 +102,14 @@ func (k *Keeper) store(ctx context.Context, w *status.Writer, server *v1alpha1.T
 	return nil
 }
 
-// with returns the keyring with a new key.
+// with returns a copy of the keyring in which next is the current key, and the replaced key is the previous key.
 func (r *keyring) with(next *pendingKey, now time.Time) keyring {
 	out := *r
 	out.retiring = slices.Clone(r.retiring)
 	switch {
-	case next.source == sourceBootstrap || r.issuer != "" && r.issuer != next.issuer: // another database has other keys under these IDs
+	// After a bootstrap or a change of host, the operator is talking to a different database. The IDs of the keys that
+	// await revocation would refer to unrelated keys there, so drop them.
+	case next.source == sourceBootstrap || r.issuer != "" && r.issuer != next.issuer:
 		out.retiring = nil
 	case next.rotation && r.id != 0 && r.source != sourceProvided:
 		out.retiring = append(out.retiring, r.retire(now.Add(next.grace)))
@@ -119,7 +126,7 @@ func (r *keyring) with(next *pendingKey, now time.Time) keyring {
 	return out
 }
 
-// endGrace makes all retiring keys due.
+// endGrace ends the grace period of all replaced keys, so that they are due for revocation immediately.
 func (r *keyring) endGrace(now time.Time) {
 	for i := range r.retiring {
 		if r.retiring[i].RevokeAfter.After(now) {

@@ -19,13 +19,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// rotate replaces the key if that is due: right after the bootstrap, when the annotation
-// rotate changes, and by age. Mirror revokes the previous key.
+// rotate replaces the operator's API key if a rotation is due. That is the case right after the bootstrap, when the
+// `rotate` annotation changes, and when the key is older than spec.credentials.rotateAfter. The old key is revoked
+// later, by Mirror.
 func (k *Keeper) rotate(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) error {
 	if ring.readOnly() || k.due(w, server, ring) == "" {
 		return nil
 	}
-	if err := k.refresh(ctx, server, ring); err != nil { // the cache may lag behind the last rotation
+	// Reload the Secret and check again, because the cache may not show the last rotation yet.
+	if err := k.refresh(ctx, server, ring); err != nil {
 		return err
 	}
 	reason := k.due(w, server, ring)
@@ -39,7 +41,8 @@ func (k *Keeper) rotate(ctx context.Context, w *status.Writer, server *v1alpha1.
 	return k.renew(ctx, w, server, ring, grace, reason)
 }
 
-// renew replaces the key in a Secret that was read live.
+// renew creates a new API key for the operator and stores it in place of the current key. The caller must have read
+// ring from the API server, not from the cache.
 func (k *Keeper) renew(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, grace time.Duration, reason string,
 ) error {
@@ -52,7 +55,8 @@ func (k *Keeper) renew(
 	})
 }
 
-// due returns why the key must be replaced, or "".
+// due returns the reason why the operator's key must be rotated now, or "" if no rotation is due. If the key will reach
+// its maximum age later, due schedules a reconcile for that time.
 func (k *Keeper) due(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) string {
 	if ring.source == sourceBootstrap {
 		return "the first administrator's key can not be revoked later, so the operator has its own"
@@ -61,7 +65,7 @@ func (k *Keeper) due(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyr
 		return "the annotation rotate asks for it"
 	}
 	age, err := time.ParseDuration(string(ptr.Deref(server.Spec.Credentials, v1alpha1.ServerCredentials{}).RotateAfter))
-	if err != nil { // not set
+	if err != nil { // rotateAfter is not set
 		return ""
 	}
 	issued, err := time.Parse(time.RFC3339, ring.issued)
@@ -75,18 +79,20 @@ func (k *Keeper) due(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyr
 	return "it is older than spec.credentials.rotateAfter"
 }
 
-// hasDueKey reports whether the grace period of a retiring key is over.
+// hasDueKey reports whether the grace period of any replaced key has ended, so that the key must be revoked.
 func (r *keyring) hasDueKey(now time.Time) bool {
 	return slices.ContainsFunc(r.retiring, func(old v1alpha1.RetiringKey) bool { return !old.RevokeAfter.After(now) })
 }
 
-// revokeRetired revokes the keys whose grace period is over, and all of a server that is being
-// deleted. The keyring was read live.
+// revokeRetired revokes the replaced keys whose grace period has ended. If the TerdutServer is being deleted, it
+// revokes all replaced keys. The caller must have read ring from the API server, not from the cache.
 func (k *Keeper) revokeRetired(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) error {
 	due := func(old v1alpha1.RetiringKey) bool { return w.Deleting() || !old.RevokeAfter.After(k.Now()) }
 	for i := slices.IndexFunc(ring.retiring, due); i >= 0 && ring.isFor(server); i = slices.IndexFunc(ring.retiring, due) {
 		old := ring.retiring[i]
-		if old.KeyID != ring.id || old.UserID != cmp.Or(ring.account, ring.owner) { // a server that was restored uses IDs again
+		// A server that was restored from a backup reuses IDs, so an old key can have the same IDs as the current key.
+		// Skip the request in that case, because it would revoke the current key.
+		if old.KeyID != ring.id || old.UserID != cmp.Or(ring.account, ring.owner) {
 			if err := k.revoke(ctx, server, ring.key, old); err != nil {
 				return err
 			}
@@ -100,7 +106,8 @@ func (k *Keeper) revokeRetired(ctx context.Context, w *status.Writer, server *v1
 	return nil
 }
 
-// revoke deletes a key that the operator has created. It is no error if the key is gone or its ID is unknown.
+// revoke deletes an API key that the operator created, authenticating with the key in the with argument. It succeeds if
+// the old key no longer exists or its ID is unknown.
 func (k *Keeper) revoke(ctx context.Context, server *v1alpha1.TerdutServer, with string, old v1alpha1.RetiringKey) error {
 	api, err := k.Servers.With(ctx, server, with)
 	if err != nil {
@@ -112,15 +119,16 @@ func (k *Keeper) revoke(ctx context.Context, server *v1alpha1.TerdutServer, with
 		err = api.DeleteAPIKey(ctx, old.UserID, old.KeyID)
 	}
 	if errors.Is(err, terdutapi.ErrNotFound) || errors.Is(err, terdutapi.ErrBadArgument) {
-		_, err = k.try(ctx, server, with) // a proxy may send a 404 during an outage
+		// A proxy may return 404 during an outage, so confirm that the server is up before treating the key as deleted.
+		_, err = k.try(ctx, server, with)
 		return err
 	}
 	return terdut.Explain(err, fmt.Sprintf("revoke key %d", old.KeyID))
 }
 
-// Release ends the operator's access to a server whose TerdutServer is being deleted. The
-// key of an external server is revoked, and its Secret deleted. The key of a managed server
-// stays, because its database may live on.
+// Release ends the operator's access to a server whose TerdutServer is being deleted. For an external server, it
+// revokes the key and deletes the Secret, provided that the operator created the key for that host and may modify the
+// Secret. For a server that the operator deploys, it keeps the key, because the database may outlive the TerdutServer.
 func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	ring := parseKeyring(server, nil)
 	if err := k.refresh(ctx, server, ring); err != nil || ring.key == "" {
@@ -145,7 +153,7 @@ func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1
 	return nil
 }
 
-// Forget drops what is known of a TerdutServer that was deleted.
+// Forget discards the in-memory copy of the Secret and any unstored key for a deleted TerdutServer.
 func (k *Keeper) Forget(namespace, server string) {
 	name := types.NamespacedName{Namespace: namespace, Name: v1alpha1.CredentialsSecretName(server)}
 	k.copies.Delete(name)

@@ -18,13 +18,13 @@ var cnpg = clusterKind{
 	field:            "spec.database.cnpgClusterRef", operator: "CloudNativePG",
 }
 
-// The default Secrets of a Cluster have its name with these suffixes.
+// CloudNativePG names the default Secrets of a Cluster by appending these suffixes to the Cluster's name.
 const (
 	cnpgOwnerSuffix = "-app"
 	cnpgCASuffix    = "-ca"
 )
 
-// cnpgCluster has the fields of a Cluster that are read.
+// cnpgCluster contains the fields of a CloudNativePG Cluster that this package reads.
 type cnpgCluster struct {
 	Spec struct {
 		Bootstrap struct {
@@ -60,8 +60,8 @@ type cnpgCertificates struct {
 	ServerCASecret string `json:"serverCASecret"`
 }
 
-// cnpgLogin returns how to connect to a database of a Cluster: by default to the one that it
-// was bootstrapped with, as its owner.
+// cnpgLogin returns the connection details for a database in a CloudNativePG Cluster. Unless ref specifies otherwise,
+// it selects the database that the Cluster was bootstrapped with, and logs in as the owner of that database.
 func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef) (login, error) {
 	name, cluster := object.GetName(), &cnpgCluster{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(object.Object, cluster); err != nil {
@@ -92,8 +92,8 @@ func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterR
 	return l, nil
 }
 
-// bootstrap returns the database that the Cluster began with, with the defaults of
-// CloudNativePG. One that was recovered, copied or imported may name none.
+// bootstrap returns the database and owner that the Cluster was bootstrapped with, after applying CloudNativePG's
+// defaults. Both may be empty if the Cluster was recovered from a backup, cloned or imported.
 func (c *cnpgCluster) bootstrap() cnpgBootstrap {
 	methods := c.Spec.Bootstrap
 	app := *cmp.Or(methods.BaseBackup, methods.Recovery, methods.InitDB, &cnpgBootstrap{})
@@ -104,7 +104,8 @@ func (c *cnpgCluster) bootstrap() cnpgBootstrap {
 	return app
 }
 
-// roleSecret returns the Secret with the password of a managed role that may log in, or "".
+// roleSecret returns the name of the password Secret for a role in the Cluster's spec.managed.roles. It returns "" if
+// there is no such role, or if the role cannot log in.
 func (c *cnpgCluster) roleSecret(user string) string {
 	for _, role := range c.Spec.Managed.Roles {
 		if role.Name == user && role.Login && role.Ensure != "absent" {

@@ -13,11 +13,11 @@ import (
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 )
 
-// outageRetry is the time between two probes of a server that does not answer.
+// outageRetry is the interval between probes of a server that does not respond.
 const outageRetry = 2 * time.Second
 
-// connect probes the server, and keeps the operator's key and what depends on it. A server
-// that does not answer is not Available, whatever its pods say.
+// connect probes the terdut-server, makes sure that the operator has a working API key, and then runs the steps that
+// need the key. A server that does not respond is reported as not Available, even if its pods are ready.
 func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
 	w.RequeueAfter(terdut.ProbeInterval)
 	available := meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionAvailable)
@@ -28,14 +28,17 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 	}
 	bootstrapped, err := r.Keys.Ensure(ctx, w, server, accepted)
 	switch {
-	case status.HasReason(err, v1alpha1.ReasonKeyRejected): // no outage: a 401 says nothing about alerts
+	// A rejected API key is not treated as an outage, because the server may still be receiving alerts.
+	case status.HasReason(err, v1alpha1.ReasonKeyRejected):
 		err = status.RetryAfter(err, terdut.ProbeInterval)
 	case terdut.IsOutage(err):
 		found.Add(unavailable(err))
 		return
 	}
 	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-	if meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil { // the pods were not found ready, or not read
+	// If the pods were not checked or were not ready, Available is not set yet. Derive it from whether the server
+	// responds.
+	if meta.FindStatusCondition(found.Conditions, v1alpha1.ConditionAvailable) == nil {
 		r.observeAvailable(ctx, server, found, accepted || err == nil)
 	}
 	if err != nil {
@@ -49,8 +52,9 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 	found.Add(unavailable(r.verify(ctx, w, server, !accepted || w.Forced() || returned(server, found))))
 }
 
-// observeAvailable reports in the condition Available whether the server answers. Unless it has
-// accepted a key, it is asked without one: it may not have been called at all.
+// observeAvailable sets the Available condition according to whether the server responds. If the server has just
+// accepted an API key, that is proof enough. Otherwise this reconcile may not have contacted the server at all, so
+// observeAvailable sends an unauthenticated health check.
 func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.TerdutServer, found *status.Findings, accepted bool) {
 	if !accepted {
 		if err := r.Servers.Ping(ctx, server); err != nil {
@@ -61,15 +65,16 @@ func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.Terd
 	found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
 }
 
-// returned reports whether the server is Available and Bootstrapped again after it was not.
+// returned reports whether the server has just recovered: this reconcile found no errors, but the status does not show
+// both Available and Bootstrapped as True yet.
 func returned(server *v1alpha1.TerdutServer, found *status.Findings) bool {
 	was := server.Status.Conditions
 	wasUp := meta.IsStatusConditionTrue(was, v1alpha1.ConditionAvailable) && meta.IsStatusConditionTrue(was, v1alpha1.ConditionBootstrapped)
 	return found.Err == nil && !wasUp
 }
 
-// unavailable returns the failure of a call in the condition Available. It has no backoff: the
-// return of the pager must show soon.
+// unavailable assigns the error from a failed request to the Available condition. The reconcile is retried at a short
+// fixed interval instead of with exponential backoff, so that the status shows promptly when paging works again.
 func unavailable(err error) error {
 	retry := terdut.ProbeInterval / 4
 	if terdut.IsOutage(err) && status.HasReason(err, v1alpha1.ReasonServerUnreachable) && !status.IsStalled(err) {
@@ -78,18 +83,23 @@ func unavailable(err error) error {
 	return status.RetryAfter(status.On(err, v1alpha1.ConditionAvailable), retry)
 }
 
-// distributeKeys keeps the copies of the operator's key, and creates the first user.
+// distributeKeys syncs the copies of the operator's API key in other namespaces, and creates the user in
+// spec.bootstrap.firstUser.
 func (r *Reconciler) distributeKeys(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
 	server.Status.OperatorCredentialsSecretRef = &v1alpha1.LocalRef{Name: v1alpha1.CredentialsSecretName(server.Name)}
 	err := r.Keys.Mirror(ctx, w, server, func(live bool) ([]string, error) { return r.mirrorNamespaces(ctx, server, live) })
 	found.Add(status.On(err, v1alpha1.ConditionBootstrapped))
-	if err = r.ensureFirstUser(ctx, w, server); err != nil && !apierrors.IsConflict(err) { // never keeps the server from being Ready
+	// A failure to create the first user is only a warning. It must not prevent the TerdutServer from becoming Ready.
+	if err = r.ensureFirstUser(ctx, w, server); err != nil && !apierrors.IsConflict(err) {
 		w.Warning(v1alpha1.ReasonProgressing, "spec.bootstrap.firstUser: %s", status.Shorten(err.Error()))
 	}
 }
 
-// verify starts the repair of missing teams, reports what is on the server, and schedules the next
-// probe. If reread is true, the server may have other data than before: everything on it is compared.
+// verify requeues the TerdutTeams whose teams are missing from the server, and schedules the next probe. It also
+// reports the number of teams, the capabilities and the credentials mode in the status.
+//
+// The caller sets reread if the server's data may have changed. verify then discards the cached lists and requeues
+// every team, so that all objects are compared with the server again.
 func (r *Reconciler) verify(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, reread bool) error {
 	at, err := r.Servers.Unthrottled(ctx, server)
 	if at == nil {
@@ -98,7 +108,8 @@ func (r *Reconciler) verify(ctx context.Context, w *status.Writer, server *v1alp
 	if reread {
 		at.Invalidate()
 	}
-	if err = at.Probe(ctx, false); err != nil { // no request, unless the key is new
+	// This probe normally reuses the last response. It only sends a request if the operator's key is new.
+	if err = at.Probe(ctx, false); err != nil {
 		return err
 	}
 	w.RequeueAfter(at.NextProbe())
@@ -106,11 +117,13 @@ func (r *Reconciler) verify(ctx context.Context, w *status.Writer, server *v1alp
 	if err != nil {
 		return err
 	}
-	// While many teams come or go, each new count would cause a reconcile that finds another one.
+	// Do not update the count while teams are still being created or deleted. Each status update would trigger another
+	// reconcile, which would find a different count again.
 	if server.Status.AttachedTeams != int32(teams) && !r.hasPendingTeams(ctx, server, w.Now().Add(-terdut.ProbeInterval)) {
 		server.Status.AttachedTeams = int32(teams)
 	}
-	// These are information, and stay as they were if they cannot be read.
+	// The capabilities and the credentials mode are only informational, so keep the previous values if they cannot be
+	// read.
 	if capabilities, readErr := at.Capabilities(ctx); readErr == nil {
 		server.Status.Capabilities = capabilities
 	}

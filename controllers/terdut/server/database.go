@@ -19,24 +19,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// missingKindPause is the time between two looks for a kind that is not installed.
+// missingKindPause is the polling interval while the TerdutServer waits for something that may not be watched, such as
+// an object whose CRD is not installed yet.
 const missingKindPause = 30 * time.Second
 
-// clusterKind is the cluster object of a PostgreSQL operator.
+// clusterKind describes the custom resource with which a PostgreSQL operator represents a database cluster.
 type clusterKind struct {
 	schema.GroupVersionKind
-	// field of the spec that refers to it, and the operator that installs it, for messages.
+	// field is the path of the TerdutServer field that refers to the cluster, and operator is the name of the
+	// PostgreSQL operator. Both are used in messages.
 	field, operator string
 }
 
-// login is what a cluster object says about the connection to one of its databases.
+// login contains the connection details for one database, as derived from a CloudNativePG or Zalando cluster object.
 type login struct {
 	service, database, user string
-	// caSecret is empty if the cluster names no certificate authority.
+	// passwordSecret and caSecret are the names of Secrets. caSecret is empty if the cluster does not specify a
+	// certificate authority.
 	passwordSecret, caSecret string
 }
 
-// clusterOf returns the cluster that the spec refers to, or a nil reference.
+// clusterOf returns the kind of PostgreSQL cluster that spec.database refers to, and the reference. The reference is
+// nil if the spec does not refer to a cluster.
 func clusterOf(spec *v1alpha1.ServerDatabase) (clusterKind, *v1alpha1.DatabaseClusterRef) {
 	if spec.CNPGClusterRef != nil {
 		return cnpg, spec.CNPGClusterRef
@@ -44,7 +48,7 @@ func clusterOf(spec *v1alpha1.ServerDatabase) (clusterKind, *v1alpha1.DatabaseCl
 	return zalando, spec.PostgresClusterRef
 }
 
-// database returns the connection that the spec names.
+// database resolves spec.database to the connection settings for the server's pods.
 func (r reader) database(ctx context.Context, server *v1alpha1.TerdutServer) (Database, error) {
 	spec := &server.Spec.Database
 	kind, ref := clusterOf(spec)
@@ -75,20 +79,20 @@ func (r reader) database(ctx context.Context, server *v1alpha1.TerdutServer) (Da
 	return clusterDatabase(cluster, spec, inUse)
 }
 
-// databaseProblem returns an error that is polled: a kind that was installed after the start
-// of the operator is not watched.
+// databaseProblem returns a DatabaseReady error that is retried at a fixed interval. Polling is necessary because the
+// operator may not be watching the database cluster yet, if its CRD was installed after the operator started.
 func databaseProblem(reason, format string, args ...any) *status.Error {
 	e := status.Waiting(v1alpha1.ConditionDatabaseReady, reason, format, args...)
 	e.After = missingKindPause
 	return e
 }
 
-// dsnDatabase returns the connection of spec.dsn.
+// dsnDatabase returns the connection settings for a database that is configured with spec.database.dsn.
 func dsnDatabase(spec *v1alpha1.ServerDatabase) Database {
 	return Database{DSN: spec.DSN, Password: secretKey(spec.PasswordSecretRef, "password"), CA: secretKey(spec.CASecretRef, caFile)}
 }
 
-// clusterLogin returns how to connect to the cluster that the spec refers to.
+// clusterLogin returns the connection details for the CloudNativePG or Zalando cluster that the spec refers to.
 func clusterLogin(cluster *unstructured.Unstructured, spec *v1alpha1.ServerDatabase, inUse string) (login, error) {
 	if spec.CNPGClusterRef != nil {
 		return cnpgLogin(cluster, spec.CNPGClusterRef)
@@ -96,7 +100,8 @@ func clusterLogin(cluster *unstructured.Unstructured, spec *v1alpha1.ServerDatab
 	return zalandoLogin(cluster, spec.PostgresClusterRef, inUse)
 }
 
-// clusterDatabase returns the connection to a database in a cluster. inUse is the result of zalandoDatabaseInUse.
+// clusterDatabase returns the connection settings for a database in a CloudNativePG or Zalando cluster. inUse is the
+// database that the Deployment currently uses, as returned by zalandoDatabaseInUse.
 func clusterDatabase(cluster *unstructured.Unstructured, spec *v1alpha1.ServerDatabase, inUse string) (Database, error) {
 	l, err := clusterLogin(cluster, spec, inUse)
 	if err != nil {

@@ -15,19 +15,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
-// envUser is the variable from which PostgreSQL clients read the user if the DSN has none.
+// envUser is the environment variable from which PostgreSQL clients read the user name if the DSN does not contain one.
 const envUser = "PGUSER"
 
-// setting is one environment variable of the container and the field that it comes from.
-// Either text or secret returns its value; "" and nil mean that the field is not set.
+// setting maps a field of the TerdutServer spec to an environment variable of the server's container. Exactly one of
+// text and secret is set: text returns a literal value, and secret returns a reference to a Secret key. A result of ""
+// or nil means that the field is not set.
 type setting struct {
 	variable, field string
 	text            func(in *Inputs) string
 	secret          func(in *Inputs) *SecretKey
 }
 
-// settings is the contract with the image. PGPASSWORD is known, and PGUSER comes from the same
-// conventions of PostgreSQL clients; all other names are assumed.
+// settings lists the environment variables that configure the terdut-server image. Only PGPASSWORD is known to be
+// supported, and PGUSER follows the same PostgreSQL client convention. All other names are assumptions that have not
+// been checked against a real server.
 var settings = []setting{
 	{variable: wire.EnvDatabaseURL, field: "spec.database", text: databaseURL},
 	{variable: "PGPASSWORD", field: "spec.database", secret: func(in *Inputs) *SecretKey { return in.Database.Password }},
@@ -70,8 +72,8 @@ var settings = []setting{
 	{variable: wire.EnvPasswordLogin, field: "spec.passwordLogin", text: passwordLogin},
 }
 
-// environment returns the operator's variables, without those that have no value or that
-// extraEnv replaces.
+// environment returns the environment variables that the operator sets on the server's container. It omits variables
+// that have no value, and variables that spec.extraEnv overrides.
 func environment(in *Inputs) []*corev1ac.EnvVarApplyConfiguration {
 	var out []*corev1ac.EnvVarApplyConfiguration
 	for _, s := range settings {
@@ -92,12 +94,13 @@ func environment(in *Inputs) []*corev1ac.EnvVarApplyConfiguration {
 	return out
 }
 
-// hasExtraEnv reports whether spec.extraEnv sets a variable.
+// hasExtraEnv reports whether spec.extraEnv sets the named environment variable.
 func hasExtraEnv(spec *v1alpha1.TerdutServerSpec, name string) bool {
 	return slices.ContainsFunc(spec.ExtraEnv, func(v v1alpha1.ServerEnvVar) bool { return v.Name == name })
 }
 
-// liveVariable returns a variable of the server's container in a Deployment, or the zero value if it is not set.
+// liveVariable returns the named environment variable of the terdut-server container in an existing Deployment. It
+// returns the zero value if the variable is not set.
 func liveVariable(live *appsv1.Deployment, name string) corev1.EnvVar {
 	for _, c := range live.Spec.Template.Spec.Containers {
 		i := slices.IndexFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == name })
@@ -108,15 +111,17 @@ func liveVariable(live *appsv1.Deployment, name string) corev1.EnvVar {
 	return corev1.EnvVar{}
 }
 
-// literal escapes $(NAME), which the kubelet would replace.
+// literal escapes $(NAME) in the value of an environment variable, so that the kubelet does not expand it.
 func literal(text string) string { return strings.ReplaceAll(text, "$(", "$$(") }
 
-// databaseURL returns the DSN, with the mounted certificate authority if there is one. Such a
-// DSN always has a query: validation requires its sslmode.
+// databaseURL returns the DSN that is passed to the server. If a CA certificate is mounted, its path is appended as the
+// sslrootcert parameter. Appending with "&" is safe, because validation requires such a DSN to contain an sslmode
+// parameter.
 func databaseURL(in *Inputs) string {
 	dsn := in.Database.DSN
 	if databaseUser(in) != nil {
-		_, dsn = cutUser(dsn) // the user of the DSN would take precedence over PGUSER
+		// Remove the user from the DSN, because it would take precedence over PGUSER.
+		_, dsn = cutUser(dsn)
 	}
 	if in.Database.CA == nil {
 		return dsn
@@ -124,7 +129,8 @@ func databaseURL(in *Inputs) string {
 	return dsn + "&sslrootcert=" + caMount + "/" + caFile
 }
 
-// databaseUser returns where the pods read the user from, or nil if the DSN has it.
+// databaseUser returns the Secret key from which the pods read the database user name. It returns nil if the pods use
+// the user in the DSN.
 func databaseUser(in *Inputs) *SecretKey {
 	if in.OldDefaults {
 		return nil
@@ -185,7 +191,7 @@ func notify(get func(*v1alpha1.ServerNotify) string) func(*Inputs) string {
 	}
 }
 
-// oidc reads a field that has a meaning only if OIDC is enabled.
+// oidc returns a getter for a field of spec.oidc. The getter returns "" unless OIDC is enabled.
 func oidc(get func(*v1alpha1.ServerOIDC) string) func(*Inputs) string {
 	return func(in *Inputs) string {
 		if in.Spec.OIDC == nil || !in.Spec.OIDC.Enabled {
@@ -195,12 +201,13 @@ func oidc(get func(*v1alpha1.ServerOIDC) string) func(*Inputs) string {
 	}
 }
 
-// baseURL is the address that the server uses in links.
+// baseURL returns the public URL that the server uses in the links that it generates.
 func baseURL(in *Inputs) string {
 	return terdut.PublicURL(&v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: in.Namespace, Name: in.Name}, Spec: in.Spec})
 }
 
-// secretKey returns where a reference leads, or nil if it is not set.
+// secretKey resolves a Secret reference from the spec, using defaultKey if the reference does not specify a key. It
+// returns nil if the reference is not set.
 func secretKey(ref *v1alpha1.SecretKeyRef, defaultKey string) *SecretKey {
 	if ref == nil || ref.Name == "" {
 		return nil
@@ -211,7 +218,7 @@ func secretKey(ref *v1alpha1.SecretKeyRef, defaultKey string) *SecretKey {
 	return &SecretKey{Secret: ref.Name, Key: defaultKey}
 }
 
-// tokenKey is the access token for ntfy.
+// tokenKey returns the Secret key that contains the access token for ntfy, or nil if no token is configured.
 func tokenKey(spec *v1alpha1.TerdutServerSpec) *SecretKey {
 	if spec.Notify == nil {
 		return nil
@@ -219,7 +226,8 @@ func tokenKey(spec *v1alpha1.TerdutServerSpec) *SecretKey {
 	return secretKey(spec.Notify.TokenSecretRef, "token")
 }
 
-// clientSecretKey is the secret of the OIDC client.
+// clientSecretKey returns the Secret key that contains the OIDC client secret. It returns nil if OIDC is disabled or no
+// client secret is configured.
 func clientSecretKey(spec *v1alpha1.TerdutServerSpec) *SecretKey {
 	if spec.OIDC == nil || !spec.OIDC.Enabled {
 		return nil

@@ -22,13 +22,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// ChildKinds are the kinds of the children, in the order of their deletion.
+// ChildKinds lists the kinds of objects that the operator creates for a TerdutServer, in the order in which they are
+// deleted.
 var ChildKinds = []schema.GroupVersionKind{
 	route.Kind, appsv1.SchemeGroupVersion.WithKind("Deployment"), corev1.SchemeGroupVersion.WithKind("Service"),
 }
 
-// finalize waits for the teams of the server, ends the operator's access to it, and only then
-// deletes its children. unstored is the error of a key that is in no Secret yet.
+// finalize cleans up a TerdutServer that is being deleted. It waits until no team needs the server, releases the
+// operator's access to it, and only then deletes the HTTPRoute, Deployment and Service. unstored is non-nil if the
+// operator has a new API key that it could not write to the Secret yet.
 func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, unstored error) error {
 	if !w.HasFinalizer() {
 		return nil
@@ -53,8 +55,9 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 	return w.RemoveFinalizer(ctx)
 }
 
-// noteOrphaning notes a deletion with --cascade=orphan, and passes every event. The garbage
-// collector removes its finalizer within moments, so a reconcile may never see it.
+// noteOrphaning is an event predicate that remembers which TerdutServers were deleted with --cascade=orphan. It always
+// returns true. The check runs in a predicate because the garbage collector removes the orphan finalizer almost
+// immediately, so a reconcile might never see it.
 func (r *Reconciler) noteOrphaning(server client.Object) bool {
 	if controllerutil.ContainsFinalizer(server, metav1.FinalizerOrphanDependents) && record.IsCleaningUp(server) {
 		r.orphaned.Store(server.GetUID(), true)
@@ -62,7 +65,8 @@ func (r *Reconciler) noteOrphaning(server client.Object) bool {
 	return true
 }
 
-// orphanChildren releases the children of such a deletion, so that they stay.
+// orphanChildren keeps the Deployment, Service and HTTPRoute of a TerdutServer that was deleted with --cascade=orphan.
+// It removes their owner reference to the Namespace, which marks the objects that finalize deletes.
 func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.TerdutServer) error {
 	r.noteOrphaning(server)
 	if _, orphaned := r.orphaned.Load(server.UID); !orphaned {
@@ -75,8 +79,10 @@ func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.Terdut
 	return err
 }
 
-// detach does the part of the clean-up that needs the server. In a namespace that is being
-// deleted, what fails is skipped: the pods are gone, or will be. If forced, teams and keys stay.
+// detach performs the cleanup steps that need a running terdut-server: it waits for the teams, deletes the copies of
+// the operator's key, and releases the key. If forced is true, the teams and keys are left on the server. In a
+// terminating namespace, failures of the steps that handle keys are ignored, because the server's pods are gone or soon
+// will be.
 func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, forced bool, unstored error) error {
 	terminating, err := lifecycle.IsTerminating(ctx, r.Live, server.Namespace)
 	if err != nil {
@@ -101,7 +107,8 @@ func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alp
 	return status.RetryAfter(status.On(err, v1alpha1.ConditionReady), cleanupPoll)
 }
 
-// checkKey returns an error if the operator has lost the key that the clean-up of the teams needs.
+// checkKey returns an error if the operator has lost its API key for the server. Without the key, the teams cannot be
+// cleaned up.
 func (r *Reconciler) checkKey(ctx context.Context, server *v1alpha1.TerdutServer) error {
 	ref := server.Status.OperatorCredentialsSecretRef
 	if at, err := r.Servers.Unthrottled(ctx, server); at != nil || err != nil || ref == nil {
@@ -113,10 +120,11 @@ func (r *Reconciler) checkKey(ctx context.Context, server *v1alpha1.TerdutServer
 		ref.Name, v1alpha1.AnnotationForceOrphan)
 }
 
-// cleanupPoll is the time between two attempts of a clean-up whose obstacle is not watched.
+// cleanupPoll is the retry interval for a cleanup that is blocked by something that the controller does not watch.
 const cleanupPoll = 5 * time.Second
 
-// waitForTeams returns an error while anything on the server needs it.
+// waitForTeams returns an error as long as a TerdutTeam, or a rule, switch or alert source that is being deleted, still
+// needs the server.
 func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, terminating bool) error {
 	teams, err := r.blockingTeams(ctx, server, terminating)
 	if err != nil {
@@ -130,7 +138,9 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 				"If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
 			status.Count(len(teams), "TerdutTeam", "TerdutTeams"), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
-	if len(r.Access.Unreadable) > 0 && !terminating { // a terminating namespace takes the server's pods anyway
+	// If the operator cannot read some namespaces, they may still contain teams. Do not wait for those in a terminating
+	// namespace, where the server's pods are deleted regardless.
+	if len(r.Access.Unreadable) > 0 && !terminating {
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
 			"this server may still have TerdutTeams. Its deletion waits, because %s", r.Access.Unreadable.Advice())
 	}

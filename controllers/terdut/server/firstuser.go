@@ -20,12 +20,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// doneAnnotation marks the first user's Secret once the password is set. Its value names the bootstrap that made the server's
-// database, or is "true" if none is recorded. The operator leaves the user and the Secret alone until it bootstraps the server again.
+// doneAnnotation is set on the first user's Secret after the password has been set on the server. Its value identifies
+// the bootstrap that initialized the server's database, or is "true" if no bootstrap is recorded. The operator does not
+// change the user or the Secret again until the next time that it bootstraps the server.
 const doneAnnotation = v1alpha1.Domain + "/done"
 
-// ensureFirstUser creates spec.bootstrap.firstUser with a random password, so that somebody can
-// sign in to a new server. If the server has other users, nothing is done.
+// ensureFirstUser creates the user in spec.bootstrap.firstUser with a random password, so that a person can sign in to
+// a new server. It does not create the user if the server already has other users.
 func (r *Reconciler) ensureFirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	if server.Spec.Bootstrap == nil || server.Spec.Bootstrap.FirstUser == nil {
 		return nil
@@ -40,7 +41,8 @@ func (r *Reconciler) ensureFirstUser(ctx context.Context, w *status.Writer, serv
 		return err
 	}
 	if done != "" && (bootstrap == "" || bootstrap == done) {
-		_, err = r.writeFirstUser(ctx, server, secret, done) // no request, unless an earlier release has written it
+		// This sends no request, unless the Secret was written by an earlier operator version and needs to be updated.
+		_, err = r.writeFirstUser(ctx, server, secret, done)
 		return err
 	}
 	return r.createFirstUser(ctx, w, server, secret)
@@ -53,8 +55,9 @@ func doneMark(secret *corev1.Secret) string {
 	return secret.Annotations[doneAnnotation]
 }
 
-// createFirstUser stores a password without a mark before it creates the user, so that a crash cannot lose it, and the next
-// reconcile goes on. secret may be nil.
+// createFirstUser creates the first user and sets the password. It stores the password in the Secret before it creates
+// the user, and adds doneAnnotation only at the end. A crash in between therefore cannot lose the password, and the
+// next reconcile resumes the work. secret is nil if the Secret does not exist yet.
 func (r *Reconciler) createFirstUser(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
 	first := server.Spec.Bootstrap.FirstUser
 	at, err := r.Servers.For(ctx, server)
@@ -68,9 +71,12 @@ func (r *Reconciler) createFirstUser(ctx context.Context, w *status.Writer, serv
 	id, others := findUser(users, first.Username)
 	wasDone := doneMark(secret) != ""
 	switch {
-	case wasDone && (others || id != 0): // people were faster, or the operator's Secret is from a backup
+	// The Secret was completed for a different bootstrap, but the server already has users. Either people created them
+	// before the operator could, or the Secret with the operator's key was restored from a backup.
+	case wasDone && (others || id != 0):
 		return r.markDone(ctx, server, secret)
-	case others, id != 0 && secret == nil: // people manage the users themselves
+	// The operator did not create the existing users, so leave user management to the server's administrators.
+	case others, id != 0 && secret == nil:
 		return nil
 	case wasDone, secret == nil:
 		if secret, err = r.writeFirstUser(ctx, server, secret, ""); err != nil {
@@ -80,7 +86,8 @@ func (r *Reconciler) createFirstUser(ctx context.Context, w *status.Writer, serv
 	return r.setPassword(ctx, w, at, secret, first, id)
 }
 
-// markDone marks the Secret with the last bootstrap. It reads live, because the cache may not show that bootstrap yet.
+// markDone sets doneAnnotation on the first user's Secret to identify the most recent bootstrap. It reads the bootstrap
+// time from the API server, because the cache may not show that bootstrap yet.
 func (r *Reconciler) markDone(ctx context.Context, server *v1alpha1.TerdutServer, secret *corev1.Secret) error {
 	bootstrap, err := operatorkey.LastBootstrap(ctx, r.Live, server)
 	if err == nil {
@@ -93,7 +100,8 @@ func firstUserKey(server *v1alpha1.TerdutServer) types.NamespacedName {
 	return types.NamespacedName{Namespace: server.Namespace, Name: v1alpha1.FirstUserSecretName(server.Name)}
 }
 
-// writeFirstUser applies the Secret with name and password. done is its mark, or "" for a user who is about to be created.
+// writeFirstUser applies the Secret that contains the first user's name and password. done is the value for
+// doneAnnotation, or "" if the user is about to be created.
 func (r *Reconciler) writeFirstUser(
 	ctx context.Context, server *v1alpha1.TerdutServer, live *corev1.Secret, done string,
 ) (*corev1.Secret, error) {
@@ -107,14 +115,15 @@ func (r *Reconciler) writeFirstUser(
 	} else {
 		want.WithAnnotations(map[string]string{doneAnnotation: done})
 	}
-	if live != nil && metav1.GetControllerOf(live) != nil { // another tool provides the password
+	// If another controller owns the Secret, that controller provides the password. Apply only the annotation.
+	if live != nil && metav1.GetControllerOf(live) != nil {
 		want.Labels, want.Data = nil, nil
 	}
 	return apply.Secret(ctx, r.Client, live, want)
 }
 
-// findUser returns the ID of a user, or 0, and whether the server has any other user that
-// is not the operator's.
+// findUser returns the ID of the user with the given name, or 0 if that user does not exist. others reports whether the
+// server has any user apart from that one and the operator's own user.
 func findUser(users []terdutapi.User, name string) (id int64, others bool) {
 	for i := range users {
 		switch users[i].Username {
@@ -128,7 +137,8 @@ func findUser(users []terdutapi.User, name string) (id int64, others bool) {
 	return id, others
 }
 
-// setPassword creates the user if id is 0, sets the password, and marks the Secret as done.
+// setPassword sets the first user's password on the server, and then adds doneAnnotation to the Secret. If id is 0, it
+// creates the user first.
 func (r *Reconciler) setPassword(
 	ctx context.Context, w *status.Writer, at *terdut.Server, secret *corev1.Secret, first *v1alpha1.FirstUser, id int64,
 ) error {

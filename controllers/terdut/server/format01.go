@@ -1,4 +1,5 @@
-// This file serves format 0.1: what it has stored, and its field spec.takeOver.
+// This file provides compatibility with operator version 0.1: the status fields that it wrote, and the spec.takeOver
+// field that it introduced.
 
 //nolint:staticcheck // it reads what is deprecated
 package server
@@ -15,7 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// removeConditionsOfFormat01 removes the conditions that nothing would update.
+// removeConditionsOfFormat01 removes the status conditions that only operator version 0.1 used, because they would
+// never be updated again.
 func removeConditionsOfFormat01(server *v1alpha1.TerdutServer) {
 	for _, condition := range []string{
 		v1alpha1.ConditionCredentialsExposed, v1alpha1.ConditionMirrorsIncomplete, v1alpha1.ConditionNamespaceNotWatched,
@@ -25,8 +27,9 @@ func removeConditionsOfFormat01(server *v1alpha1.TerdutServer) {
 	}
 }
 
-// withoutDriftOfFormat01 reports the first apply after 0.1 as an update. That version had the
-// hashes of the children in the status, so that theirs look as if somebody had removed them.
+// withoutDriftOfFormat01 reports the first apply after an upgrade from operator version 0.1 as an update instead of a
+// drift correction. That version stored the hash of each applied object in the TerdutServer's status. The objects
+// therefore lack the hash annotation, which would otherwise look like a manual edit.
 func withoutDriftOfFormat01(server *v1alpha1.TerdutServer, change *apply.Change) *apply.Change {
 	if len(server.Status.Children) > 0 && change.Action == apply.Corrected {
 		change.Action, change.Drift = apply.Updated, nil
@@ -40,7 +43,8 @@ func takesOverFromHelm(server *v1alpha1.TerdutServer) bool {
 	return server.Spec.TakeOver == v1alpha1.TakeOverHelm
 }
 
-// takeOver applies a child if it belongs to a Helm release, and reports whether it did.
+// takeOver adopts and applies an existing object if it belongs to a Helm release. It reports whether the object was
+// adopted.
 func takeOver(
 	ctx context.Context, w *status.Writer, batch *apply.Batch, child runtime.ApplyConfiguration, seen client.Object,
 ) (taken bool, err error) {
@@ -51,7 +55,8 @@ func takeOver(
 	return what != "", err
 }
 
-// mayApply reports whether an object is a child of the server, or is taken over.
+// mayApply reports whether the operator may modify an existing object. Either the TerdutServer must control the object,
+// or the object must belong to a Helm release and spec.takeOver must allow adopting it.
 func mayApply(server *v1alpha1.TerdutServer, o client.Object) bool {
 	return apply.Controls(server, o) || takesOverFromHelm(server) && apply.HelmRelease(o) != ""
 }

@@ -14,27 +14,33 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// observe reports how Deployment and database are, and whether pods with the current
-// settings, and no others, serve requests.
+// observe reports the DatabaseReady and Available conditions from the state of the Deployment. running is true if at
+// least one pod is ready and all pods use the current pod template.
 func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) (running bool, err error) {
 	settled := w.IsApplied() && meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionReady)
 	defer func() {
-		if err == nil { // until the pods are known, Ready is that of the previous generation
+		// Update observedGeneration only if the pods could be checked. Until then, the Ready condition still describes
+		// the previous generation.
+		if err == nil {
 			w.Applied()
 		}
 	}()
 	d, from := &appsv1.Deployment{}, client.Reader(r.Client)
 	if !settled {
-		from = r.Live // the cache may lag behind what was just applied
+		// Bypass the cache, which may not contain the Deployment that was just applied.
+		from = r.Live
 	}
 	switch err = from.Get(ctx, client.ObjectKeyFromObject(server), d); {
-	case apierrors.IsNotFound(err): // it was deleted after the apply, as happens with its namespace
+	// The Deployment was deleted after it was applied, for example because its namespace is being deleted.
+	case apierrors.IsNotFound(err):
 		return false, status.ErrStale
 	case err != nil:
 		return false, fmt.Errorf("read Deployment %s: %w", client.ObjectKeyFromObject(server), err)
 	}
 	if settled && d.Status.ObservedGeneration < d.Generation {
-		return false, nil // a correction: it stays Ready until the Deployment is observed
+		// The Deployment changed although the spec did not, for example because the operator reverted a manual edit.
+		// The TerdutServer stays Ready until the Deployment controller has observed that change.
+		return false, nil
 	}
 	running = d.Status.ReadyReplicas > 0 && pods.RolledOut(d)
 	if running {
@@ -49,14 +55,15 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 	return running, r.observePods(ctx, d, found)
 }
 
-// observePods reports the condition Available for a Deployment that should have pods.
+// observePods reports the Available condition for a Deployment that is expected to run at least one pod.
 func (r *Reconciler) observePods(ctx context.Context, d *appsv1.Deployment, found *status.Findings) error {
 	switch problem, err := pods.Unavailable(ctx, r.Live, d, v1alpha1.ConditionAvailable); {
 	case err != nil:
 		return err
 	case problem != nil:
 		found.Add(problem)
-	case d.Status.ReadyReplicas == 0: // somebody has scaled it to 0, which was just undone
+	// A user scaled the Deployment to zero, and the operator has just reverted that change.
+	case d.Status.ReadyReplicas == 0:
 		found.Add(status.On(pods.Changed(), v1alpha1.ConditionAvailable))
 	default:
 		message := status.Count(d.Status.ReadyReplicas, "pod is ready", "pods are ready")

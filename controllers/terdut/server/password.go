@@ -12,10 +12,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// maxOutdatedPods is the bound of status.database.outdatedPods.
+// maxOutdatedPods is the maximum length of status.database.outdatedPods.
 const maxOutdatedPods = 16
 
-// observePassword sets status.database, and reports a changed password as an Event.
+// observePassword updates status.database, and records an Event if the database password has changed.
 func (r *Reconciler) observePassword(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, db Database) error {
 	if db.Password == nil {
 		server.Status.Database = nil
@@ -25,9 +25,12 @@ func (r *Reconciler) observePassword(ctx context.Context, w *status.Writer, serv
 		PasswordSecretRef: v1alpha1.SecretKeyRef{Name: db.Password.Secret, Key: db.Password.Key}, PasswordHMAC: db.PasswordHash,
 	}
 	if previous == nil || previous.PasswordSecretRef != current.PasswordSecretRef {
-		previous = current // another Secret changes the pod template
+		// Do not report a password change if the Secret reference is new. A new reference changes the pod template,
+		// which restarts the pods in any case.
+		previous = current
 	}
-	// A hash of another length was made by another algorithm, and cannot be compared.
+	// A hash of a different length was computed with a different algorithm, so it cannot be compared with the current
+	// hash.
 	changed := len(previous.PasswordHMAC) == len(current.PasswordHMAC) && previous.PasswordHMAC != current.PasswordHMAC
 	restarts := server.Spec.Database.RestartsOnRotation()
 	if !restarts {
@@ -48,8 +51,9 @@ func (r *Reconciler) observePassword(ctx context.Context, w *status.Writer, serv
 	return nil
 }
 
-// outdatedPods returns the running containers that have a previous password, as <pod>/<restarts>:
-// all of them if it has just changed, else those of known that still run.
+// outdatedPods returns the running containers that still use an old database password, each formatted as <pod
+// name>/<restart count>. If the password has just changed, that is every running container. Otherwise it is the entries
+// of known that are still running.
 func (r *Reconciler) outdatedPods(ctx context.Context, server *v1alpha1.TerdutServer, known []string, changed bool) ([]string, error) {
 	if !changed && len(known) == 0 {
 		return nil, nil

@@ -11,7 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// withSettings sets what the spec says about the pod.
+// withSettings adds the image pull secrets, scheduling settings and extra volumes from the TerdutServer's spec to the
+// pod spec.
 func withSettings(pod *corev1ac.PodSpecApplyConfiguration, spec *v1alpha1.ServerPod) *corev1ac.PodSpecApplyConfiguration {
 	for _, secret := range spec.ImagePullSecrets {
 		pod.WithImagePullSecrets(corev1ac.LocalObjectReference().WithName(secret.Name))
@@ -37,7 +38,7 @@ func withSettings(pod *corev1ac.PodSpecApplyConfiguration, spec *v1alpha1.Server
 	return pod
 }
 
-// podLabels are the labels of the spec and, over them, the operator's.
+// podLabels returns the labels for the server's pods. The operator's own labels take precedence over spec.podLabels.
 func podLabels(in *Inputs) map[string]string {
 	set := plain(in.Spec.PodLabels)
 	maps.Copy(set, labels(in.Name))
@@ -45,8 +46,8 @@ func podLabels(in *Inputs) map[string]string {
 	return set
 }
 
-// podSecurity complies with the Pod Security Standard restricted unless the spec says
-// otherwise. It returns nil if the spec sets no field.
+// podSecurity returns the pod's security context. The default complies with the "restricted" Pod Security Standard, and
+// spec.podSecurityContext replaces it entirely. If that field is an empty object, podSecurity returns nil.
 func podSecurity(spec *v1alpha1.ServerPod) *corev1ac.PodSecurityContextApplyConfiguration {
 	if spec.PodSecurityContext != nil {
 		return lean[corev1ac.PodSecurityContextApplyConfiguration](spec.PodSecurityContext)
@@ -58,7 +59,9 @@ func podSecurity(spec *v1alpha1.ServerPod) *corev1ac.PodSecurityContextApplyConf
 		WithSeccompProfile(corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault))
 }
 
-// containerSecurity is the same for the container.
+// containerSecurity returns the container's security context. The default complies with the "restricted" Pod Security
+// Standard, and spec.containerSecurityContext replaces it entirely. If that field is an empty object, containerSecurity
+// returns nil.
 func containerSecurity(spec *v1alpha1.ServerPod) *corev1ac.SecurityContextApplyConfiguration {
 	if spec.ContainerSecurityContext != nil {
 		return lean[corev1ac.SecurityContextApplyConfiguration](spec.ContainerSecurityContext)
@@ -69,7 +72,8 @@ func containerSecurity(spec *v1alpha1.ServerPod) *corev1ac.SecurityContextApplyC
 		WithCapabilities(corev1ac.Capabilities().WithDrop("ALL"))
 }
 
-// resources returns the resources of the container, or nil.
+// resources returns the container's resource requirements. If spec.resources is not set, it returns default requests.
+// If the field is set but has no requests or limits, it returns nil.
 func resources(spec *v1alpha1.ServerPod) *corev1ac.ResourceRequirementsApplyConfiguration {
 	if spec.Resources == nil {
 		return corev1ac.ResourceRequirements().WithRequests(corev1.ResourceList{
@@ -90,7 +94,7 @@ func resources(spec *v1alpha1.ServerPod) *corev1ac.ResourceRequirementsApplyConf
 	return requirements
 }
 
-// rounded returns quantities as the API server stores them, in thousandths.
+// rounded rounds resource quantities up to whole thousandths, as the API server does when it stores them.
 func rounded(list corev1.ResourceList) corev1.ResourceList {
 	out := make(corev1.ResourceList, len(list))
 	for name, quantity := range list {
@@ -101,7 +105,7 @@ func rounded(list corev1.ResourceList) corev1.ResourceList {
 	return out
 }
 
-// extraEnv returns the variables of the spec.
+// extraEnv converts spec.extraEnv to apply configurations.
 func extraEnv(spec *v1alpha1.ServerPod) []*corev1ac.EnvVarApplyConfiguration {
 	var out []*corev1ac.EnvVarApplyConfiguration
 	for i := range spec.ExtraEnv {
@@ -118,7 +122,7 @@ func extraEnv(spec *v1alpha1.ServerPod) []*corev1ac.EnvVarApplyConfiguration {
 	return out
 }
 
-// extraMounts returns the mounts of the spec.
+// extraMounts converts spec.extraVolumeMounts to apply configurations.
 func extraMounts(spec *v1alpha1.ServerPod) []*corev1ac.VolumeMountApplyConfiguration {
 	var out []*corev1ac.VolumeMountApplyConfiguration
 	for i := range spec.ExtraVolumeMounts {
@@ -137,7 +141,8 @@ func volume(from *v1alpha1.ServerVolume) *corev1ac.VolumeApplyConfiguration {
 	return apply.As[corev1ac.VolumeApplyConfiguration](from)
 }
 
-// Defaults that the API server would set inside of lists that we own as a whole.
+// The API server would fill in these defaults inside atomic lists, which the operator owns as a whole. The operator
+// sets them explicitly, so that the applied list equals the stored list.
 const (
 	defaultFieldVersion = "v1"
 	defaultTokenSeconds = int64(3600)
@@ -168,7 +173,7 @@ func fillField(field *corev1.ObjectFieldSelector) {
 	}
 }
 
-// plain returns a map of strings, never nil.
+// plain copies a map whose values have a string type into a map[string]string. The result is never nil.
 func plain[V ~string](from map[string]V) map[string]string {
 	out := make(map[string]string, len(from))
 	for key, value := range from {
@@ -177,8 +182,9 @@ func plain[V ~string](from map[string]V) map[string]string {
 	return out
 }
 
-// lean converts like apply.As, and leaves out empty objects outside of lists: they have no
-// meaning, and nobody can own them. It returns nil if nothing is left.
+// lean converts a value to an apply configuration like apply.As, but removes empty objects that are not inside a list.
+// An empty object has no effect, and no field manager can own it in server-side apply. lean returns nil if no fields
+// remain.
 func lean[C any](from any) *C {
 	content := *apply.As[map[string]any](from)
 	prune(content)
@@ -188,6 +194,7 @@ func lean[C any](from any) *C {
 	return apply.As[C](content)
 }
 
+// prune recursively removes empty objects from content. It does not descend into lists.
 func prune(content map[string]any) {
 	for name, inner := range content {
 		if object, ok := inner.(map[string]any); ok {

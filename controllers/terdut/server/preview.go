@@ -19,7 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 )
 
-// Preview returns what happens to each child when a TerdutServer is changed. stored is nil for a new one.
+// Preview computes how the Service, Deployment and HTTPRoute of a TerdutServer would change if desired were applied.
+// stored is the TerdutServer that is currently in the cluster, or nil if it does not exist yet.
 func Preview(ctx context.Context, cluster *preview.Cluster, defaultGateway string, stored, desired *v1alpha1.TerdutServer) (changes []preview.Change, err error) {
 	p := previewer{reader{cached: cluster, live: cluster, defaultGateway: defaultGateway}, cluster}
 	after, err := p.render(ctx, desired)
@@ -47,8 +48,9 @@ func Preview(ctx context.Context, cluster *preview.Cluster, defaultGateway strin
 	return changes, err
 }
 
-// PreviewWithoutSettings is Preview for a user who cannot read the default Gateway. It assumes that there is one, and marks
-// the changes that depend on that, unless the stored server shows it.
+// PreviewWithoutSettings is a variant of Preview for a user who is not allowed to read the operator's default Gateway
+// setting. It assumes that a default Gateway is configured, and marks the changes that depend on this assumption. The
+// changes are not marked if the stored TerdutServer already has a working route through the default Gateway.
 func PreviewWithoutSettings(
 	ctx context.Context, cluster *preview.Cluster, stored, desired *v1alpha1.TerdutServer,
 ) ([]preview.Change, error) {
@@ -72,13 +74,15 @@ func ofKind(children []*unstructured.Unstructured, kind string) *unstructured.Un
 	return nil
 }
 
-// previewer reads as the Reconciler does, with the rights of a user, and fills in what is hidden from them.
+// previewer reads the same objects as the Reconciler, but with the permissions of the user who requested the preview.
+// It substitutes plausible values for the objects that the user cannot read.
 type previewer struct {
 	reader
 	cluster *preview.Cluster
 }
 
-// render returns the children of a server once it is bootstrapped. With an error, they are incomplete.
+// render returns the objects that the operator would apply for a TerdutServer after the server has been bootstrapped.
+// If it returns an error, the objects are incomplete.
 func (p previewer) render(ctx context.Context, server *v1alpha1.TerdutServer) (children []*unstructured.Unstructured, err error) {
 	if server.Spec.External != nil {
 		return nil, nil
@@ -93,7 +97,9 @@ func (p previewer) render(ctx context.Context, server *v1alpha1.TerdutServer) (c
 	return children, err
 }
 
-// applied returns the children as they were last applied. A paused or blocked server has the pods of an earlier spec, or none.
+// applied returns the objects that the operator last applied for the stored TerdutServer. If the TerdutServer is paused
+// or its spec cannot be applied, its pods may still run an earlier spec, so the pod template is taken from the live
+// Deployment. The result is nil if nothing has been applied yet.
 func (p previewer) applied(ctx context.Context, server *v1alpha1.TerdutServer) ([]*unstructured.Unstructured, error) {
 	if server == nil || server.Status.ServiceName == "" {
 		return nil, nil
@@ -109,7 +115,7 @@ func (p previewer) applied(ctx context.Context, server *v1alpha1.TerdutServer) (
 	return children, client.IgnoreNotFound(err)
 }
 
-// checkNames returns a problem if an object of another owner has the name of a child.
+// checkNames returns an error if an object that the operator would create already exists and belongs to another owner.
 func (p previewer) checkNames(ctx context.Context, server *v1alpha1.TerdutServer, children []*unstructured.Unstructured) error {
 	for _, child := range children {
 		live := child.DeepCopy()
@@ -123,9 +129,11 @@ func (p previewer) checkNames(ctx context.Context, server *v1alpha1.TerdutServer
 	return nil
 }
 
-// assumeSecrets takes each unknown Secret to have the keys that the server reads.
+// assumeSecrets substitutes a placeholder for each Secret that the user cannot read or that the previewed manifest
+// changes. The placeholder contains the keys that the server's pods need.
 func (p previewer) assumeSecrets(ctx context.Context, server *v1alpha1.TerdutServer) {
-	database, _ := p.database(ctx, server) // read reports the error
+	// Ignore the error here, because read runs into it again and reports it.
+	database, _ := p.database(ctx, server)
 	kind, data := corev1.SchemeGroupVersion.WithKind("Secret"), map[string][]byte{}
 	for _, use := range secretUses(&Inputs{Spec: server.Spec, Database: database}) {
 		if key := (client.ObjectKey{Namespace: server.Namespace, Name: use.Secret}); p.cluster.Unknown(ctx, kind, key) {
@@ -136,7 +144,8 @@ func (p previewer) assumeSecrets(ctx context.Context, server *v1alpha1.TerdutSer
 	}
 }
 
-// assumeDatabase takes a hidden PostgreSQL cluster to be ready, and to have the database and the user of the spec.
+// assumeDatabase substitutes a placeholder for a PostgreSQL cluster that the user cannot read. The placeholder is
+// ready, and contains the database and the user that the spec refers to.
 func (p previewer) assumeDatabase(ctx context.Context, server *v1alpha1.TerdutServer) {
 	kind, ref := clusterOf(&server.Spec.Database)
 	if ref == nil {
@@ -146,10 +155,12 @@ func (p previewer) assumeDatabase(ctx context.Context, server *v1alpha1.TerdutSe
 	if !p.cluster.Hidden(ctx, kind.GroupVersionKind, key) {
 		return
 	}
-	inUse, _ := p.zalandoDatabaseInUse(ctx, server) // read reports the error
+	// Ignore the error here, because read runs into it again and reports it.
+	inUse, _ := p.zalandoDatabaseInUse(ctx, server)
 	database := cmp.Or(ref.Database, inUse, "app")
 	user := cmp.Or(ref.User, database)
-	cluster := &unstructured.Unstructured{Object: map[string]any{ // with the fields of both operators
+	// The placeholder contains the fields of both CloudNativePG and Zalando, so it works for either kind.
+	cluster := &unstructured.Unstructured{Object: map[string]any{
 		"metadata": metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
 		"spec":     map[string]any{"databases": map[string]string{database: user}, "bootstrap": map[string]cnpgBootstrap{"initdb": {Database: database, Owner: user}}},
 		"status":   map[string]any{"PostgresClusterStatus": servingStates[0], "readyInstances": 1},

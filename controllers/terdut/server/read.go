@@ -3,7 +3,8 @@ package server
 import (
 	"bytes"
 	"context"
-	_ "crypto/sha256" // package reference accepts only digests whose algorithm is linked
+	// Package reference only accepts an image digest if its hash algorithm is linked into the binary.
+	_ "crypto/sha256"
 	"fmt"
 	"maps"
 	"slices"
@@ -22,15 +23,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// reader reads what a server is rendered from: for the operator, or for a preview with the client of a user.
+// reader collects the Inputs for rendering a TerdutServer. The controller uses it with the operator's clients, and
+// Preview uses it with a user's client.
 type reader struct {
 	cached, live   client.Reader
 	defaultGateway string
 }
 
-// read returns what the children are rendered from. If something is missing, nothing is
-// applied: the strategy is Recreate, so a Deployment that refers to a missing Secret would
-// stop the running pod and start none.
+// read collects the Inputs from which the Service, Deployment and HTTPRoute are rendered. It returns an error if a
+// dependency is missing, and the caller must then apply nothing. The Deployment uses the Recreate strategy, so applying
+// a reference to a missing Secret would stop the running pod without being able to start a new one.
 func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs, error) {
 	in := Inputs{Namespace: server.Namespace, Name: server.Name, Spec: *server.Spec.DeepCopy(), Route: routeWanted(server)}
 	in.Spec.Networking.GatewayListener = gatewayListener(server, r.defaultGateway)
@@ -50,7 +52,9 @@ func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs
 	if err != nil {
 		return in, err
 	}
-	if live != nil { // a selector cannot change, so a Deployment that was taken over keeps that of its chart
+	// Keep the selector of the existing Deployment, because selectors are immutable. A Deployment that was adopted from
+	// a Helm release has the selector from its chart.
+	if live != nil {
 		in.Selector = live.Spec.Selector
 	}
 	err = r.hashSecrets(ctx, server, &in)
@@ -60,12 +64,14 @@ func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs
 	in.OldDefaults = keepsOldDefaults(live, &in)
 	in.WrittenMatchers = keepsWrittenMatchers(live, &in)
 	if in.Spec.Database.CNPGClusterRef != nil {
-		err = status.RetryAfter(err, missingKindPause) // a Secret that only the Cluster names is not watched
+		// Poll, because a Secret that only the CloudNativePG Cluster refers to is not watched.
+		err = status.RetryAfter(err, missingKindPause)
 	}
 	return in, err
 }
 
-// liveDeployment returns the server's Deployment, or nil if there is none yet.
+// liveDeployment returns the server's Deployment. It returns nil if the Deployment does not exist, or belongs to
+// another owner and cannot be adopted.
 func (r reader) liveDeployment(ctx context.Context, server *v1alpha1.TerdutServer) (*appsv1.Deployment, error) {
 	d := &appsv1.Deployment{}
 	err := r.cached.Get(ctx, client.ObjectKeyFromObject(server), d)
@@ -78,20 +84,22 @@ func (r reader) liveDeployment(ctx context.Context, server *v1alpha1.TerdutServe
 	return nil, client.IgnoreNotFound(err)
 }
 
-// secretUse is one Secret value that the pods read.
+// secretUse describes one Secret key that the server's pods read.
 type secretUse struct {
 	SecretKey
-	// field of the spec that names it, and the condition that it belongs to.
+	// field is the spec field that refers to the Secret. condition is the status condition in which a problem with the
+	// Secret is reported.
 	field, condition string
-	// trimmed values cannot have white space around them: they travel in a header.
+	// trimmed is true if the value must not have leading or trailing whitespace, because it is sent in an HTTP header.
+	// optional is true if the Secret or its key may be missing.
 	trimmed, optional bool
-	// noRestart is true if a new value does not restart the pods.
+	// noRestart is true if a change of the value does not restart the pods.
 	noRestart bool
 }
 
-// hashSecrets checks the Secret values that the pods read, and sets their hashes. SecretsHash
-// stands in the pod template, so that a changed password, token or client secret restarts
-// them: with an old token nobody would be paged, and everything would look Ready.
+// hashSecrets validates the Secret values that the pods read, and stores their hashes in the Inputs. SecretsHash is
+// added to the pod template, so that the pods restart when a password, token or client secret changes. Without the
+// restart, a pod with an outdated token would fail to page anyone, while the status would still be Ready.
 func (r reader) hashSecrets(ctx context.Context, server *v1alpha1.TerdutServer, in *Inputs) error {
 	var all, password string
 	secrets := map[string]*corev1.Secret{}
@@ -127,11 +135,14 @@ func (r reader) hashSecrets(ctx context.Context, server *v1alpha1.TerdutServer, 
 	return err
 }
 
+// check returns a status error if a required Secret or key is missing, or if the value has surrounding whitespace that
+// is not allowed.
 func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 	switch {
 	case u.optional:
 		return nil
-	case !exists && strings.HasSuffix(u.Secret, clusterSecrets): // creating this Secret would create no role
+	// Do not advise creating a Secret that Zalando manages, because that would not create the database role.
+	case !exists && strings.HasSuffix(u.Secret, clusterSecrets):
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretNotFound,
 			"%s: Secret %q does not exist: add the user to spec.users of the postgresql object, and Zalando creates it. "+
 				"If Zalando names or places its Secrets differently, use dsn, and name a Secret of this namespace in passwordSecretRef",
@@ -151,7 +162,7 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 	return nil
 }
 
-// secretUses returns the Secret values that the pods read, each once.
+// secretUses returns the Secret keys that the server's pods read, sorted and without duplicates.
 func secretUses(in *Inputs) []secretUse {
 	uses := map[SecretKey]secretUse{}
 	add := func(key *SecretKey, use secretUse) {
@@ -177,7 +188,7 @@ func secretUses(in *Inputs) []secretUse {
 	})
 }
 
-// secretsOf returns the names of the Secrets that a server depends on.
+// secretsOf returns the names of the Secrets that a TerdutServer depends on.
 func secretsOf(server *v1alpha1.TerdutServer) []string {
 	in := &Inputs{Spec: server.Spec, Database: dsnDatabase(&server.Spec.Database)}
 	var names []string

@@ -24,11 +24,11 @@ const (
 	containerName = "terdut-server"
 	portName      = "http"
 	healthPath    = "/healthz"
-	// uid that the image runs as, and its writable directory. Both are assumed.
+	// The user ID that the image is assumed to run as, and the only directory that it is assumed to write to.
 	uid          = 65532
 	scratchName  = "tmp"
 	scratchMount = "/tmp"
-	// The certificate authority of the database in the pod.
+	// The volume, mount path and file name of the database's CA certificate in the pod.
 	caVolume = "database-ca"
 	caMount  = "/etc/terdut-database-ca"
 	caFile   = "ca.crt"
@@ -38,44 +38,53 @@ const (
 	defaultPort       = 8080
 )
 
-// Inputs is everything that the children are rendered from. It contains no value of a
-// Secret.
+// Inputs contains all the data that is needed to render the Service, Deployment and HTTPRoute of a TerdutServer. It
+// never contains the value of a Secret.
 type Inputs struct {
 	Namespace, Name string
-	Spec            v1alpha1.TerdutServerSpec
-	Database        Database
-	// SecretsHash changes with the value of any Secret that the pods read.
+	// Spec is a copy of the TerdutServer's spec, in which gatewayListener includes the name of the Gateway.
+	Spec v1alpha1.TerdutServerSpec
+	// Database contains the resolved database connection settings.
+	Database Database
+	// SecretsHash is a hash of the Secret values that the pods read. A change restarts the pods. The database's
+	// password and CA certificate are excluded if restartOnRotation is false.
 	SecretsHash string
-	// Route is true if the HTTPRoute is wanted, and the server has an administrator.
+	// Route is true if the HTTPRoute should be rendered: the spec requests one, and the server already has an
+	// administrator.
 	Route bool
-	// Selector is that of the existing Deployment, or nil.
+	// Selector is the label selector of the existing Deployment, or nil if there is no Deployment yet.
 	Selector *metav1.LabelSelector
-	// OldDefaults is true if the pods keep the defaults of the release that started them.
+	// OldDefaults is true if the pod template keeps the defaults of operator versions before 0.4, to avoid restarting
+	// the pods.
 	OldDefaults bool
-	// WrittenMatchers is true if the pods keep spec.deadman.matchers as they are written, and not in the bare form.
+	// WrittenMatchers is true if spec.deadman.matchers is passed to the pods verbatim, instead of being converted to
+	// the unquoted syntax.
 	WrittenMatchers bool
 }
 
-// Database is the connection of the server.
+// Database describes how the server's pods connect to PostgreSQL.
 type Database struct {
-	// DSN without password.
+	// DSN is the connection URL, without the password.
 	DSN string
-	// Password is where the pods read it from, or nil.
+	// Password is the Secret key that contains the database password, or nil if no password is configured.
 	Password *SecretKey
-	// User is where the pods read the user from in place of that in the DSN, or nil.
+	// User is the Secret key that contains the database user name, which replaces the user in the DSN. If it is nil,
+	// the pods use the user in the DSN.
 	User *SecretKey
-	// RotatedUser is true if the Secret with the password names another user than the DSN.
+	// RotatedUser is true if the user name in the password Secret differs from the user in the DSN, as it does after a
+	// Zalando password rotation.
 	RotatedUser bool
-	// PasswordHash changes with the password.
+	// PasswordHash is a hash that changes whenever the database password changes.
 	PasswordHash string
-	// CA is the certificate authority that is mounted, or nil.
+	// CA is the Secret key with the CA certificate to mount into the pods, or nil if no certificate is needed.
 	CA *SecretKey
 }
 
-// SecretKey is one key of a Secret in the server's namespace.
+// SecretKey identifies one key of a Secret in the TerdutServer's namespace.
 type SecretKey struct{ Secret, Key string }
 
-// Render returns the children of a server, each complete, in the order of their creation.
+// Render returns the complete apply configurations for the Service, the Deployment and the optional HTTPRoute of a
+// TerdutServer, in the order in which they are created.
 func Render(in Inputs) []runtime.ApplyConfiguration {
 	children := []runtime.ApplyConfiguration{service(&in), deployment(&in)}
 	if in.Route {
@@ -90,12 +99,14 @@ func labels(server string) map[string]string {
 	}
 }
 
-// selector finds the pods of a server. It can never change.
+// selector returns the labels that select the pods of a TerdutServer. These labels must never change, because a
+// Deployment's selector is immutable.
 func selector(server string) map[string]string {
 	return map[string]string{v1alpha1.LabelName: v1alpha1.AppName, v1alpha1.LabelInstance: server}
 }
 
-// serviceSelector finds the pods of the existing Deployment, which may have been taken over.
+// serviceSelector returns the selector for the server's Service. It uses the selector of the existing Deployment if
+// there is one, because a Deployment adopted from a Helm release may use different labels.
 func serviceSelector(in *Inputs) map[string]string {
 	if in.Selector != nil && len(in.Selector.MatchLabels) > 0 {
 		return in.Selector.MatchLabels
@@ -119,7 +130,9 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 	if in.SecretsHash != "" {
 		template.WithAnnotations(map[string]string{v1alpha1.AnnotationSecretsHash: in.SecretsHash})
 	}
-	if !in.OldDefaults { // nobody is paged while the server waits for a lost node
+	// The current defaults evict the pod from an unreachable node sooner than Kubernetes would, because no one is paged
+	// while the server is down.
+	if !in.OldDefaults {
 		template.WithAnnotations(map[string]string{v1alpha1.AnnotationDefaults: defaults04})
 		template.Spec.WithTolerations(pods.LeaveLostNode(in.Spec.Tolerations)...)
 	}
@@ -127,7 +140,8 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 		WithLabels(labels(in.Name)).
 		WithSpec(appsv1ac.DeploymentSpec().
 			WithReplicas(replicas(&in.Spec)).
-			// A rolling update would run two servers on one database, which both notify.
+			// Use Recreate, because a rolling update would briefly run two servers on the same database, and both would
+			// send notifications.
 			WithStrategy(appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)).
 			WithSelector(apply.As[metav1ac.LabelSelectorApplyConfiguration](cmp.Or(in.Selector, &metav1.LabelSelector{MatchLabels: selector(in.Name)}))).
 			WithTemplate(template))
@@ -135,12 +149,14 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 
 func podSpec(in *Inputs) *corev1ac.PodSpecApplyConfiguration {
 	pod := corev1ac.PodSpec().
-		WithAutomountServiceAccountToken(false). // the server does not call the API server
-		WithEnableServiceLinks(false).           // variables of other Services could be taken for settings
+		// The server does not call the Kubernetes API.
+		WithAutomountServiceAccountToken(false).
+		// The server could mistake the environment variables that Kubernetes injects for Services for its own settings.
+		WithEnableServiceLinks(false).
 		WithContainers(container(in)).
 		WithVolumes(corev1ac.Volume().WithName(scratchName).WithEmptyDir(corev1ac.EmptyDirVolumeSource()))
 	if ca := in.Database.CA; ca != nil {
-		// Only this key: the Secret of CloudNativePG also has the private key of the authority.
+		// Mount only the certificate, because CloudNativePG's CA Secret also contains the CA's private key.
 		pod.WithVolumes(corev1ac.Volume().WithName(caVolume).WithSecret(corev1ac.SecretVolumeSource().
 			WithSecretName(ca.Secret).WithItems(corev1ac.KeyToPath().WithKey(ca.Key).WithPath(caFile))))
 	}
@@ -161,8 +177,8 @@ func container(in *Inputs) *corev1ac.ContainerApplyConfiguration {
 		WithPorts(corev1ac.ContainerPort().WithName(portName).WithContainerPort(port(&in.Spec))).
 		WithReadinessProbe(corev1ac.Probe().WithPeriodSeconds(5).
 			WithHTTPGet(corev1ac.HTTPGetAction().WithPath(healthPath).WithPort(named))).
-		// Only whether the process listens: a server may call itself unhealthy while its
-		// database is away, and restarting it would make the outage longer.
+		// The liveness probe only checks that the port is open. The server may report itself as unhealthy while its
+		// database is down, and restarting it would only prolong the outage.
 		WithLivenessProbe(corev1ac.Probe().WithPeriodSeconds(20).WithFailureThreshold(6).WithTimeoutSeconds(5).
 			WithTCPSocket(corev1ac.TCPSocketAction().WithPort(named))).
 		WithVolumeMounts(corev1ac.VolumeMount().WithName(scratchName).WithMountPath(scratchMount)).
@@ -213,8 +229,8 @@ func replicas(spec *v1alpha1.TerdutServerSpec) int32 {
 	return *spec.Replicas
 }
 
-// listener splits networking.gatewayListener, which read has completed to
-// <namespace>/<gateway>[/<section>].
+// listener splits spec.networking.gatewayListener into its parts. It expects the form
+// <namespace>/<gateway>[/<section>], to which read has already expanded the field.
 func listener(spec *v1alpha1.TerdutServerSpec) (namespace, gateway, section string) {
 	parts := append(strings.SplitN(spec.Networking.GatewayListener, "/", 3), "", "")
 	return parts[0], parts[1], parts[2]

@@ -17,17 +17,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// routeWanted reports whether the HTTPRoute is to be applied: not before the server has an
-// administrator, because an empty server makes its first caller one. After that it stays, also
-// while a rotation fails: webhooks arrive by it.
+// routeWanted reports whether the HTTPRoute should be applied. The server must not be exposed before it has an
+// administrator, because the first client to bootstrap an empty server becomes its administrator. After that, the route
+// is kept even while a key rotation is failing, because alert webhooks arrive through it.
 func routeWanted(server *v1alpha1.TerdutServer) bool {
 	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped)
 	return server.Spec.Networking.GatewayListener != "" && c != nil && (c.Status == metav1.ConditionTrue || server.Status.OperatorCredentialsSecretRef != nil ||
 		slices.Contains([]string{v1alpha1.ReasonAlreadyBootstrapped, v1alpha1.ReasonBootstrapKeyLost, v1alpha1.ReasonKeyRejected}, c.Reason))
 }
 
-// gatewayListener returns networking.gatewayListener, with the default Gateway before a bare
-// name of a listener. It returns "" for such a name if there is no default Gateway.
+// gatewayListener returns spec.networking.gatewayListener in its fully qualified form. If the field contains only a
+// listener name, the default Gateway is prepended. If there is no default Gateway to prepend, the result is "".
 func gatewayListener(server *v1alpha1.TerdutServer, defaultGateway string) string {
 	switch name := server.Spec.Networking.GatewayListener; {
 	case strings.Contains(name, "/"):
@@ -39,7 +39,7 @@ func gatewayListener(server *v1alpha1.TerdutServer, defaultGateway string) strin
 	}
 }
 
-// observeRoute reports whether the Gateway has accepted the route.
+// observeRoute sets the RouteReady condition according to whether the Gateway has accepted the HTTPRoute.
 func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutServer, found *status.Findings) {
 	if server.Spec.Networking.GatewayListener == "" {
 		meta.RemoveStatusCondition(&server.Status.Conditions, v1alpha1.ConditionRouteReady)

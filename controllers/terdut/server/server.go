@@ -1,5 +1,16 @@
-// Package server reconciles TerdutServers: it renders and applies Deployment, Service and
-// HTTPRoute, keeps the operator's key on the server, and reports how all of them are.
+// Package server contains the controller for TerdutServers. It deploys terdut-server with a Deployment, a Service and
+// an optional HTTPRoute, which the code calls the children of the TerdutServer. It then probes the server, maintains
+// the operator's API key through package operatorkey, and reports the results in the status. For an external server
+// (spec.external), it deploys nothing and only performs the steps that call the server.
+//
+// Start reading at [Reconciler.Reconcile]. A reconcile reads the [Inputs] (read.go), renders the children (render.go),
+// applies them, observes the pods (observe.go), and calls the server (connect.go).
+//
+// Changes to this package must preserve two invariants:
+//   - The Deployment uses the Recreate strategy, so every change to the pod template interrupts paging. Nothing is
+//     applied while a dependency is missing, and a new default must not restart existing pods (see defaults.go).
+//   - The HTTPRoute is not created until the server has an administrator, because anyone who can reach an empty server
+//     can become its administrator.
 package server
 
 import (
@@ -38,21 +49,30 @@ import (
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 // +kubebuilder:rbac:groups=acid.zalan.do,resources=postgresqls,verbs=get;list;watch
 
-// Reconciler reconciles TerdutServers. All fields are required.
+// Reconciler reconciles TerdutServers. All exported fields except DefaultGateway are required.
 type Reconciler struct {
-	Client  client.Client
-	Live    client.Reader
+	// Client writes to the API server and reads from the cache.
+	Client client.Client
+	// Live reads directly from the API server, bypassing the cache.
+	Live client.Reader
+	// Applier applies and prunes the Deployment, Service and HTTPRoute.
 	Applier *apply.Applier
-	Access  *access.Resolver
+	// Access decides which namespaces may have teams on a server.
+	Access *access.Resolver
+	// Servers provides the clients for the terdut-servers.
 	Servers *terdut.Clients
-	Keys    *operatorkey.Keeper
-	Teams   *lifecycle.Watches
-	Status  *status.Reporter
-	// DefaultGateway, as namespace/name, is for servers that name only a listener. It may be empty.
+	// Keys manages the operator's API key for each server.
+	Keys *operatorkey.Keeper
+	// Teams requeues a TerdutTeam together with its rules, switches and alert sources.
+	Teams *lifecycle.Watches
+	// Status writes the status and records Events.
+	Status *status.Reporter
+	// DefaultGateway is the namespace/name of the Gateway for TerdutServers whose gatewayListener contains only a
+	// listener name. It may be empty.
 	DefaultGateway string
 
-	// orphaned has the UIDs of the servers that were deleted with --cascade=orphan, until
-	// their children are released.
+	// orphaned contains the UIDs of the TerdutServers that were deleted with --cascade=orphan. An entry is removed
+	// after orphanChildren has processed it.
 	orphaned sync.Map
 	watches  *optional.Watches[schema.GroupVersionKind]
 }
@@ -93,7 +113,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 
-// reconcileManaged runs the server: read, render, apply, observe, and then talk to it.
+// reconcileManaged reconciles a TerdutServer that the operator deploys itself. It reads the inputs, applies the
+// rendered objects, observes the pods, and then connects to the running server.
 func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
 	found.Add(r.watches.EnsureAll(ctx, optionalKindsOf(server)...))
 	found.Add(r.warnOfFailedSync(ctx, w, server))
@@ -105,7 +126,9 @@ func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, ser
 	if err != nil {
 		found.Add(err)
 		if server.Status.OperatorCredentialsSecretRef != nil && !errors.Is(err, apply.ErrNotOwned) {
-			r.connect(ctx, w, server, found) // its pods run on, and the revocation of a key waits for nothing
+			// The existing pods keep running even though the spec could not be applied. Connect to them anyway, so that
+			// this error does not delay the revocation of a key.
+			r.connect(ctx, w, server, found)
 		}
 		return
 	}
@@ -121,16 +144,19 @@ func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, ser
 	r.observeRoute(ctx, server, found)
 }
 
-// reconcileExternal keeps the operator's key on an external server.
+// reconcileExternal reconciles a TerdutServer that points to a server that the operator does not deploy. It probes that
+// server and maintains the operator's API key for it.
 func (r *Reconciler) reconcileExternal(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) {
-	found.Add(r.prune(ctx, w, server, nil)) // it may have been a server of ours
+	// Delete the Deployment, Service and HTTPRoute in case the operator deployed this server before spec.external was
+	// set.
+	found.Add(r.prune(ctx, w, server, nil))
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = "", terdut.PublicURL(server), ""
 	server.Status.Database = nil
 	found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "an external server has its own database"))
 	r.connect(ctx, w, server, found)
 }
 
-// apply makes the children as rendered, and deletes those that are not rendered any more.
+// apply renders and applies the Service, Deployment and HTTPRoute, and deletes any of them that are no longer rendered.
 func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, in Inputs) error {
 	namespace, err := r.Access.Namespace(ctx, server.Namespace, false)
 	if err != nil {
@@ -141,7 +167,8 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alph
 		if children[i], err = apply.Pin(children[i], namespace); err == nil {
 			err = r.applyChild(ctx, w, server, children[i])
 		}
-		if err != nil && !apply.NotServed(err) { // observeRoute reports that
+		// A missing Gateway API CRD is not an error here, because observeRoute reports it.
+		if err != nil && !apply.NotServed(err) {
 			return refused(err)
 		}
 	}
@@ -153,7 +180,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alph
 	return r.observePassword(ctx, w, server, in.Database)
 }
 
-// applyChild applies one child, and records an Event if that has changed anything.
+// applyChild applies one rendered object, and records an Event if the object changed.
 func (r *Reconciler) applyChild(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, child runtime.ApplyConfiguration,
 ) error {
@@ -174,7 +201,7 @@ func (r *Reconciler) applyChild(
 	return err
 }
 
-// prune deletes the children that are not rendered any more.
+// prune deletes the TerdutServer's Deployment, Service or HTTPRoute if it is not among the rendered objects.
 func (r *Reconciler) prune(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, rendered []runtime.ApplyConfiguration,
 ) error {
@@ -187,7 +214,8 @@ func (r *Reconciler) prune(
 	return refused(err)
 }
 
-// refused turns what the API server refuses, and objects of others, into a condition.
+// refused converts an apply error into an error for the Available condition, if the API server rejected the object or
+// an object with the same name belongs to another owner. It returns other errors unchanged.
 func refused(err error) error {
 	if errors.Is(err, apply.ErrNotOwned) {
 		return status.Conflict(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,
@@ -196,7 +224,9 @@ func refused(err error) error {
 	return status.Refused(err, v1alpha1.ConditionAvailable, "an object of the server")
 }
 
-// warnUnwatched says once per generation that allowedTeams admits namespaces in vain.
+// warnUnwatched records a warning Event if spec.allowedTeams admits other namespaces while the operator is restricted
+// by --watch-namespaces. Teams in namespaces that are not watched would never be reconciled. The Event is recorded once
+// per generation.
 func (r *Reconciler) warnUnwatched(w *status.Writer, server *v1alpha1.TerdutServer) {
 	from := server.Spec.AllowedTeams.Namespaces.From
 	if len(r.Access.Scope) > 0 && !w.IsApplied() && (from == v1alpha1.FromAll || from == v1alpha1.FromSelector) {

@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// attachedTeams returns the TerdutTeams that have recorded a team on a server. They must not be changed.
+// attachedTeams returns the TerdutTeams that refer to the given server and whose status records a team on it. The
+// results may point into the cache, so the caller must not modify them.
 func (r *Reconciler) attachedTeams(ctx context.Context, server *v1alpha1.TerdutServer, live bool) ([]*v1alpha1.TerdutTeam, error) {
 	key := client.ObjectKeyFromObject(server)
 	from, options := client.Reader(r.Client), []client.ListOption{record.OnServer(key), client.UnsafeDisableDeepCopy}
@@ -27,8 +28,9 @@ func (r *Reconciler) attachedTeams(ctx context.Context, server *v1alpha1.TerdutS
 	return slices.DeleteFunc(teams, isDetached), err
 }
 
-// requeueLostTeams wakes each TerdutTeam that is Ready although the last probe has not listed its team, with all its members.
-// If all is true, it wakes every team. It returns the number of attached teams.
+// requeueLostTeams requeues each TerdutTeam that is Ready even though its team was missing from the server's list at
+// the last probe. The team's rules, switches and alert sources are requeued with it. If all is true, every TerdutTeam
+// that has a team on the server is requeued. The result is the number of TerdutTeams that have a team on the server.
 func (r *Reconciler) requeueLostTeams(ctx context.Context, at *terdut.Server, all bool) (attached int, err error) {
 	teams, err := r.attachedTeams(ctx, at.Object, false)
 	if err != nil {
@@ -49,8 +51,8 @@ func (r *Reconciler) requeueLostTeams(ctx context.Context, at *terdut.Server, al
 	return len(teams), nil
 }
 
-// hasPendingTeams reports whether a TerdutTeam of the server was created or deleted after a time, and still waits for its
-// reconcile.
+// hasPendingTeams reports whether any TerdutTeam of the server was created or deleted after the given time and has not
+// been reconciled since.
 func (r *Reconciler) hasPendingTeams(ctx context.Context, server *v1alpha1.TerdutServer, after time.Time) bool {
 	ofServer := record.OnServer(client.ObjectKeyFromObject(server))
 	teams, err := record.List(ctx, r.Client, &v1alpha1.TerdutTeam{}, ofServer, client.UnsafeDisableDeepCopy)
@@ -64,8 +66,8 @@ func isPending(team *v1alpha1.TerdutTeam, after time.Time) bool {
 	return created || deleted
 }
 
-// blockingTeams returns the names of the TerdutTeams that keep a server from being deleted. If the server's namespace is
-// terminating, only the teams in their clean-up count.
+// blockingTeams returns the names of the TerdutTeams that block the deletion of a TerdutServer. If the server's
+// namespace is terminating, only the TerdutTeams that are themselves being finalized block it.
 func (r *Reconciler) blockingTeams(ctx context.Context, server *v1alpha1.TerdutServer, terminating bool) ([]string, error) {
 	teams, err := r.attachedTeams(ctx, server, true)
 	var names []string
@@ -77,8 +79,9 @@ func (r *Reconciler) blockingTeams(ctx context.Context, server *v1alpha1.TerdutS
 	return names, err
 }
 
-// hasMembersCleaningUp reports whether a rule, a switch or a source still needs the server for its clean-up. They may outlast
-// their TerdutTeam.
+// hasMembersCleaningUp reports whether an escalation rule, a dead man's switch or an alert source is being deleted and
+// still needs the server to run its finalizer. These resources are checked separately because they can outlive their
+// TerdutTeam.
 func (r *Reconciler) hasMembersCleaningUp(ctx context.Context, server *v1alpha1.TerdutServer) (bool, error) {
 	needsServer := func(member record.Resource) bool {
 		return record.IsCleaningUp(member) && record.PlaceOf(member).ServerKey() == client.ObjectKeyFromObject(server)
@@ -95,8 +98,12 @@ func (r *Reconciler) hasMembersCleaningUp(ctx context.Context, server *v1alpha1.
 	return false, nil
 }
 
-// mirrorNamespaces returns the other namespaces that get a copy of the operator's key: those that are admitted and have a team
-// on the server. Before a change it has to read live, because the key is rotated when it leaves a namespace.
+// mirrorNamespaces returns the namespaces that should receive a copy of the operator's API key if the credentials mode
+// is Mirrored. These are the namespaces, other than the server's own, that spec.allowedTeams admits and that have a
+// team on the server.
+//
+// Callers must set live to bypass the cache before they act on the result. Removing a namespace triggers a key
+// rotation, which a stale cache must not cause.
 func (r *Reconciler) mirrorNamespaces(ctx context.Context, server *v1alpha1.TerdutServer, live bool) ([]string, error) {
 	if live {
 		server = server.DeepCopy()

@@ -32,12 +32,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// bySecret finds TerdutServers by the name of a Secret that their spec names.
+// bySecret is the name of the field index that finds TerdutServers by the names of the Secrets that they depend on.
 const bySecret = "secret"
 
-// SetupWithManager adds the controller to the manager. secrets is a cache with the metadata
-// of all Secrets: those that specs name do not have our label. Kinds of other operators are
-// watched from the start, or from their first use after they are installed.
+// SetupWithManager registers the controller with the manager. secrets is a metadata-only cache of all Secrets. It is
+// needed because the Secrets that a spec refers to lack the operator's label, so they are not in the manager's cache.
+//
+// HTTPRoutes and PostgreSQL clusters are watched from startup if their CRDs are installed. Otherwise the watch starts
+// when a TerdutServer first uses the kind after its CRD has been installed.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, secrets cache.Cache) error {
 	err := mgr.GetFieldIndexer().IndexField(ctx, &v1alpha1.TerdutServer{}, bySecret, func(o client.Object) []string {
 		server, ok := o.(*v1alpha1.TerdutServer)
@@ -75,7 +77,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	return r.watches.EnsureAll(ctx, route.Kind, cnpg.GroupVersionKind, zalando.GroupVersionKind)
 }
 
-// optionalKindsOf returns the kinds of other projects that a server uses.
+// optionalKindsOf returns the third-party kinds that a TerdutServer uses: HTTPRoute and the kind of its PostgreSQL
+// cluster.
 func optionalKindsOf(server *v1alpha1.TerdutServer) (used []schema.GroupVersionKind) {
 	if server.Spec.Networking.GatewayListener != "" {
 		used = append(used, route.Kind)
@@ -86,11 +89,13 @@ func optionalKindsOf(server *v1alpha1.TerdutServer) (used []schema.GroupVersionK
 	return used
 }
 
-// teamsDelay collects the changes of many teams in one reconcile of their server.
+// teamsDelay delays the reconcile of a TerdutServer after one of its teams changes, so that changes to many teams are
+// handled in a single reconcile.
 const teamsDelay = time.Second
 
-// enqueueServerOfTeam enqueues the server of a team: it counts its teams, waits for them to go, and
-// may give their namespaces a copy of its key.
+// enqueueServerOfTeam returns a handler that enqueues the TerdutServer of a TerdutTeam that was updated or deleted. The
+// server's reconcile counts the teams, waits for them during its own deletion, and may copy the operator's key to their
+// namespaces.
 func (r *Reconciler) enqueueServerOfTeam() handler.EventHandler {
 	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 	add := func(team client.Object, q queue) {
@@ -106,8 +111,8 @@ func (r *Reconciler) enqueueServerOfTeam() handler.EventHandler {
 
 func (r *Reconciler) serversOfSecret(ctx context.Context, secret *metav1.PartialObjectMetadata) []reconcile.Request {
 	requests := r.servers(ctx, client.InNamespace(secret.Namespace), client.MatchingFields{bySecret: secret.Name})
-	// The Secret of a database cluster stands in no spec, and that of our own key has the
-	// name of its server.
+	// Two kinds of Secret do not appear in any spec, so match them by name: the credentials that Zalando generates for
+	// a database cluster, and the Secret with the operator's own key.
 	for _, server := range r.servers(ctx, client.InNamespace(secret.Namespace)) {
 		if secret.Name == v1alpha1.CredentialsSecretName(server.Name) || strings.HasSuffix(secret.Name, clusterSecrets) {
 			requests = append(requests, server)
@@ -116,11 +121,13 @@ func (r *Reconciler) serversOfSecret(ctx context.Context, secret *metav1.Partial
 	return requests
 }
 
+// serversOfCluster maps a PostgreSQL cluster to a request for every TerdutServer in its namespace.
 func (r *Reconciler) serversOfCluster(ctx context.Context, cluster client.Object) []reconcile.Request {
 	return r.servers(ctx, client.InNamespace(cluster.GetNamespace()))
 }
 
-// servers returns a request for each cached TerdutServer that the options select. If that fails, the resync makes up for it.
+// servers returns a reconcile request for each cached TerdutServer that matches the list options. If listing fails, it
+// only logs the error, because the next resync reconciles those servers anyway.
 func (r *Reconciler) servers(ctx context.Context, options ...client.ListOption) (requests []reconcile.Request) {
 	list := &v1alpha1.TerdutServerList{}
 	if err := r.Client.List(ctx, list, options...); err != nil {

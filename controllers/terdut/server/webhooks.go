@@ -15,18 +15,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
-// maxWebhooks is the number of webhooks that one reconcile tries.
+// maxWebhooks is the maximum number of webhooks that checkWebhooks tests in one reconcile.
 const maxWebhooks = 3
 
-// checkWebhooks returns an error in the condition Available if a server that accepts no key of the operator refuses alerts too.
-// A revoked key stops no page, but a database that was emptied or restored does, and only a webhook shows the difference.
+// checkWebhooks tests whether a server that does not accept the operator's API key still accepts alerts. If it rejects
+// alerts too, checkWebhooks returns an error for the Available condition.
+//
+// A revoked API key does not affect paging. A database that was emptied or restored does, because the webhook keys are
+// lost as well. Calling a webhook is the only way to tell the two cases apart.
 func (r *Reconciler) checkWebhooks(ctx context.Context, server *v1alpha1.TerdutServer) error {
 	sources, err := r.sourcesByAge(ctx, server)
 	if err != nil {
 		return err
 	}
 	tried := 0
-	for _, source := range slices.Backward(sources) { // a restore loses the newest keys first
+	// Test the newest webhooks first, because their keys are the most likely to be missing after a database restore.
+	for _, source := range slices.Backward(sources) {
 		name := types.NamespacedName{Namespace: source.Namespace, Name: source.Status.WebhookURLSecretRef.Name}
 		secret, readErr := secrets.Read(ctx, name, r.Client)
 		if readErr != nil {
@@ -47,7 +51,8 @@ func (r *Reconciler) checkWebhooks(ctx context.Context, server *v1alpha1.TerdutS
 	return nil
 }
 
-// sourcesByAge returns the alert sources whose integration should be on the server, with the oldest integration first.
+// sourcesByAge returns the TerdutAlertSources whose integration should exist on the server, sorted from the oldest
+// integration to the newest.
 func (r *Reconciler) sourcesByAge(ctx context.Context, server *v1alpha1.TerdutServer) ([]*v1alpha1.TerdutAlertSource, error) {
 	teams, err := r.attachedTeams(ctx, server, false)
 	if err != nil {
@@ -68,8 +73,8 @@ func (r *Reconciler) sourcesByAge(ctx context.Context, server *v1alpha1.TerdutSe
 	return all, nil
 }
 
-// sourcesOf returns the sources that have published a webhook of a team. A team that is not admitted has none, and nor has a team
-// that is being deleted.
+// sourcesOf returns the TerdutAlertSources of a team that have published their webhook URL in a Secret. It returns nil
+// if the TerdutTeam is being deleted, or if the server does not admit the team's namespace.
 func (r *Reconciler) sourcesOf(
 	ctx context.Context, server *v1alpha1.TerdutServer, team *v1alpha1.TerdutTeam,
 ) ([]*v1alpha1.TerdutAlertSource, error) {

@@ -22,24 +22,27 @@ var zalando = clusterKind{
 	field:            "spec.database.postgresClusterRef", operator: "the Zalando postgres-operator",
 }
 
-// clusterSecrets ends the names of the Secrets that the postgres-operator makes, each for
-// one user: {username}.{cluster}.credentials.postgresql.acid.zalan.do.
+// clusterSecrets is the name suffix of the Secrets that the Zalando postgres-operator creates for each database user.
+// The full name is {username}.{cluster}.credentials.postgresql.acid.zalan.do.
 const clusterSecrets = ".credentials.postgresql.acid.zalan.do"
 
-// syncFailed is the state of a cluster whose last periodic sync ended with an error.
+// syncFailed is the state of a Zalando cluster whose last periodic sync ended with an error.
 const syncFailed = "SyncFailed"
 
-// servingStates are the states in which a cluster may accept connections. The failed states do not show whether it
-// does: a cluster that has never had a running pod is also SyncFailed, which only starts the server early.
+// servingStates lists the states in which a Zalando cluster may be accepting connections. The failed states are
+// included because they do not show whether the database is up. A cluster that has never had a running pod can also be
+// SyncFailed, but the only consequence is that terdut-server starts before its database.
 var servingStates = []string{"Running", "Updating", "UpdateFailed", syncFailed}
 
-// zalandoState returns the state of a postgresql object, or "" if it has none yet.
+// zalandoState returns the state of a Zalando postgresql object, or "" if its status has not been set yet.
 func zalandoState(cluster *unstructured.Unstructured) string {
-	state, _, _ := unstructured.NestedString(cluster.Object, "status", "PostgresClusterStatus") // "" if it is not there
+	// "" if the field is missing
+	state, _, _ := unstructured.NestedString(cluster.Object, "status", "PostgresClusterStatus")
 	return state
 }
 
-// zalandoLogin returns how to connect to a database of a postgresql object. inUse is the result of zalandoDatabaseInUse.
+// zalandoLogin returns the connection details for a database in a Zalando cluster. inUse is the database that the
+// Deployment currently uses, as returned by zalandoDatabaseInUse.
 func zalandoLogin(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef, inUse string) (login, error) {
 	name, state := cluster.GetName(), zalandoState(cluster)
 	if !slices.Contains(servingStates, state) {
@@ -51,16 +54,19 @@ func zalandoLogin(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClus
 	return login{service: name, database: database, user: user, passwordSecret: strings.ReplaceAll(user, "_", "-") + "." + name + clusterSecrets}, err
 }
 
-// zalandoDatabaseInUse returns the database that the server's Deployment uses on the cluster of postgresClusterRef. It
-// returns "" if the reference names a database itself, if there is no Deployment, or if the Deployment connects to another host.
+// zalandoDatabaseInUse returns the name of the database that the server's Deployment currently uses in the Zalando
+// cluster from postgresClusterRef. It returns "" if the spec selects a database explicitly, if there is no Deployment,
+// or if the Deployment connects to a different host.
 //
-// Other teams add databases to a cluster, so a default that was chosen again at each reconcile would not be stable.
+// The result keeps the default database stable. Other teams may add databases to the same cluster, so choosing the
+// default again in every reconcile could give a different result.
 func (r reader) zalandoDatabaseInUse(ctx context.Context, server *v1alpha1.TerdutServer) (string, error) {
 	ref := server.Spec.Database.PostgresClusterRef
 	if ref == nil || ref.Database != "" || hasExtraEnv(&server.Spec, wire.EnvDatabaseURL) {
 		return "", nil
 	}
-	// A stale cache could still show the previous database, and the server would be moved back to it.
+	// Bypass the cache. A stale Deployment could still show the previous database, and the server would then be moved
+	// back to that database.
 	live := &appsv1.Deployment{}
 	if err := r.live.Get(ctx, client.ObjectKeyFromObject(server), live); err != nil || !mayApply(server, live) {
 		return "", client.IgnoreNotFound(err)
@@ -68,8 +74,8 @@ func (r reader) zalandoDatabaseInUse(ctx context.Context, server *v1alpha1.Terdu
 	return databaseOn(ref.Name, server.Namespace, liveVariable(live, wire.EnvDatabaseURL).Value), nil
 }
 
-// databaseOn returns the database of a DSN if its host is a Service, in any of the forms that resolve in the Service's
-// namespace. Otherwise it returns "".
+// databaseOn returns the database name from a DSN if the DSN's host is the given Service. It accepts every form of the
+// Service's DNS name that resolves from within the namespace. For any other host, it returns "".
 func databaseOn(service, namespace, dsn string) string {
 	parsed, err := url.Parse(dsn)
 	if err != nil {
@@ -82,8 +88,9 @@ func databaseOn(service, namespace, dsn string) string {
 	return strings.TrimPrefix(parsed.Path, "/")
 }
 
-// databaseAndUser returns the database and the user of a reference. The database defaults to the one in use, and then to
-// the cluster's only database. The user defaults to the database's owner.
+// databaseAndUser returns the database and user to use in a Zalando cluster. If ref does not specify a database, the
+// default is the database that the server already uses, or else the cluster's only database. The user defaults to the
+// owner of the database.
 func databaseAndUser(
 	cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterRef, inUse string,
 ) (database, user string, err error) {
@@ -112,20 +119,22 @@ func databaseAndUser(
 	return database, user, nil
 }
 
-// databaseOwners returns the databases of a cluster with their owners. The owner of a
-// prepared database cannot log in; its default user, if there is one, can.
+// databaseOwners maps each database of a Zalando cluster to the user that can log in as its owner. The owner role of a
+// database in spec.preparedDatabases cannot log in. Such a database maps to its default owner user if defaultUsers is
+// enabled, and to "" otherwise.
 func databaseOwners(cluster *unstructured.Unstructured) map[string]string {
 	owners, _, err := unstructured.NestedStringMap(cluster.Object, "spec", "databases")
 	if err != nil || owners == nil {
 		owners = map[string]string{}
 	}
-	prepared, _, _ := unstructured.NestedMap(cluster.Object, "spec", "preparedDatabases") // nil if it is not there
+	prepared, _, _ := unstructured.NestedMap(cluster.Object, "spec", "preparedDatabases") // nil if the field is missing
 	for name := range prepared {
 		if _, twice := owners[name]; twice {
 			continue
 		}
 		owners[name] = ""
-		if users, _, _ := unstructured.NestedBool(prepared, name, "defaultUsers"); users { // false if it is not there
+		// false if the field is missing
+		if users, _, _ := unstructured.NestedBool(prepared, name, "defaultUsers"); users {
 			owners[name] = name + "_owner_user"
 		}
 	}

@@ -1,5 +1,6 @@
-// This file handles the password rotation of the Zalando postgres-operator. By default, a rotation writes a new user, such
-// as terdut270103, and its password into the Secret of the role terdut.
+// This file handles password rotation by the Zalando postgres-operator. By default, a rotation creates a new database
+// user with a date suffix. For example, it writes the user terdut270103 and its password into the Secret of the role
+// terdut.
 
 package server
 
@@ -23,8 +24,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
-// readZalandoUser makes the pods read the user from the Secret that holds the password, if Zalando manages that Secret.
-// After a rotation, a pod that takes the user from elsewhere cannot log in.
+// readZalandoUser configures the pods to read the database user name from the password Secret, if Zalando manages that
+// Secret. A Zalando password rotation also changes the user name, so a pod that kept the user from the DSN could no
+// longer log in.
 func readZalandoUser(in *Inputs, secret *corev1.Secret) {
 	const key = "username"
 	user := string(secret.Data[key])
@@ -39,8 +41,9 @@ func readZalandoUser(in *Inputs, secret *corev1.Secret) {
 	in.Database.RotatedUser = inDSN != user
 }
 
-// dsnFollowsSecret reports whether the user in Zalando's Secret may replace the user in spec.database.dsn. Both must
-// belong to the same role, apart from the date that a rotation appends, and extraEnv must not choose the user.
+// dsnFollowsSecret reports whether the user name in Zalando's Secret may replace the user in spec.database.dsn. The two
+// names must be the same apart from the date suffix that a rotation appends. In addition, spec.extraEnv must not
+// override the user or the DSN.
 func dsnFollowsSecret(spec *v1alpha1.TerdutServerSpec, inDSN, inSecret string) bool {
 	if hasExtraEnv(spec, envUser) || hasExtraEnv(spec, wire.EnvDatabaseURL) {
 		return false
@@ -49,9 +52,9 @@ func dsnFollowsSecret(spec *v1alpha1.TerdutServerSpec, inDSN, inSecret string) b
 	return strings.TrimRight(inDSN, digits) == strings.TrimRight(inSecret, digits)
 }
 
-// keepsUserOfDSN reports whether the pods still get the user that spec.database.dsn names. They switch to the user in the
-// Secret with the first rotation that renames it, so that an upgrade restarts nothing, and they do not switch back. live
-// may be nil.
+// keepsUserOfDSN reports whether the pods should keep logging in as the user in spec.database.dsn, instead of the user
+// in Zalando's Secret. They change to the user in the Secret only when a rotation first renames that user, so that
+// upgrading the operator does not restart them. After that, they never change back. live may be nil.
 func keepsUserOfDSN(live *appsv1.Deployment, in *Inputs) bool {
 	if in.Spec.Database.PostgresClusterRef != nil {
 		return false
@@ -60,8 +63,9 @@ func keepsUserOfDSN(live *appsv1.Deployment, in *Inputs) bool {
 	return !readsSecret && !needsRotatedUser(live, in)
 }
 
-// needsRotatedUser reports whether a rotation has renamed the user, and the pods must get the new name now. With
-// restartOnRotation: false, a ready pod keeps running with the previous login. live may be nil.
+// needsRotatedUser reports whether a Zalando password rotation has renamed the database user and the pods must be given
+// the new name now. If restartOnRotation is false, a ready pod keeps running with the previous credentials until it is
+// restarted for another reason. live may be nil.
 func needsRotatedUser(live *appsv1.Deployment, in *Inputs) bool {
 	if !in.Database.RotatedUser {
 		return false
@@ -69,11 +73,12 @@ func needsRotatedUser(live *appsv1.Deployment, in *Inputs) bool {
 	return in.Spec.Database.RestartsOnRotation() || restartsAnyway(live, in) || live.Status.ReadyReplicas == 0
 }
 
-// userBeforeHost matches the scheme and the user of a DSN. Package url rejects some DSNs with several hosts.
+// userBeforeHost matches the scheme and the user at the start of a DSN. A regular expression is used because net/url
+// cannot parse some DSNs that list several hosts.
 var userBeforeHost = regexp.MustCompile(`^(\w+://)([^/?#]*)@`)
 
-// cutUser returns the user that a DSN names, and the DSN without it. As in PostgreSQL clients, the parameter user takes
-// precedence over the user before the host.
+// cutUser returns the user name in a DSN, and the DSN with the user removed. As in PostgreSQL clients, the "user" query
+// parameter takes precedence over the user in front of the host.
 func cutUser(dsn string) (user, rest string) {
 	rest, query, _ := strings.Cut(dsn, "?")
 	if match := userBeforeHost.FindStringSubmatch(rest); match != nil {
@@ -94,9 +99,9 @@ func cutUser(dsn string) (user, rest string) {
 	return user, rest
 }
 
-// warnOfFailedSync adds a warning to DatabaseReady while the server's Zalando cluster is SyncFailed. Zalando updates the
-// Secret at the start of a sync and the role at its end, so a rotation can then restart the pods with a password that the
-// database does not have.
+// warnOfFailedSync adds a warning to the DatabaseReady condition while the server's Zalando cluster is in the
+// SyncFailed state. Zalando updates the password Secret at the start of a sync, and the database role at the end. If
+// the sync fails in between, the pods can be restarted with a password that the database does not accept.
 func (r *Reconciler) warnOfFailedSync(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer) error {
 	name := types.NamespacedName{Namespace: server.Namespace, Name: zalandoClusterName(&server.Spec.Database)}
 	if name.Name == "" {
@@ -106,7 +111,9 @@ func (r *Reconciler) warnOfFailedSync(ctx context.Context, w *status.Writer, ser
 	cluster.SetGroupVersionKind(zalando.GroupVersionKind)
 	err := r.Live.Get(ctx, name, cluster)
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || apply.NotServed(err) {
-		return nil // a DSN does not need the object, and read reports these errors for a reference
+		// Ignore these errors. A server that is configured with a DSN does not need the cluster object, and for
+		// postgresClusterRef, read reports the same error.
+		return nil
 	}
 	if err != nil {
 		return fmt.Errorf("read %s %s: %w", zalando.Kind, name, err)
@@ -119,7 +126,9 @@ func (r *Reconciler) warnOfFailedSync(ctx context.Context, w *status.Writer, ser
 	return nil
 }
 
-// zalandoClusterName returns the name of the Zalando cluster that the reference or the password Secret names, or "".
+// zalandoClusterName returns the name of the Zalando cluster that the server uses. It takes the name from
+// postgresClusterRef, or derives it from the name of the password Secret. It returns "" if neither identifies a Zalando
+// cluster.
 func zalandoClusterName(spec *v1alpha1.ServerDatabase) string {
 	if spec.PostgresClusterRef != nil {
 		return spec.PostgresClusterRef.Name
@@ -131,5 +140,6 @@ func zalandoClusterName(spec *v1alpha1.ServerDatabase) string {
 	if !isZalandos {
 		return ""
 	}
-	return userAndCluster[strings.LastIndex(userAndCluster, ".")+1:] // a user may contain dots
+	// The cluster name follows the last dot, because the user name may itself contain dots.
+	return userAndCluster[strings.LastIndex(userAndCluster, ".")+1:]
 }
