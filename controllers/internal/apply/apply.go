@@ -1,12 +1,18 @@
-// Package apply keeps the Kubernetes objects that an owner has rendered, its children, as they were rendered.
+// Package apply creates, updates and deletes the Kubernetes objects that the operator manages for a custom resource.
+// The custom resource is the owner, and the objects are its children. A controller renders each child, which means that
+// it builds the desired state as an apply configuration. This package writes that configuration with server-side apply,
+// and corrects drift. Start reading at [Batch.Apply].
 //
-// A child is applied with server-side apply and carries a hash of the configuration that was applied last. It is settled,
-// and costs no request, as long as the hash is that of today's configuration and managedFields say that the operator owns
-// every rendered field. Values are not compared: changing a value takes the ownership of its field, while defaults and
-// admission policies change values without that.
+// Every child has an annotation with the hash of the last applied configuration. A child is settled (up to date) if
+// that hash matches the current configuration and managedFields shows that the operator owns every rendered field. A
+// settled child must not cause any API request.
 //
-// Not noticed are list items that somebody has put into another order. A list item that was renamed by hand comes back,
-// and the renamed one stays.
+// Drift is detected through field ownership, not by comparing values. A user who changes a value takes over the
+// ownership of that field, whereas API defaults and admission policies change values without taking ownership. Only
+// [Secret] and [Batch.ApplyData] compare values.
+//
+// This approach has two limits. It does not detect that a list was reordered. And if a user renames a list item, the
+// original item is restored but the renamed item is not removed.
 package apply
 
 import (
@@ -30,28 +36,34 @@ import (
 )
 
 const (
-	// FieldManager is the name under which the operator owns fields. It is also the value of the label managed-by.
+	// FieldManager is the field manager name that the operator uses for its writes. It is also the value of the
+	// app.kubernetes.io/managed-by label.
 	FieldManager = "terdut-operator"
-	// HashAnnotation holds the hash of the configuration that was applied last.
+	// HashAnnotation is the annotation that stores the hash of the configuration that was last applied to an object.
 	HashAnnotation = "terdut.ryuvia.com/applied"
 
-	// createOnly is a resourceVersion with which an apply can only create: it is a conflict if the object exists.
+	// createOnly is a placeholder resourceVersion that restricts a server-side apply to creating the object. If the
+	// object already exists, its resourceVersion does not match and the request fails with a conflict.
 	createOnly = "1"
 )
 
-// ErrNotOwned is returned for an object of the wanted name that the owner does not control and may not adopt.
+// ErrNotOwned is returned when an object with the desired name already exists, and the custom resource neither controls
+// that object nor is allowed to adopt it.
 var ErrNotOwned = errors.New("the object exists and belongs to another owner")
 
-// Applier holds what all reconciles share. [Applier.For] returns the [Batch] that does the work. All fields are required.
-// It is safe for concurrent use.
+// Applier holds the clients and the state that all reconciles share. Call [Applier.For] to obtain a [Batch], which
+// applies and deletes the objects of one custom resource. All exported fields are required. An Applier is safe for
+// concurrent use.
 type Applier struct {
-	// Client reads from the cache, which must keep the managedFields of the applied kinds, and writes.
+	// Client is used for writes and for cached reads. Its cache must not strip managedFields from the kinds that the
+	// operator applies.
 	Client client.Client
-	// Live reads from the API server.
+	// Live reads directly from the API server, bypassing the cache.
 	Live client.Reader
-	// Resync is how often a child is corrected that another manager changes again and again.
+	// Resync is the interval between drift corrections for an object that another field manager keeps changing.
 	Resync time.Duration
-	Now    func() time.Time
+	// Now returns the current time.
+	Now func() time.Time
 
 	settled settledChildren
 
@@ -59,7 +71,7 @@ type Applier struct {
 	fights map[types.UID]*fight
 }
 
-// named adds the name of the child to an error, which may be nil.
+// named wraps err with the kind and name of the object being applied. It returns nil if err is nil.
 func named(want *unstructured.Unstructured, err error) error {
 	if err != nil {
 		return fmt.Errorf("apply %s %s: %w", want.GetKind(), want.GetName(), err)
@@ -67,7 +79,9 @@ func named(want *unstructured.Unstructured, err error) error {
 	return nil
 }
 
-// owned reports whether the owner may change the object.
+// owned reports whether the existing object belongs to owner, so that the operator may update it. If the desired object
+// identifies its owner with [OwnerAnnotation], the existing object must have the same value. Otherwise [Controls]
+// decides.
 func owned(want *unstructured.Unstructured, live *metav1.PartialObjectMetadata, owner client.Object) bool {
 	if want.GetAnnotations()[OwnerAnnotation] != "" {
 		return live.Annotations[OwnerAnnotation] == want.GetAnnotations()[OwnerAnnotation]
@@ -75,21 +89,25 @@ func owned(want *unstructured.Unstructured, live *metav1.PartialObjectMetadata, 
 	return Controls(owner, live)
 }
 
-// Controls reports whether an object is a child of the owner, or is adopted by it.
+// Controls reports whether owner is the controller of the live object, or may adopt it because the operator created the
+// object for an owner of the same name and the controller reference has since been lost.
 func Controls(owner, live client.Object) bool {
 	return metav1.IsControlledBy(live, owner) || adoptable(live, owner)
 }
 
-// adoptable reports whether the child was ours before it lost its owner reference, as in a restore from a backup.
+// adoptable reports whether an object without a controller reference was created by the operator for this owner,
+// judging by its labels and hash annotation. An object can lose its owner reference when it is restored from a backup.
 func adoptable(live, owner client.Object) bool {
 	labels := live.GetLabels()
 	return metav1.GetControllerOf(live) == nil && live.GetAnnotations()[HashAnnotation] != "" &&
 		labels["app.kubernetes.io/managed-by"] == FieldManager && labels["app.kubernetes.io/instance"] == owner.GetName()
 }
 
-// update applies the configuration to the child that was read.
+// update applies the desired configuration to an existing object. It first repairs the object's managedFields where
+// necessary, so that the apply removes fields that are no longer desired. If the API server rejects the result because
+// of fields that other managers have set, update takes ownership of those fields and tries once more.
 func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) error {
-	// A child that is deleted meanwhile is not made again.
+	// Setting the UID makes the apply fail, instead of recreating the object, if it was deleted after it was read.
 	want.SetUID(live.UID)
 	if entries := withoutUnrendered(want, live); entries != nil {
 		if err := a.setManagedFields(ctx, live, entries); err != nil {
@@ -105,7 +123,9 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 		}
 	}
 	refusal := a.sendTo(ctx, want, live)
-	if refusal == nil || isData(want) { // what others have set on data is a binding or a repair, and stays
+	// Never remove other managers' fields from an object that stores data, such as a database. Those fields are volume
+	// bindings or manual repairs, and must be preserved.
+	if refusal == nil || isData(want) {
 		return refusal
 	}
 	taken, err := a.takeObstacles(ctx, refusal, want, live)
@@ -118,7 +138,9 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 	return a.sendTo(ctx, want, live)
 }
 
-// sendTo is send for a child whose managedFields we may have just changed, which is no conflict.
+// sendTo applies the configuration to an existing object. If the configuration requires a specific resourceVersion,
+// sendTo first updates it to that of live, so that the operator's own preceding patch of managedFields does not cause a
+// conflict.
 func (a *Applier) sendTo(ctx context.Context, want *unstructured.Unstructured, live client.Object) error {
 	if want.GetResourceVersion() != "" {
 		want.SetResourceVersion(live.GetResourceVersion())
@@ -126,8 +148,9 @@ func (a *Applier) sendTo(ctx context.Context, want *unstructured.Unstructured, l
 	return send(ctx, a.Client, want)
 }
 
-// setManagedFields changes who owns which field of the object, unless the object has changed since it was read. It removes
-// the hash, so that the child does not count as settled if the process ends before the configuration is applied.
+// setManagedFields replaces the managedFields of an object, and fails with a conflict if the object has changed since
+// it was read. The same patch removes the hash annotation. Otherwise the object could appear to be up to date if the
+// operator crashed before applying the configuration.
 func (a *Applier) setManagedFields(ctx context.Context, live *metav1.PartialObjectMetadata, entries []metav1.ManagedFieldsEntry) error {
 	return Patch(ctx, a.Client, live, func(o *metav1.PartialObjectMetadata) {
 		o.ManagedFields = entries
@@ -135,13 +158,13 @@ func (a *Applier) setManagedFields(ctx context.Context, live *metav1.PartialObje
 	})
 }
 
-// send applies the configuration, which is overwritten with the answer.
+// send writes want with a forced server-side apply, and overwrites want with the API server's response.
 func send(ctx context.Context, c client.Client, want *unstructured.Unstructured) error {
 	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(FieldManager), client.ForceOwnership)
 }
 
-// sendNew is send for a child that must not exist yet. It requests only the metadata of the response, as protobuf,
-// because nothing reads the rest and decoding it from JSON is slow.
+// sendNew creates an object with server-side apply, and fails with a conflict if the object already exists. It requests
+// only the metadata of the response, as protobuf, because nothing reads the rest and decoding it from JSON is slow.
 //
 // It turns field validation off. With validation, the API server parses the body a second time only to find duplicate
 // keys, which the encoder cannot produce. Server-side apply rejects unknown fields either way.
@@ -157,11 +180,12 @@ func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructur
 		client.FieldOwner(FieldManager), client.ForceOwnership, client.FieldValidation(metav1.FieldValidationIgnore))
 }
 
-// cached returns the child from the cache, or nil.
+// cached returns the cached object that has the kind, namespace and name of want. It returns nil if there is none.
 func (a *Applier) cached(ctx context.Context, want *unstructured.Unstructured) (client.Object, error) {
 	var child client.Object = &unstructured.Unstructured{}
 	child.GetObjectKind().SetGroupVersionKind(want.GroupVersionKind())
-	// Typed and unstructured objects are cached apart, and controllers watch the typed ones.
+	// Use a typed object if the scheme has one. Typed and unstructured objects have separate caches, and the
+	// controllers watch the typed ones.
 	if object, err := a.Client.Scheme().New(want.GroupVersionKind()); err == nil {
 		child = object.(client.Object)
 	}
@@ -171,7 +195,8 @@ func (a *Applier) cached(ctx context.Context, want *unstructured.Unstructured) (
 	return child, nil
 }
 
-// stays reports whether the owner that was rendered from still exists and is not being deleted.
+// stays reads the owner from the API server, and reports whether it still exists with the same UID and is not being
+// deleted.
 func (a *Applier) stays(ctx context.Context, owner client.Object) (bool, error) {
 	gvk, err := a.kindOf(owner)
 	if err != nil {
@@ -189,7 +214,8 @@ func (a *Applier) kindOf(owner client.Object) (schema.GroupVersionKind, error) {
 	return gvk, nil
 }
 
-// read returns the metadata of an object from the API server, or nil if it does not exist.
+// read returns the metadata of an object, read directly from the API server. It returns nil if the object does not
+// exist.
 func (a *Applier) read(ctx context.Context, gvk schema.GroupVersionKind, key client.ObjectKey) (*metav1.PartialObjectMetadata, error) {
 	live := &metav1.PartialObjectMetadata{}
 	live.SetGroupVersionKind(gvk)
@@ -199,9 +225,11 @@ func (a *Applier) read(ctx context.Context, gvk schema.GroupVersionKind, key cli
 	return live, nil
 }
 
-// render returns the configuration with the owner reference and the hash annotation. The owner
-// of objects in other namespaces is an annotation: when a cluster-scoped owner is deleted, or its
-// definition, the garbage collector must not take a network policy from pods that run on.
+// render converts an apply configuration to an unstructured object, and adds the controller reference and the hash
+// annotation.
+//
+// A cluster-scoped owner is recorded in [OwnerAnnotation] instead of an owner reference. Otherwise, deleting that owner
+// or its CRD would make the garbage collector remove a NetworkPolicy from pods that are still running.
 func (a *Applier) render(owner client.Object, config runtime.ApplyConfiguration) (*unstructured.Unstructured, error) {
 	if owner.GetNamespace() == "" {
 		return a.annotated(owner, config)
@@ -218,6 +246,7 @@ func (a *Applier) render(owner client.Object, config runtime.ApplyConfiguration)
 	return want, addHash(want)
 }
 
+// addHash computes the hash of the desired object and stores it in the object's [HashAnnotation].
 func addHash(want *unstructured.Unstructured) error {
 	raw, err := json.Marshal(want.Object)
 	if err != nil {
@@ -238,7 +267,8 @@ func toUnstructured(config runtime.ApplyConfiguration) (*unstructured.Unstructur
 	if err != nil {
 		return nil, fmt.Errorf("convert %T: %w", config, err)
 	}
-	// The content of an unstructured configuration is not a copy, and callers change the metadata.
+	// If config is already unstructured, the converter returns its content without copying it. Copy the top level and
+	// the metadata, because callers modify the metadata.
 	content = maps.Clone(content)
 	if metadata, ok := content["metadata"].(map[string]any); ok {
 		content["metadata"] = maps.Clone(metadata)

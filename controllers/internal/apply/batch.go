@@ -12,10 +12,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Batch applies and deletes the children of one owner during one reconcile, and reads the owner live only once. Its methods
-// take the child as the caller has seen it, or nil. Nothing is applied for an owner that is gone or being deleted.
+// Batch applies and deletes the objects that belong to one custom resource (the owner) during one reconcile. It applies
+// nothing if the owner no longer exists or is being deleted. That check needs a read from the API server, so the Batch
+// remembers a positive result.
+//
+// The seen parameter of its methods is the existing object as the caller last read it, or nil if the caller found none.
 type Batch struct {
-	// New says that the owner probably has no children yet, so that they are created without a read.
+	// New indicates that the owner probably has no objects yet. The Batch then tries to create each object without
+	// first checking whether it exists.
 	New bool
 
 	applier     *Applier
@@ -23,14 +27,16 @@ type Batch struct {
 	ownerExists bool
 }
 
-// For returns a Batch for the children of an owner.
+// For returns a Batch that manages the objects of owner during one reconcile.
 func (a *Applier) For(owner client.Object) *Batch { return &Batch{applier: a, owner: owner} }
 
-// ConfirmOwner skips the live read of the owner. Call it only if this reconcile has added the owner's finalizer. That
-// patch is locked to the version that was read, so it has already shown that the owner exists and is not being deleted.
+// ConfirmOwner tells the Batch that the owner exists, which saves a read from the API server. Call it only if this
+// reconcile has added the owner's finalizer. That patch uses optimistic locking, so its success proves that the owner
+// exists and is not being deleted.
 func (b *Batch) ConfirmOwner() { b.ownerExists = true }
 
-// Cached returns the child of a configuration from the cache, or nil. It is for callers that have not read their children.
+// Cached looks up the object that config describes in the cache, and returns nil if it is not there. It is for callers
+// that have not yet read the existing object.
 func (b *Batch) Cached(ctx context.Context, config runtime.ApplyConfiguration) (client.Object, error) {
 	want, err := toUnstructured(config)
 	if err != nil {
@@ -40,8 +46,12 @@ func (b *Batch) Cached(ctx context.Context, config runtime.ApplyConfiguration) (
 	return child, named(want, err)
 }
 
-// Apply makes the child as rendered. It returns nil if there is nothing to do. It sets the hash annotation and the controller
-// reference, or an annotation for a cluster-scoped owner. A conflict is returned as the error of the API server.
+// Apply creates or updates an object so that it matches config. It returns the change that it made, or nil if there was
+// nothing to do.
+//
+// Apply adds the hash annotation and a controller reference to the object. A cluster-scoped owner is recorded in
+// [OwnerAnnotation] instead of a reference. If the write conflicts with a concurrent change, Apply returns the API
+// server's conflict error.
 func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
 	want, err := b.pending(config, seen)
 	if err != nil || want == nil {
@@ -51,14 +61,17 @@ func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, se
 		if change, createErr := b.create(ctx, want); createErr == nil {
 			return change, nil
 		}
-		want.SetResourceVersion("") // the error may come from an object of that name
+		// The create may have failed because the object already exists. Clear the create-only resourceVersion, and fall
+		// back to reading the object first.
+		want.SetResourceVersion("")
 	}
 	change, err := b.write(ctx, want)
 	return change, named(want, err)
 }
 
-// ApplyExact is for a configuration that depends on the child itself. It returns a conflict if the
-// child has changed since it was seen, and overwrites seen with the result of a write.
+// ApplyExact is like [Batch.Apply], but for a configuration that was computed from seen, the existing object as the
+// caller read it. It returns a conflict error if the object has changed since that read. After an update, it overwrites
+// seen with the updated object.
 func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
 	want, err := b.pending(config, seen)
 	if err != nil || want == nil {
@@ -68,7 +81,8 @@ func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguratio
 	return change, named(want, err)
 }
 
-// exact writes a child that is not settled, unless it has changed since it was seen.
+// exact creates the object if seen is nil. Otherwise it updates the object with optimistic locking, and overwrites seen
+// with the result. It returns a conflict error if the object has changed since the caller read it.
 func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen client.Object) (*Change, error) {
 	if seen == nil {
 		return b.create(ctx, want)
@@ -90,7 +104,9 @@ func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen
 	return change, runtime.DefaultUnstructuredConverter.FromUnstructured(want.Object, seen)
 }
 
-// readUnchanged returns the metadata of a child from the API server, or a conflict if the child has changed since it was seen.
+// readUnchanged reads the metadata of an object from the API server. It returns a conflict error if the object was
+// deleted or has changed since the caller read it as seen. A change in the pod counts of a Deployment's status is not a
+// conflict.
 func (a *Applier) readUnchanged(ctx context.Context, want, seen client.Object) (*metav1.PartialObjectMetadata, error) {
 	kind := want.GetObjectKind().GroupVersionKind()
 	live, err := a.read(ctx, kind, client.ObjectKeyFromObject(want))
@@ -103,7 +119,8 @@ func (a *Applier) readUnchanged(ctx context.Context, want, seen client.Object) (
 	return live, nil
 }
 
-// write reads the child live, because the cache may be older than our own last write, and creates or updates it.
+// write creates or updates an object. It first reads the object from the API server, because the cache may not yet
+// reflect the operator's own last write.
 func (b *Batch) write(ctx context.Context, want *unstructured.Unstructured) (*Change, error) {
 	live, err := b.applier.read(ctx, want.GroupVersionKind(), client.ObjectKeyFromObject(want))
 	switch {
@@ -125,11 +142,14 @@ func (b *Batch) create(ctx context.Context, want *unstructured.Unstructured) (*C
 	return newChange(want, Created), nil
 }
 
+// update updates an existing object, unless it is already up to date or it or its owner is being deleted. It returns
+// ErrNotOwned if the object does not belong to the owner. Drift corrections are rate limited.
 func (b *Batch) update(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) (change *Change, err error) {
 	if change = compare(want, live); change == nil || live.DeletionTimestamp != nil {
 		return nil, nil
 	}
-	// The owner is read after a child without a reference to it: it may have orphaned the child by being deleted.
+	// If the object has no controller reference to the owner, check the owner again. The reference may be missing
+	// because the owner was just deleted and its objects were orphaned.
 	b.ownerExists = b.ownerExists && metav1.IsControlledBy(live, b.owner)
 	switch exists, ownerErr := b.checkOwner(ctx); {
 	case !exists:
@@ -149,7 +169,8 @@ func (b *Batch) update(ctx context.Context, want *unstructured.Unstructured, liv
 	return change, nil
 }
 
-// checkOwner reports whether the owner exists and is not being deleted.
+// checkOwner reports whether the owner exists and is not being deleted. A positive result is remembered to save further
+// API requests.
 func (b *Batch) checkOwner(ctx context.Context) (exists bool, err error) {
 	if !b.ownerExists {
 		b.ownerExists, err = b.applier.stays(ctx, b.owner)

@@ -18,36 +18,44 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Action is what was done to a child.
+// Action describes what the operator did to one of the objects that it manages.
 type Action string
 
+// The actions that a [Change] can report.
 const (
+	// Created means that the object did not exist and was created.
 	Created Action = "Created"
-	// Updated means that the configuration is a new one.
+	// Updated means that the desired configuration changed and was applied to the object.
 	Updated Action = "Updated"
-	// Corrected means that somebody had changed what was rendered.
+	// Corrected means that a user or another controller had changed fields that the operator manages, and that the
+	// operator restored them.
 	Corrected Action = "Corrected"
-	// Contested means that the child was corrected too often: from now on it is corrected once per resync.
+	// Contested means that the object needed too many drift corrections in a short time. The operator skipped this
+	// correction, and from now on corrects the object only once per resync interval.
 	Contested Action = "Contested"
-	Deleted   Action = "Deleted"
-	// Drifted means that somebody has changed what was rendered, and that it stays so.
+	// Deleted means that the object was deleted.
+	Deleted Action = "Deleted"
+	// Drifted means that a user or another controller has changed fields that the operator manages, and that the
+	// operator left those changes in place.
 	Drifted Action = "Drifted"
 )
 
-// Change is what Apply or Prune has done to a child.
+// Change describes what a [Batch] did to an object when it applied or deleted that object.
 type Change struct {
 	Kind, Name string
 	Action     Action
-	// Drift are the rendered fields that another manager had changed, or that were removed.
+	// Drift lists the fields of the desired configuration that another field manager had changed or removed.
 	Drift []Drift
-	// Cause is why the configuration is new. The caller may set it for the message.
+	// Cause explains why the desired configuration changed. The caller may set it to include the explanation in the
+	// Event message.
 	Cause string
 }
 
-// Drift is a rendered field that was changed by another manager. Without a manager the field was removed.
+// Drift describes a field of the desired configuration that another field manager has changed. If Manager is empty, the
+// field was removed.
 type Drift struct {
 	Path, Manager, Operation string
-	// Time is zero if the API server has not recorded it.
+	// Time is the timestamp of the manager's managedFields entry. It is zero if the API server did not record one.
 	Time metav1.Time
 }
 
@@ -55,10 +63,11 @@ func newChange(want *unstructured.Unstructured, action Action) *Change {
 	return &Change{Kind: want.GetKind(), Name: want.GetName(), Action: action}
 }
 
-// shownDrift bounds the message: the API server refuses an Event with a note of more than 1,024 characters.
+// shownDrift is the maximum number of drifted fields listed in an Event message. The API server rejects an Event whose
+// note is longer than 1,024 characters.
 const shownDrift = 4
 
-// Message describes the change for an Event, with names of fields and never with their values.
+// Message describes the change for use in an Event. It includes the names of drifted fields, but never their values.
 func (c *Change) Message() string {
 	text := fmt.Sprintf("%s %s %s", c.Action, c.Kind, c.Name)
 	if c.Cause != "" {
@@ -86,13 +95,14 @@ func (c *Change) Message() string {
 	return text
 }
 
-// DriftCorrected counts corrections.
+// DriftCorrected is the metric that counts drift corrections, by kind and by the field manager that caused the drift.
 var DriftCorrected = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "terdut_drift_corrected_total",
 	Help: "Corrections of children, by kind and by the field manager that had changed them; empty for a removal.",
 }, []string{"kind", "manager"})
 
-// Tell records the change as an Event of the owner, and counts a correction.
+// Tell records the change as an Event on the owning custom resource. If the change corrected drift, Tell also
+// increments the [DriftCorrected] metric once for each field manager involved.
 func (c *Change) Tell(w *status.Writer) {
 	switch {
 	case c.Action == Contested:
@@ -111,16 +121,19 @@ func (c *Change) Tell(w *status.Writer) {
 	}
 }
 
-// freeCorrections is how often a child is corrected before its corrections are paced.
+// freeCorrections is the number of drift corrections that an object can receive in quick succession before they are
+// rate limited.
 const freeCorrections = 5
 
-// fight paces the corrections of a child that another manager changes again and again.
+// fight rate limits the drift corrections of one object, so that the operator does not fight endlessly with another
+// field manager that keeps changing the object.
 type fight struct {
 	pace     *rate.Limiter
 	reported bool
 }
 
-// correct updates the child, unless it was corrected too often, which is reported once.
+// correct reverts drift in an object, unless the object has exceeded its rate limit for corrections. The first skipped
+// correction is returned as a Contested change. Later skipped corrections return nil.
 func (a *Applier) correct(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata, change *Change) (*Change, error) {
 	now := a.Now()
 	fight := a.fightOver(live.UID, now)
@@ -140,7 +153,8 @@ func (a *Applier) correct(ctx context.Context, want *unstructured.Unstructured, 
 	return change, nil
 }
 
-// fightOver returns the fight over a child, and forgets those that have ended.
+// fightOver returns the rate limiter for the drift corrections of an object, and creates it if necessary. It also
+// discards the limiters that have fully refilled, because their objects are no longer being changed.
 func (a *Applier) fightOver(child types.UID, now time.Time) *fight {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -154,7 +168,8 @@ func (a *Applier) fightOver(child types.UID, now time.Time) *fight {
 	return a.fights[child]
 }
 
-// IsContested reports whether the corrections of a child are paced, so that an apply may have left drift in it.
+// IsContested reports whether the drift corrections of an object are being rate limited because another field manager
+// keeps changing it. If so, the object may still contain drift after an apply.
 func (b *Batch) IsContested(child metav1.Object) bool {
 	b.applier.mu.Lock()
 	defer b.applier.mu.Unlock()
@@ -162,8 +177,8 @@ func (b *Batch) IsContested(child metav1.Object) bool {
 	return fight != nil && fight.reported
 }
 
-// Uncorrected returns the rendered fields that others have changed or removed in a child. It returns none for a restored child,
-// in which the operator owns nothing.
+// Uncorrected returns the paths of the fields in config that other managers have changed or removed in the existing
+// object. It returns nil if the operator owns no fields of the object, as is the case after a restore from a backup.
 func (b *Batch) Uncorrected(config runtime.ApplyConfiguration, seen client.Object) (fields []string) {
 	want, err := b.pending(config, seen)
 	if err != nil || want == nil || !slices.ContainsFunc(seen.GetManagedFields(), isOurs) {

@@ -10,9 +10,12 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// Complete returns a spec that was extracted from a child, with the fields of a recorded spec that it lacks. An extract has only
-// our fields, so it lacks what others have changed or removed. lost names all these fields, and those for which skip is true
-// are not added.
+// Complete fills the gaps in a spec that was extracted from a live object, using a spec that was recorded earlier. An
+// extracted spec contains only the fields that the operator still owns, so it lacks any field that another manager has
+// changed or removed.
+//
+// Complete returns the completed spec and the paths of all missing fields. A field for which skip returns true is
+// listed in lost, but is not added to the spec.
 func Complete[Spec any](live metav1.Object, extracted, recorded *Spec, skip func(field string) bool) (_ *Spec, lost []string) {
 	c := &completion{skip: skip}
 	ours, _ := enter(ourFields(live.GetManagedFields()), "spec")
@@ -20,28 +23,33 @@ func Complete[Spec any](live metav1.Object, extracted, recorded *Spec, skip func
 	return As[Spec](content), c.lost
 }
 
-// contentOf returns the unstructured content of an object, of a configuration or of a part of it.
+// contentOf converts an object, an apply configuration or a part of either to its unstructured form.
 func contentOf(config any) map[string]any {
-	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(config) // a configuration has nothing that fails
+	// The error is ignored because apply configurations contain only types that can be converted.
+	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(config)
 	return content
 }
 
-// completion is one call of Complete.
+// completion holds the state of one call to [Complete].
 type completion struct {
 	skip func(field string) bool
 	lost []string
 }
 
-// value returns the completed value at a path, or nil. ours are our fields below that path, and extracted may be nil.
+// value returns the extracted value at a path, with its missing parts filled in from the recorded value. It returns nil
+// if the field should be left out. ours contains the fields below the path that the operator owns. extracted is nil if
+// the field is missing.
 func (c *completion) value(ours *fieldpath.Set, extracted, recorded any, at path) any {
 	fields, isMap := recorded.(map[string]any)
 	items, _ := recorded.([]any)
 	switch {
 	case reflect.DeepEqual(extracted, recorded):
 		return extracted
-	case extracted != nil && ours.Empty(): // it is owned as a whole
+	// The operator owns this value as a whole, so no part of it can be missing.
+	case extracted != nil && ours.Empty():
 		return withoutAppended(extracted, items)
-	case extracted == nil && isMap && len(fields) == 0: // an extract may lack an empty struct that nobody has removed
+	// Extraction can omit an empty struct even though it is still in the object, so do not report it as lost.
+	case extracted == nil && isMap && len(fields) == 0:
 		return recorded
 	case isMap:
 		return c.fields(ours, extracted, fields, at)
@@ -51,7 +59,8 @@ func (c *completion) value(ours *fieldpath.Set, extracted, recorded any, at path
 	return c.restore(recorded, at)
 }
 
-// restore notes that a value is lost, and returns it unless it is skipped.
+// restore adds the path of a missing field to c.lost, and returns the field's recorded value. It returns nil if the
+// caller of Complete chose to skip the field.
 func (c *completion) restore(recorded any, at path) any {
 	name := at.String()
 	c.lost = append(c.lost, name)
@@ -61,7 +70,7 @@ func (c *completion) restore(recorded any, at path) any {
 	return recorded
 }
 
-// fields is value for a struct or a map.
+// fields fills in the missing fields of an extracted struct or map from the recorded one.
 func (c *completion) fields(ours *fieldpath.Set, extracted any, recorded map[string]any, at path) any {
 	out, exists := extracted.(map[string]any)
 	if !exists {
@@ -79,7 +88,9 @@ func (c *completion) fields(ours *fieldpath.Set, extracted any, recorded map[str
 	return out
 }
 
-// items is value for a list with keys. A lost item returns to its place, because a variable can refer only to earlier ones.
+// items fills in the missing items of an extracted list from the recorded list, matching items by their keys. A missing
+// item is inserted at its original position, because an environment variable can only refer to variables that are
+// defined before it.
 func (c *completion) items(ours *fieldpath.Set, extracted any, recorded []any, at path) any {
 	out, _ := extracted.([]any)
 	next := 0
@@ -99,7 +110,8 @@ func (c *completion) items(ours *fieldpath.Set, extracted any, recorded []any, a
 	return out
 }
 
-// indexOf returns the position of our list item that has the key of another item, or -1.
+// indexOf returns the index of the element of items that has the same list key as other. The keys are taken from ours,
+// the set of fields that the operator owns. It returns -1 if no element matches.
 func indexOf(ours *fieldpath.Set, items []any, other any) int {
 	index := -1
 	visit := func(key fieldpath.PathElement) {
@@ -117,8 +129,9 @@ func hasName(item any) bool {
 	return fields["name"] != nil
 }
 
-// withoutAppended returns a value without the items that admission has appended to a recorded list. They count as ours, and a
-// policy may append them once more at each write.
+// withoutAppended returns the recorded list if the extracted list equals it except for extra items at the end.
+// Otherwise it returns extracted. Such items were appended by an admission policy, but managedFields attributes them to
+// the operator. If the operator applied them, the policy could append them again on every write.
 func withoutAppended(extracted any, recorded []any) any {
 	items, _ := extracted.([]any)
 	if len(items) > len(recorded) && reflect.DeepEqual(items[:len(recorded)], recorded) {

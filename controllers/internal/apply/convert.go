@@ -10,7 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// As returns a value of an API as its apply configuration, which has the same JSON.
+// As converts a value to the type C by encoding it as JSON and decoding it again. It is mainly used to convert between
+// an API type and its apply configuration, which have the same JSON form. It panics if the conversion fails.
 func As[C any](from any) *C {
 	to := new(C)
 	raw, err := json.Marshal(from)
@@ -23,7 +24,8 @@ func As[C any](from any) *C {
 	return to
 }
 
-// Custom returns the configuration of a custom resource, whose spec is a struct of the caller.
+// Custom returns an apply configuration for a custom resource that has no generated one. spec can be any struct that
+// encodes to the resource's spec.
 func Custom(kind schema.GroupVersionKind, metadata metav1.ObjectMeta, spec any) runtime.ApplyConfiguration {
 	return &custom{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind, Metadata: metadata, Spec: spec}
 }
@@ -38,7 +40,8 @@ type custom struct {
 // IsApplyConfiguration implements runtime.ApplyConfiguration.
 func (*custom) IsApplyConfiguration() {}
 
-// LabelValue returns a text as the value of a label.
+// LabelValue converts text to a valid label value. It replaces invalid characters with underscores, truncates the
+// result to 63 characters, and trims punctuation from both ends.
 func LabelValue(text string) string {
 	safe := strings.Map(func(r rune) rune {
 		if r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '-' || r == '.' {

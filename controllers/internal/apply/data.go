@@ -16,15 +16,23 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// OwnerAnnotation names the owner of an object without owner reference, as kind/name.
+// OwnerAnnotation identifies the custom resource that owns an object, in the form kind/name. It replaces the owner
+// reference on objects that must not be garbage collected with their owner.
 const OwnerAnnotation = "terdut.ryuvia.com/owner"
 
-// RenderedAnnotation holds the spec and annotations that were last given to ApplyData, as JSON.
+// RenderedAnnotation is the annotation in which [Batch.ApplyData] stores the spec and annotations of the last desired
+// configuration, as JSON.
 const RenderedAnnotation = "terdut.ryuvia.com/rendered"
 
-// ApplyData is ApplyExact for a database and the like: an object that outlives its owner and that people repair by hand.
-// An owner of the same kind and name takes it back. A field that another manager has changed stays so until its own
-// rendered value changes, and is returned as Drifted with each write. seen is unstructured.
+// ApplyData is like [Batch.ApplyExact], but for an object that stores data, such as a database. These objects outlive
+// their owner, and administrators sometimes repair them manually. ApplyData therefore differs in two ways:
+//
+//   - It records the owner in [OwnerAnnotation] instead of an owner reference. A later owner of the same kind and name
+//     adopts the object.
+//   - If another manager has changed a field of the spec or an annotation, that change is preserved until the desired
+//     value of the field changes. Every write reports the preserved fields in a Drifted change.
+//
+// seen must be nil or an *unstructured.Unstructured.
 func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
 	want, err := toUnstructured(config)
 	if err != nil {
@@ -40,7 +48,8 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 	var repairs []Drift
 	if live, ok := seen.(*unstructured.Unstructured); ok {
 		var previous map[string]any
-		_ = utiljson.Unmarshal([]byte(live.GetAnnotations()[RenderedAnnotation]), &previous) // without a record, all fields are new
+		// If the annotation is missing or invalid, previous stays nil and all desired fields are treated as new.
+		_ = utiljson.Unmarshal([]byte(live.GetAnnotations()[RenderedAnnotation]), &previous)
 		repairs = dropRepaired(live, nil, repairable, previous, live.Object)
 	}
 	want.SetAnnotations(labels.Merge(want.GetAnnotations(), labels.Set{RenderedAnnotation: string(record)}))
@@ -55,14 +64,23 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 	case change == nil:
 	case len(repairs) > 0:
 		change.Action, change.Drift = Drifted, repairs
-	case change.Action == Updated: // what others had set has given way to a new value, or has become the rendered one
+	// This is not drift: the values that other managers had set were either replaced by new desired values, or have
+	// become the desired values.
+	case change.Action == Updated:
 		change.Drift = nil
 	}
 	return change, named(want, err)
 }
 
-// dropRepaired removes from desired the fields that others have changed and that the owner has not, and returns them. The
-// three maps are the same part of the object. A list is one field.
+// dropRepaired removes manually repaired fields from desired, so that the apply does not overwrite them, and returns
+// those fields. A field counts as repaired if its actual value differs from the desired value, the operator does not
+// own it, and one of the following is true:
+//
+//   - The desired value has not changed since the previous apply.
+//   - The previous apply did not include the field, and another manager owns it.
+//
+// desired, previous and actual are the same subtree of the object, located at the given path. A list is treated as a
+// single field.
 func dropRepaired(live client.Object, at path, desired, previous, actual map[string]any) (repairs []Drift) {
 	for _, name := range slices.Sorted(maps.Keys(desired)) {
 		field := append(slices.Clone(at), name)
@@ -70,7 +88,9 @@ func dropRepaired(live client.Object, at path, desired, previous, actual map[str
 			innerPrevious, _ := previous[name].(map[string]any)
 			innerActual, _ := actual[name].(map[string]any)
 			repairs = append(repairs, dropRepaired(live, field, inner, innerPrevious, innerActual)...)
-			if len(inner) == 0 && innerActual == nil { // dropping a map that exists could delete it with the repairs
+			// Remove an empty map from the configuration only if the live object does not have that map. Otherwise the
+			// apply could delete the map, together with the repaired fields in it.
+			if len(inner) == 0 && innerActual == nil {
 				delete(desired, name)
 			}
 			continue
@@ -87,12 +107,16 @@ func dropRepaired(live client.Object, at path, desired, previous, actual map[str
 	return repairs
 }
 
-// isData reports whether an object is applied by ApplyData.
+// isData reports whether an object stores data and is therefore managed with [Batch.ApplyData].
 func isData(o client.Object) bool { return o.GetAnnotations()[RenderedAnnotation] != "" }
 
-// withoutUnrendered returns the managedFields of data without our claim to fields that we have not rendered, or nil if there
-// is none. After a refused write, release 0.3 took over all fields of others, such as the volumeName of a claim, and removed the
-// hash. The next apply would delete them.
+// withoutUnrendered repairs the managedFields of an object that is managed with [Batch.ApplyData]. It returns the
+// entries without the operator's ownership of fields that are in neither the current nor the previous desired
+// configuration. It returns nil if no repair is needed.
+//
+// After a rejected write, operator version 0.3 took ownership of all fields of other managers, such as the volumeName
+// of a PersistentVolumeClaim, and removed the hash annotation. Without this repair, the next apply would delete those
+// fields.
 func withoutUnrendered(want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) []metav1.ManagedFieldsEntry {
 	var previous map[string]any
 	if live.Annotations[HashAnnotation] != "" || utiljson.Unmarshal([]byte(live.Annotations[RenderedAnnotation]), &previous) != nil {
@@ -114,7 +138,8 @@ func withoutUnrendered(want *unstructured.Unstructured, live *metav1.PartialObje
 	return entries
 }
 
-// annotated returns the configuration with the annotations for the owner and the hash.
+// annotated converts an apply configuration to an unstructured object, and adds [OwnerAnnotation] and [HashAnnotation].
+// It does not add an owner reference.
 func (a *Applier) annotated(owner client.Object, config runtime.ApplyConfiguration) (*unstructured.Unstructured, error) {
 	want, err := toUnstructured(config)
 	if err != nil {
@@ -131,7 +156,7 @@ func (a *Applier) annotated(owner client.Object, config runtime.ApplyConfigurati
 	return want, addHash(want)
 }
 
-// nameOf returns the value of OwnerAnnotation for an owner.
+// nameOf returns the value of [OwnerAnnotation] that identifies owner, in the form kind/name.
 func (a *Applier) nameOf(owner client.Object) (string, error) {
 	gvk, err := a.kindOf(owner)
 	return gvk.Kind + "/" + owner.GetName(), err

@@ -18,12 +18,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 )
 
-// afterDrainAnnotation is on the pod template of a Deployment with the strategy Recreate: the last generation whose template was
-// replaced while pods were ending. It is outside the hash, so that such a write is paced and reported like any other.
-// Running pods have it under the prefix of steward, and another name would restart them.
+// afterDrainAnnotation makes the pod template of a Deployment with the Recreate strategy unique, so that Kubernetes
+// waits for all old pods to terminate before it starts new ones. Its value is the last generation whose template was
+// replaced while pods were terminating. See startAfterOldPods.
+//
+// The annotation is not included in the configuration hash, so a drift correction that sets it is rate limited and
+// reported like any other correction. The name keeps the prefix of the steward module, because running pods already
+// have it and renaming it would restart them.
 const afterDrainAnnotation = "platform.steward.sh/after-drain"
 
-// AppliedSpec returns the rendered fields that the operator still owns in the spec of a Deployment, or nil if there are none.
+// AppliedSpec extracts the fields that the operator applied to the spec of a Deployment and still owns. It leaves out
+// the after-drain annotation, which this package adds to the pod template. It returns nil if the operator owns no
+// fields of the spec.
 func AppliedSpec(live *appsv1.Deployment) *appsv1ac.DeploymentSpecApplyConfiguration {
 	applied, err := appsv1ac.ExtractDeployment(live, FieldManager)
 	if err != nil || applied.Spec == nil {
@@ -35,9 +41,12 @@ func AppliedSpec(live *appsv1.Deployment) *appsv1ac.DeploymentSpecApplyConfigura
 	return applied.Spec
 }
 
-// startAfterOldPods makes a pod template unique if it arrives while the pods of a Deployment are ending. Recreate waits only for
-// the pods of other templates, so a rollback, a revert or a correction would start a second pod beside the pod that is ending.
-// Later writes keep the annotation, because its removal would restart the pod.
+// startAfterOldPods prevents old and new pods from running at the same time in a Deployment with the Recreate strategy.
+//
+// Recreate only waits for the pods of other templates. If a rollback or a drift correction restores the template of a
+// pod that is still terminating, Kubernetes would start a second pod immediately. So when the template changes while
+// pods may be terminating, startAfterOldPods makes it unique with afterDrainAnnotation. Later writes keep the
+// annotation, because removing it would restart the pods.
 func (a *Applier) startAfterOldPods(ctx context.Context, want *unstructured.Unstructured, live client.Object) error {
 	if want.GetKind() != "Deployment" {
 		return nil
@@ -66,7 +75,8 @@ func (a *Applier) startAfterOldPods(ctx context.Context, want *unstructured.Unst
 	return unstructured.SetNestedField(want.Object, mark, "spec", "template", "metadata", "annotations", afterDrainAnnotation)
 }
 
-// changesTemplate reports whether a rendered Deployment has another pod template than the operator has applied.
+// changesTemplate reports whether the pod template of the desired Deployment differs from the template that the
+// operator last applied. It returns false if the operator owns no fields of the live spec.
 func changesTemplate(want *unstructured.Unstructured, live *appsv1.Deployment) bool {
 	applied := AppliedSpec(live)
 	if applied == nil {
@@ -77,9 +87,16 @@ func changesTemplate(want *unstructured.Unstructured, live *appsv1.Deployment) b
 	return !equality.Semantic.DeepEqual(before, after)
 }
 
-// mayCorrectTemplate reports whether an apply may take back an edit of a pod template. Each rendered field that the operator does
-// not own counts, because a removed field looks like a new field. An undo may only have added fields, and is known by the hash
-// that it has replaced. A restored Deployment, in which the operator owns nothing, was not edited.
+// mayCorrectTemplate reports whether applying want might revert a manual edit of a Deployment's pod template. That is
+// possible in two cases:
+//
+//   - The desired template has a field that the operator does not own. The field may be new or a user may have removed
+//     it, and the two cannot be told apart.
+//   - The operator no longer owns the hash annotation. This reveals a `kubectl rollout undo`, which overwrites that
+//     annotation even if it only adds fields to the template.
+//
+// If the operator owns no fields at all, the Deployment was restored from a backup rather than edited, and the result
+// is false.
 func mayCorrectTemplate(want *unstructured.Unstructured, live client.Object) bool {
 	ours := ourFields(live.GetManagedFields())
 	if ours.Empty() {
@@ -89,8 +106,9 @@ func mayCorrectTemplate(want *unstructured.Unstructured, live client.Object) boo
 	return slices.ContainsFunc(missing(ours, want.Object, nil), isInTemplate) || !Owns(live, "metadata", "annotations", HashAnnotation)
 }
 
-// mayBeStoppingPods reports whether Kubernetes may have stopped the pods of an edited Deployment, and has started no new pod.
-// It stops them before it reports the generation as observed.
+// mayBeStoppingPods reports whether Kubernetes may have begun to terminate the old pods of an edited Deployment without
+// having started a new pod yet. This includes a generation that has not been observed yet, because the Deployment
+// controller deletes the old pods before it updates observedGeneration.
 func mayBeStoppingPods(d *appsv1.Deployment) bool {
 	if d.Spec.Paused || ptr.Deref(d.Spec.Replicas, 1) == 0 || d.Status.ObservedGeneration == 0 {
 		return false
@@ -98,8 +116,12 @@ func mayBeStoppingPods(d *appsv1.Deployment) bool {
 	return d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas == 0
 }
 
-// hasOnlyNewerCounts reports whether a child is a Deployment in which only the counts of pods have changed since it was seen.
-// Pods that fail in a loop change them faster than a cache follows, which must not hold back the write that ends the loop.
+// hasOnlyNewerCounts reports whether seen is a Deployment that is still current except for the pod counts in its
+// status. It requires that the generation of seen was already observed, and that live has the same UID, generation and
+// annotations.
+//
+// Crash-looping pods change the counts faster than the cache can follow. Treating those changes as conflicts would
+// block the write that fixes the crash loop.
 func hasOnlyNewerCounts(seen, live client.Object) bool {
 	d, isDeployment := seen.(*appsv1.Deployment)
 	if !isDeployment || d.Status.ObservedGeneration < d.Generation {

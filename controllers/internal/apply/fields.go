@@ -15,23 +15,25 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
-// path leads to a field of an object. A string is the name of a field or an item of a set, a map is a list item, of which
-// the keys suffice.
+// path identifies a field within an object, as a sequence of steps. A string step is a field name or a member of a set.
+// A map step is a list item, and only needs to contain the item's key fields.
 type path []any
 
-// identity are the fields that managedFields leave out.
+// identity contains the fields that identify an object and its version. The API server never lists them in
+// managedFields.
 var identity = fieldpath.NewSet(fieldpath.MakePathOrDie("apiVersion"), fieldpath.MakePathOrDie("kind"),
 	fieldpath.MakePathOrDie("metadata", "name"), fieldpath.MakePathOrDie("metadata", "namespace"), fieldpath.MakePathOrDie("metadata", "resourceVersion"))
 
-// Owns reports whether the operator has set the field at path, such as "spec", "replicas", by an apply or by a patch.
+// Owns reports whether the operator owns the field at path, such as "spec", "replicas", according to the object's
+// managedFields. Both server-side applies and patches by the operator count.
 func Owns(live client.Object, path ...any) bool {
 	return slices.ContainsFunc(live.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == FieldManager && hasField(entry, path)
 	})
 }
 
-// hasField reports whether an entry has the field at a path. It decodes only the levels on that path, which allocates
-// far less than [fieldsOf].
+// hasField reports whether a managedFields entry contains the field at the given path. It decodes only the levels along
+// that path, which allocates far less memory than [fieldsOf].
 func hasField(entry metav1.ManagedFieldsEntry, at path) bool {
 	var level map[string]json.RawMessage
 	if entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &level) != nil {
@@ -45,11 +47,12 @@ func hasField(entry metav1.ManagedFieldsEntry, at path) bool {
 			return false
 		}
 	}
-	// A field with children is itself a member only if it has the child ".".
+	// In the FieldsV1 format, a field with nested fields is itself owned only if it has the special key ".".
 	return len(level) == 0 || level["."] != nil
 }
 
-// LastApplied returns when an apply of the operator last changed an object, or the zero time if that is not recorded.
+// LastApplied returns the time at which a server-side apply by the operator last changed the object. It returns the
+// zero time if managedFields does not record one.
 func LastApplied(live client.Object) time.Time {
 	for _, entry := range live.GetManagedFields() {
 		if isOurs(entry) && entry.Time != nil {
@@ -59,7 +62,9 @@ func LastApplied(live client.Object) time.Time {
 	return time.Time{}
 }
 
-// compare returns what has to change in the child, or nil if it is settled.
+// compare returns the change that is needed to bring the live object to the desired state. It returns nil if the hash
+// annotations match and the operator owns every desired field. The action is Updated if the operator last applied a
+// different configuration, and Corrected otherwise.
 func compare(want *unstructured.Unstructured, live client.Object) *Change {
 	ours := ourFields(live.GetManagedFields())
 	lost := missing(ours.Union(identity), want.Object, make(path, 0, 16))
@@ -71,13 +76,15 @@ func compare(want *unstructured.Unstructured, live client.Object) *Change {
 	if !sameHash && owns(ours, path{"metadata", "annotations", HashAnnotation}) {
 		change.Action = Updated
 	}
-	// What nobody owns was removed, unless the configuration is new or all managedFields are gone.
+	// A desired field without any manager is normally reported as removed. That conclusion does not hold if the
+	// configuration has changed, because the field may be new, or if the operator's managedFields entry is gone.
 	removals := change.Action == Corrected && !ours.Empty()
 	change.Drift = slices.DeleteFunc(attribute(live, lost...), func(d Drift) bool { return d.Manager == "" && !removals })
 	return change
 }
 
-// attribute returns who owns the fields now.
+// attribute returns one Drift for each path in lost, naming the field manager that now owns that field. The manager is
+// empty if the field has no owner apart from the operator's own apply.
 func attribute(live client.Object, lost ...path) []Drift {
 	drift := make([]Drift, len(lost))
 	for i := range lost {
@@ -89,7 +96,7 @@ func attribute(live client.Object, lost ...path) []Drift {
 			if isOurs(entry) || drift[i].Manager != "" || !owns(fields, lost[i]) {
 				continue
 			}
-			// The scale subresource writes entries without a time.
+			// Writes through the scale subresource create managedFields entries without a timestamp.
 			at := ptr.Deref(entry.Time, metav1.Time{})
 			drift[i].Manager, drift[i].Operation, drift[i].Time = entry.Manager, string(entry.Operation), at
 		}
@@ -97,9 +104,11 @@ func attribute(live client.Object, lost ...path) []Drift {
 	return drift
 }
 
-// disowned returns the entries without those of our fields that stand in the Update entry of another manager too, or nil
-// if there are none. It is so after the object was replaced or its managedFields were cleared, and then a field that is no
-// longer rendered would stay.
+// disowned returns a copy of managedFields in which the fields that the operator has applied are removed from all
+// Update entries. It returns nil if no Update entry shares a field with the operator's apply.
+//
+// Fields become shared in this way after the object is replaced or its managedFields are cleared. Server-side apply
+// does not delete a shared field, so the field would remain after the operator stops setting it.
 func disowned(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 	ours, changed := ourFields(entries), false
 	var kept []metav1.ManagedFieldsEntry
@@ -107,7 +116,8 @@ func disowned(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 		fields := fieldsOf(entry)
 		if shared := fields.Intersection(ours); entry.Operation == metav1.ManagedFieldsOperationUpdate && !shared.Empty() {
 			changed = true
-			// Recursive, so that defaults inside of a list item do not keep it alive.
+			// Remove nested fields too. Otherwise the manager would still own the defaulted fields inside a list item,
+			// which would prevent the item from being deleted.
 			fields = fields.RecursiveDifference(shared)
 			raw, err := fields.ToJSON()
 			if err != nil || fields.Empty() {
@@ -123,10 +133,12 @@ func disowned(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 	return kept
 }
 
+// isOurs reports whether a managedFields entry belongs to the operator's server-side applies of the main resource.
 func isOurs(entry metav1.ManagedFieldsEntry) bool {
 	return entry.Manager == FieldManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.Subresource == ""
 }
 
+// ourFields returns the fields that the operator owns through server-side apply.
 func ourFields(entries []metav1.ManagedFieldsEntry) *fieldpath.Set {
 	if i := slices.IndexFunc(entries, isOurs); i >= 0 {
 		return fieldsOf(entries[i])
@@ -134,7 +146,8 @@ func ourFields(entries []metav1.ManagedFieldsEntry) *fieldpath.Set {
 	return &fieldpath.Set{}
 }
 
-// fieldsOf returns the fields of an entry. One that cannot be read owns nothing, so that the next apply repairs it.
+// fieldsOf decodes the set of fields in a managedFields entry. If the entry cannot be decoded, it returns an empty set,
+// so that the next apply repairs the entry.
 func fieldsOf(entry metav1.ManagedFieldsEntry) *fieldpath.Set {
 	fields := &fieldpath.Set{}
 	if entry.FieldsV1 == nil || fields.FromJSON(entry.FieldsV1.GetRawReader()) != nil {
@@ -143,7 +156,8 @@ func fieldsOf(entry metav1.ManagedFieldsEntry) *fieldpath.Set {
 	return fields
 }
 
-// missing returns the paths of the content that the set does not own.
+// missing returns the paths of all fields in content that are not in the given set of owned fields. at is the path of
+// content within the object.
 func missing(set *fieldpath.Set, content any, at path) []path {
 	var lost []path
 	switch content := content.(type) {
@@ -151,7 +165,7 @@ func missing(set *fieldpath.Set, content any, at path) []path {
 		for name, field := range content {
 			lost = append(lost, missingAt(set, name, field, at)...)
 		}
-		// Sorted only now, because a settled child has nothing to sort.
+		// Sort the result rather than the map keys, because an object that is up to date has no results to sort.
 		slices.SortStableFunc(lost, func(a, b path) int { return strings.Compare(a[len(at)].(string), b[len(at)].(string)) })
 	case []any:
 		for _, item := range content {
@@ -161,7 +175,8 @@ func missing(set *fieldpath.Set, content any, at path) []path {
 	return lost
 }
 
-// missingAt does it for one step of the path and what lies below.
+// missingAt returns the paths of the fields that are not in the set of owned fields, for one field or list item and
+// everything nested in it. step identifies that field or item, and content is its value.
 func missingAt(set *fieldpath.Set, step, content any, at path) []path {
 	below, found := enter(set, step)
 	at = append(at, step)
@@ -170,7 +185,8 @@ func missingAt(set *fieldpath.Set, step, content any, at path) []path {
 	_, isItem := step.(map[string]any)
 	switch {
 	case content == nil || isList && len(items) == 0, found && below.Empty():
-		// Null and empty lists leave no trace in managedFields. The others are values, or owned as a whole.
+		// Nothing is missing. Null values and empty lists never appear in managedFields. An owned field without nested
+		// entries is either a scalar or is owned as a whole.
 		return nil
 	case found || isMap && !isItem && len(fields) > 0:
 		return missing(below, content, at)
@@ -178,7 +194,8 @@ func missingAt(set *fieldpath.Set, step, content any, at path) []path {
 	return []path{slices.Clone(at)}
 }
 
-// owns reports whether the set owns something at the path.
+// owns reports whether the set contains the field at the given path, a field nested in it, or a parent field that is
+// owned as a whole.
 func owns(set *fieldpath.Set, at path) bool {
 	for _, step := range at {
 		below, found := enter(set, step)
@@ -190,12 +207,14 @@ func owns(set *fieldpath.Set, at path) bool {
 	return true
 }
 
-// noFields is never changed.
+// noFields is a shared empty set. It must not be modified.
 var noFields = &fieldpath.Set{}
 
-// enter returns the part of the set below one step of a path, and whether the set has that step.
+// enter descends one level into a set of fields. It returns the fields nested under the given field name or list item,
+// and whether the set contains that name or item.
 func enter(set *fieldpath.Set, step any) (below *fieldpath.Set, found bool) {
-	if name, isName := step.(string); isName { // most steps are, and a binary search finds them
+	// Fast path: most steps are field names, which can be found with a binary search.
+	if name, isName := step.(string); isName {
 		element := fieldpath.PathElement{FieldName: &name}
 		if children, has := set.Children.Get(element); has {
 			return children, true
@@ -218,7 +237,8 @@ func enter(set *fieldpath.Set, step any) (below *fieldpath.Set, found bool) {
 	return below, found
 }
 
-// matches reports whether the element is that step. A rendered list item may leave a key to its default, such as the
+// matches reports whether a path element from managedFields refers to the given field name, set member or list item. A
+// key field that the list item omits matches any value, because the configuration may rely on a default, such as the
 // protocol of a port.
 func matches(element fieldpath.PathElement, step any) bool {
 	item, isItem := step.(map[string]any)
@@ -236,7 +256,7 @@ func matches(element fieldpath.PathElement, step any) bool {
 	})
 }
 
-// String returns the path as spec.containers[name=server].image.
+// String formats the path for messages, for example as spec.containers[name=server].image.
 func (p path) String() string {
 	text := strings.Builder{}
 	for i, step := range p {

@@ -9,14 +9,17 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// podSpecs matches the pod spec of a Deployment and of a CronJob.
+// podSpecs is a filter that selects the fields in the pod spec of a Deployment or CronJob.
 var podSpecs = fieldpath.NewIncludeMatcherFilter(
 	fieldpath.MakePrefixMatcherOrDie("spec", "template", "spec"),
 	fieldpath.MakePrefixMatcherOrDie("spec", "jobTemplate", "spec", "template", "spec"),
 )
 
-// AddedWithKubectl returns the fields that people have set in the pod spec of a child, and that an apply of the configuration
-// leaves in place. undoMark is the annotation that is given to [Batch.ClaimUndone] before that apply, or "".
+// AddedWithKubectl returns the paths of the fields that users have added to the pod spec of a Deployment or CronJob
+// with kubectl, and that applying config would not remove.
+//
+// If the caller will call [Batch.ClaimUndone] before that apply, undoMark must be the annotation name that it passes
+// there. Otherwise undoMark must be empty.
 func AddedWithKubectl(config runtime.ApplyConfiguration, live metav1.Object, undoMark string) (names []string) {
 	entries := live.GetManagedFields()
 	var want, has map[string]any
@@ -39,8 +42,8 @@ func AddedWithKubectl(config runtime.ApplyConfiguration, live metav1.Object, und
 	return slices.Compact(names)
 }
 
-// addsToPods reports whether an entry is from a command of kubectl that can add to a pod spec. A command that has created the
-// object does not count, because it owns all defaults.
+// addsToPods reports whether a managedFields entry comes from a kubectl command that can add fields to a pod spec. A
+// command that created the object is excluded, because its entry also owns all defaulted fields.
 func addsToPods(entry metav1.ManagedFieldsEntry) bool {
 	if !strings.HasPrefix(entry.Manager, "kubectl") || entry.Manager == "kubectl-rollout" || entry.Subresource != "" {
 		return false
@@ -50,16 +53,16 @@ func addsToPods(entry metav1.ManagedFieldsEntry) bool {
 		!owns(fields, path{"spec", "jobTemplate", "spec", "template", "spec", "schedulerName"})
 }
 
-// hasValue reports whether a field has a value. A manager goes on owning a list or map that it has created, after its
-// items are gone.
+// hasValue reports whether the field at the given path exists and is not an empty map. Ownership alone does not prove
+// this, because a manager still owns a list or map that it created after all the items have been removed.
 func hasValue(content map[string]any, field fieldpath.Path) bool {
 	value := lookUp(content, field)
 	fields, isMap := value.(map[string]any)
 	return value != nil && (!isMap || len(fields) > 0)
 }
 
-// replacesValue reports whether a field gives a rendered variable a value in place of a reference, or the reverse. That is an
-// obstacle, which the apply removes.
+// replacesValue reports whether a field switches one of the operator's environment variables from valueFrom to value,
+// or the reverse. A variable cannot have both, so the next apply removes such a field (see takeObstacles).
 func replacesValue(want map[string]any, field fieldpath.Path) bool {
 	i := slices.IndexFunc(field, func(element fieldpath.PathElement) bool { return isStep(element, "env") })
 	if i < 0 || len(field) <= i+2 {
@@ -69,7 +72,8 @@ func replacesValue(want map[string]any, field fieldpath.Path) bool {
 	return variable["value"] != nil || variable["valueFrom"] != nil
 }
 
-// additionPath returns the path of an added field, or of the added list item that it is in.
+// additionPath returns the path to report for a field that a user has added. If the field is inside a list item that is
+// not in the desired configuration, the path ends at that item.
 func additionPath(want map[string]any, field fieldpath.Path) (at path) {
 	for i, element := range field {
 		if element.FieldName != nil {

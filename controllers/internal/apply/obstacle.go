@@ -16,25 +16,32 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// An apply leaves the fields of other managers, and the API server may refuse the sum: a changed port number makes a second
-// list item of one name, and rollingUpdate does not go with another strategy. Such a field goes only if it becomes ours first.
+// Server-side apply preserves the fields of other managers, and the API server may reject the merged object. For
+// example, if a user changes a port number, the merged list contains two ports with the same name. Likewise, a
+// rollingUpdate field set by a user is invalid with the Recreate strategy. An apply can only remove such a field if the
+// operator takes ownership of it first, which is what this file does.
 
-// obstacle is a cause of a refusal that a field of another manager can explain.
+// obstacle describes a validation error from a rejected apply that may have been caused by a field that another manager
+// has set.
 type obstacle struct {
-	// parent is the path of the map or list that has the field.
+	// parent is the path of the map or list that contains the rejected field.
 	parent []string
-	// name is that of the field which was refused. For a duplicate, it is a field of the list items.
+	// name is the name of the rejected field. For a duplicate, it is the field whose value must be unique among the
+	// list items.
 	name string
-	// duplicate is true if two list items have the same value, and alternative if only one of several structs may be set.
+	// duplicate is true if two list items have the same value in a field that must be unique. alternative is true if
+	// several mutually exclusive structs are set.
 	duplicate, alternative bool
 }
 
-// anyItem is the step of a path for a list item. The index in a refusal is of no use: it counts in an object that was never stored.
+// anyItem is a path step that matches any list item. The index in a validation error cannot be used, because it refers
+// to the merged object, which was never stored.
 const anyItem = "[]"
 
 var listIndex = regexp.MustCompile(`\[\d+\]`)
 
-// obstaclesIn returns the obstacles that an error names. It may be nil.
+// obstaclesIn returns the validation errors in err that another manager's fields may have caused. It returns nil if err
+// is nil or is not an API status error.
 func obstaclesIn(err error) (obstacles []obstacle) {
 	var refusal apierrors.APIStatus
 	if !errors.As(err, &refusal) || refusal.Status().Details == nil {
@@ -44,10 +51,12 @@ func obstaclesIn(err error) (obstacles []obstacle) {
 		steps := strings.Split(listIndex.ReplaceAllString(cause.Field, "."+anyItem), ".")
 		last := len(steps) - 1
 		switch {
-		case last == 0: // the whole spec, as when it is immutable
+		// The error is about a top-level field, such as an immutable spec, so there is no single field to remove.
+		case last == 0:
 		case cause.Type == metav1.CauseTypeFieldValueDuplicate && steps[last-1] == anyItem:
 			obstacles = append(obstacles, obstacle{parent: steps[:last-1], name: steps[last], duplicate: true})
-		case cause.Type == metav1.CauseTypeFieldValueInvalid && steps[last] == "valueFrom": // a variable has only one of the two
+		// An environment variable can have either value or valueFrom, so either field may be the one to remove.
+		case cause.Type == metav1.CauseTypeFieldValueInvalid && steps[last] == "valueFrom":
 			obstacles = append(obstacles, obstacle{parent: steps[:last], name: "value"}, obstacle{parent: steps[:last], name: "valueFrom"})
 		case cause.Type == metav1.CauseTypeForbidden:
 			alternative := strings.Contains(cause.Message, "may not specify more than 1")
@@ -57,7 +66,8 @@ func obstaclesIn(err error) (obstacles []obstacle) {
 	return obstacles
 }
 
-// includes reports whether a field of the live object is the obstacle, or lies inside of it. What is rendered never is.
+// includes reports whether a field of the live object may have caused this validation error, or is nested in a field
+// that may have. It is always false for the fields of the desired configuration.
 func (o obstacle) includes(field fieldpath.Path, want, live map[string]any) bool {
 	depth := len(o.parent)
 	if len(field) <= depth || !slices.EqualFunc(field[:depth], o.parent, isStep) {
@@ -75,7 +85,9 @@ func (o obstacle) includes(field fieldpath.Path, want, live map[string]any) bool
 			ours, _ := item.(map[string]any)
 			return reflect.DeepEqual(ours[o.name], theirs[o.name])
 		})
-	case o.alternative: // the refusal may name ours
+	// The error may name the operator's struct instead of the conflicting one, so match any struct regardless of its
+	// name.
+	case o.alternative:
 		return isStruct
 	}
 	return isStep(field[depth], o.name)
@@ -88,7 +100,7 @@ func isStep(element fieldpath.PathElement, step string) bool {
 	return step == *element.FieldName
 }
 
-// lookUp returns the value at a path, or nil.
+// lookUp returns the value at the given path in unstructured content. It returns nil if the path does not exist.
 func lookUp(content any, at fieldpath.Path) any {
 	for _, element := range at {
 		fields, _ := content.(map[string]any)
@@ -106,7 +118,7 @@ func lookUp(content any, at fieldpath.Path) any {
 	return content
 }
 
-// fieldsInTheWay returns the fields of other managers that make up the obstacles.
+// fieldsInTheWay returns the fields of other managers that may have caused the given validation errors.
 func fieldsInTheWay(obstacles []obstacle, want, live *unstructured.Unstructured) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	for field := range fieldsOfManagers(live.GetManagedFields(), func(string) bool { return true }).All() {
@@ -120,7 +132,9 @@ func fieldsInTheWay(obstacles []obstacle, want, live *unstructured.Unstructured)
 	return found
 }
 
-// takeObstacles makes the fields ours that an apply was refused for, and reports whether there were any.
+// takeObstacles handles an apply that the API server rejected because of fields set by other managers. It transfers the
+// ownership of those fields to the operator, so that the next apply removes them. It reports whether it found any such
+// fields.
 func (a *Applier) takeObstacles(
 	ctx context.Context, refusal error, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata,
 ) (bool, error) {

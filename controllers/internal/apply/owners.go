@@ -7,8 +7,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// SetByOthers reports whether another field manager has changed the field at path, which the operator had set.
-// It is false for a restored object, in which the operator owns nothing.
+// SetByOthers reports whether another field manager owns the field at path and the operator does not. Writes through a
+// subresource are ignored. The result is false if the operator owns no fields of the object through server-side apply,
+// as is the case after a restore from a backup.
 func SetByOthers(live client.Object, path ...any) bool {
 	entries := live.GetManagedFields()
 	hasIt := func(entry metav1.ManagedFieldsEntry) bool {

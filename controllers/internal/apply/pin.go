@@ -12,8 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Pin returns the configuration with its Namespace as a second owner. The garbage collector leaves an object that still has
-// an owner, so the child outlives a foreground deletion of its controller, whose finalizer has to delete it.
+// Pin returns the configuration with an additional owner reference to the object's Namespace. The garbage collector
+// does not delete an object that still has an owner, so a pinned object survives the foreground deletion of the custom
+// resource that controls it. The finalizer of that resource must therefore delete the object, using
+// [Batch.DeletePinned].
 func Pin(config runtime.ApplyConfiguration, namespace metav1.Object) (runtime.ApplyConfiguration, error) {
 	pinned, err := toUnstructured(config)
 	if err != nil {
@@ -23,7 +25,8 @@ func Pin(config runtime.ApplyConfiguration, namespace metav1.Object) (runtime.Ap
 	return client.ApplyConfigurationFromUnstructured(pinned), nil
 }
 
-// Unpin removes the Namespace from the owners of the children that have the name of their owner.
+// Unpin removes the owner reference to the Namespace that [Pin] added. For each of the given kinds, it handles the
+// object that has the same name as the Batch's owner.
 func (b *Batch) Unpin(ctx context.Context, kinds ...schema.GroupVersionKind) error {
 	return b.eachPinned(ctx, kinds, func(child *metav1.PartialObjectMetadata) error {
 		return Patch(ctx, b.applier.Client, child, func(o *metav1.PartialObjectMetadata) {
@@ -32,15 +35,20 @@ func (b *Batch) Unpin(ctx context.Context, kinds ...schema.GroupVersionKind) err
 	})
 }
 
-// DeletePinned deletes the pinned children that have the name of their owner.
+// DeletePinned deletes the objects that [Pin] protects from garbage collection. For each of the given kinds, it handles
+// the object that has the same name as the Batch's owner.
 func (b *Batch) DeletePinned(ctx context.Context, kinds ...schema.GroupVersionKind) error {
 	return b.eachPinned(ctx, kinds, func(child *metav1.PartialObjectMetadata) error {
 		return b.applier.Client.Delete(ctx, child, client.Preconditions{UID: &child.UID})
 	})
 }
 
-// eachPinned reads live, because nobody looks again after a finalizer. The garbage collector may have removed the controller
-// reference by then.
+// eachPinned calls do for each object of the given kinds that has the owner's name, belongs to the owner, and was
+// protected with [Pin]. The object need not have a controller reference, because the garbage collector may already have
+// removed it.
+//
+// The objects are read from the API server. An object that a stale cache missed would never be cleaned up, because no
+// reconcile follows the removal of the finalizer.
 func (b *Batch) eachPinned(ctx context.Context, kinds []schema.GroupVersionKind, do func(*metav1.PartialObjectMetadata) error) error {
 	for _, kind := range kinds {
 		child, err := b.applier.read(ctx, kind, client.ObjectKeyFromObject(b.owner))

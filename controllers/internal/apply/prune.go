@@ -12,8 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Prune deletes the objects that the owner controls and no longer renders. It looks at the kinds of the lists in the
-// namespace of the owner, and skips a kind that the cluster does not serve.
+// Prune deletes the objects that the owner controls and that are not among the desired configurations in rendered.
+// lists contains an empty list for each kind to check. Prune only searches the owner's namespace, and skips kinds that
+// the cluster does not serve.
 func (b *Batch) Prune(ctx context.Context, rendered []runtime.ApplyConfiguration, lists ...client.ObjectList) ([]Change, error) {
 	keep := map[string]bool{}
 	for _, config := range rendered {
@@ -52,9 +53,11 @@ func (b *Batch) Prune(ctx context.Context, rendered []runtime.ApplyConfiguration
 	return changes, nil
 }
 
-// Delete deletes a child, and no later one of its name. It returns nil if that is gone already.
+// Delete deletes one of the owner's objects. A UID precondition ensures that it never deletes a newer object with the
+// same name. It returns a nil Change if the object no longer exists.
 func (b *Batch) Delete(ctx context.Context, kind string, child client.Object) (*Change, error) {
-	// The child may belong to the cache, and without a propagation policy some kinds orphan their pods.
+	// Pass a copy, because the object may be shared with the cache. Set the propagation policy explicitly, because some
+	// kinds orphan their pods by default.
 	switch err := b.applier.Client.Delete(ctx, child.DeepCopyObject().(client.Object),
 		client.Preconditions{UID: new(child.GetUID())}, Background); {
 	case apierrors.IsNotFound(err):
@@ -65,7 +68,8 @@ func (b *Batch) Delete(ctx context.Context, kind string, child client.Object) (*
 	return &Change{Kind: kind, Name: child.GetName(), Action: Deleted}, nil
 }
 
-// NotServed reports whether the API server does not have the kind of a request.
+// NotServed reports whether err means that the API server does not serve the requested kind, for example because its
+// CRD is not installed.
 func NotServed(err error) bool {
 	return meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
 }

@@ -9,14 +9,15 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// templates matches the pod template of a Deployment and of a CronJob.
+// templates is a filter that selects the fields in the pod template of a Deployment or the job template of a CronJob.
 var templates = fieldpath.NewIncludeMatcherFilter(
 	fieldpath.MakePrefixMatcherOrDie("spec", "template"),
 	fieldpath.MakePrefixMatcherOrDie("spec", "jobTemplate"),
 )
 
-// claimRestored takes the pod template of a child that was restored without its managedFields. It belongs to the tool that
-// has restored it, so what is no longer rendered would stay in it for ever.
+// claimRestored takes ownership of the pod template of an object that was restored from a backup without its
+// managedFields and controller reference. After such a restore, the restore tool owns all fields. Server-side apply
+// would then never remove the fields that the operator no longer sets.
 func (a *Applier) claimRestored(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) error {
 	if metav1.GetControllerOf(live) != nil || isData(want) || slices.ContainsFunc(live.ManagedFields, isOurs) {
 		return nil
@@ -30,7 +31,8 @@ func (a *Applier) claimRestored(ctx context.Context, want *unstructured.Unstruct
 	if restored.Empty() {
 		return nil
 	}
-	// With the hash, the child can still be adopted if the process ends before the configuration is applied.
+	// Unlike setManagedFields, this patch keeps the hash annotation. The operator needs that annotation to adopt the
+	// object if it crashes before applying the configuration.
 	entries, err := claim(live.ManagedFields, restored, want.GetAPIVersion())
 	if err != nil {
 		return err

@@ -17,14 +17,19 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/value"
 )
 
-// ownPrefix begins the annotations and finalizers that only the operator sets, and the API version of its owners.
+// ownPrefix is the prefix of the annotations and finalizers that only the operator sets on a Secret. It is also the
+// prefix of the apiVersion in owner references to the operator's terdut resources.
 const ownPrefix = "terdut.ryuvia.com/"
 
-// Secret applies a Secret to exactly the version that the caller has read, or creates it if live is nil, and returns the
-// result. Anything else is a conflict, so that a key which the caller has not seen is never overwritten. The caller has
-// checked that the Secret is ours. A settled Secret costs no request.
+// Secret creates or updates a Secret and returns the result. live is the Secret as the caller read it, or nil to create
+// it. The caller must have checked that the Secret belongs to the operator. No request is sent if the Secret is already
+// up to date.
 //
-// Unlike other children, a Secret is compared by its values and has no hash, from which a password could be guessed.
+// If the Secret was changed or created after the caller's read, the write fails with a conflict. This ensures that the
+// operator never overwrites a key that the caller has not seen.
+//
+// Unlike other objects, a Secret is compared by its values and has no hash annotation, because the hash could be used
+// to guess a password.
 func Secret(ctx context.Context, c client.Client, live *corev1.Secret, config *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
 	if live != nil && SecretSettled(live, config) {
 		return live, nil
@@ -38,7 +43,8 @@ func Secret(ctx context.Context, c client.Client, live *corev1.Secret, config *c
 		if live, err = takeOverSecret(ctx, c, live, config); err != nil {
 			return nil, fmt.Errorf("take over Secret %s: %w", client.ObjectKeyFromObject(want), err)
 		}
-		want.SetUID(live.UID) // a Secret that is deleted meanwhile is not made again
+		// Setting the UID makes the apply fail, instead of recreating the Secret, if it was deleted after it was read.
+		want.SetUID(live.UID)
 		want.SetResourceVersion(live.ResourceVersion)
 	}
 	if err = send(ctx, c, want); err != nil {
@@ -48,7 +54,7 @@ func Secret(ctx context.Context, c client.Client, live *corev1.Secret, config *c
 	return applied, runtime.DefaultUnstructuredConverter.FromUnstructured(want.Object, applied)
 }
 
-// CreateSecret applies a Secret that is written once. One that exists stays as it is.
+// CreateSecret creates a Secret if it does not exist. It never modifies an existing Secret.
 func (b *Batch) CreateSecret(ctx context.Context, config *corev1ac.SecretApplyConfiguration) error {
 	want, err := toUnstructured(config)
 	if err != nil {
@@ -68,7 +74,11 @@ func (b *Batch) CreateSecret(ctx context.Context, config *corev1ac.SecretApplyCo
 	return nil
 }
 
-// SecretSettled reports whether the operator has applied a Secret, which has all that is wanted and nothing else of ours.
+// SecretSettled reports whether a Secret is up to date. That requires all of the following:
+//
+//   - The operator has written the Secret with server-side apply.
+//   - The Secret has all desired data, labels, annotations and owner references.
+//   - The Secret has no leftover data keys, annotations, finalizers or controller reference from the operator.
 func SecretSettled(live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) bool {
 	ours := ourFields(live.ManagedFields)
 	for key := range live.Data {
@@ -94,7 +104,8 @@ func contains[V string | []byte](all, some map[string]V) bool {
 	return true
 }
 
-// obsolete returns the annotations, finalizers and the controller reference of ours that are not wanted any more.
+// obsolete returns the paths of the operator's metadata that should be removed from a Secret. These are all of the
+// operator's finalizers, and its annotations and controller reference if want no longer contains them.
 func obsolete(live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) *fieldpath.Set {
 	fields := fieldpath.NewSet()
 	for key := range live.Annotations {
@@ -115,8 +126,9 @@ func obsolete(live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) *fie
 	return fields
 }
 
-// takeOverSecret moves fields to our field manager, because an apply removes only fields that no other manager has. It
-// moves those that the operator wrote without server-side apply, and obsolete ones of any manager, such as a restore tool.
+// takeOverSecret transfers the ownership of some fields of a Secret to the operator's server-side apply, because an
+// apply only removes fields that no other manager owns. It transfers the fields that the operator wrote with an update
+// or patch. It also transfers the operator's obsolete metadata from any manager, such as a restore tool.
 func takeOverSecret(ctx context.Context, c client.Client, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
 	fields := fieldsOfManagers(live.ManagedFields, func(manager string) bool { return manager == FieldManager })
 	entries, err := claim(live.ManagedFields, fields.Union(obsolete(live, want)), "v1")
@@ -127,7 +139,7 @@ func takeOverSecret(ctx context.Context, c client.Client, live *corev1.Secret, w
 	return taken, Patch(ctx, c, taken, func(o *corev1.Secret) { o.ManagedFields = entries })
 }
 
-// ControllerRef returns the reference to the controller of an object.
+// ControllerRef returns the apply configuration of an owner reference that makes owner the controller of an object.
 func ControllerRef(owner metav1.Object, kind schema.GroupVersionKind) *metav1ac.OwnerReferenceApplyConfiguration {
 	return As[metav1ac.OwnerReferenceApplyConfiguration](metav1.NewControllerRef(owner, kind))
 }

@@ -13,11 +13,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// settledFor is how long the result of a comparison is kept. It outlasts the default resync.
+// settledFor is how long the operator remembers that an object was up to date. It is longer than the default resync
+// interval.
 const settledFor = time.Hour
 
-// settledChildren has a digest of the inputs with which each child was last found settled, by its UID. Comparing them again
-// would give the same result, at a quarter of the cost of a reconcile.
+// settledChildren caches which objects were found to be up to date. It maps the UID of an object to a digest of the
+// inputs of that comparison. Repeating the comparison with the same inputs would give the same result, and would
+// account for a quarter of the cost of a reconcile.
 type settledChildren struct {
 	once    sync.Once
 	digests *utilcache.Expiring
@@ -28,13 +30,15 @@ func (s *settledChildren) cache() *utilcache.Expiring {
 	return s.digests
 }
 
-// pending returns what has to be applied to a child, or nil if the child is settled. seen may be nil.
+// pending returns the desired object, including its owner reference and hash, if it needs to be applied. It returns nil
+// if the existing object, seen, is already up to date. seen is nil if the caller found no existing object.
 func (b *Batch) pending(config runtime.ApplyConfiguration, seen client.Object) (*unstructured.Unstructured, error) {
 	if seen == nil {
 		return b.applier.render(b.owner, config)
 	}
 	inputs := sha256.New()
-	_, _ = fmt.Fprintln(inputs, b.owner.GetUID(), seen.GetResourceVersion()) // never fails
+	// Writing to a hash never fails.
+	_, _ = fmt.Fprintln(inputs, b.owner.GetUID(), seen.GetResourceVersion())
 	if err := json.NewEncoder(inputs).Encode(config); err != nil {
 		return nil, fmt.Errorf("encode %T: %w", config, err)
 	}

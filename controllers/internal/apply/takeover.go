@@ -12,14 +12,15 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// Annotations of Helm.
+// Annotations with which Helm tracks the objects of a release.
 const (
 	helmRelease   = "meta.helm.sh/release-name"
 	helmNamespace = "meta.helm.sh/release-namespace"
 	helmPolicy    = "helm.sh/resource-policy"
 )
 
-// HelmRelease returns the Helm release that an object belongs to, as namespace/name, or "".
+// HelmRelease returns the Helm release that an object belongs to, in the form namespace/name. It returns an empty
+// string if Helm does not manage the object, or if the object has a controller reference.
 func HelmRelease(o client.Object) string {
 	if o.GetLabels()["app.kubernetes.io/managed-by"] != "Helm" || o.GetAnnotations()[helmRelease] == "" || metav1.GetControllerOf(o) != nil {
 		return ""
@@ -27,13 +28,17 @@ func HelmRelease(o client.Object) string {
 	return o.GetAnnotations()[helmNamespace] + "/" + o.GetAnnotations()[helmRelease]
 }
 
-// isHelm reports whether a field manager is Helm 3 or 4: on the command line, in Flux or in Terraform.
+// isHelm reports whether a field manager name belongs to Helm 3 or 4, whether Helm is run from the command line, by
+// Flux or by Terraform.
 func isHelm(manager string) bool {
 	return strings.HasPrefix(manager, "helm") || strings.HasPrefix(manager, "terraform-provider-helm")
 }
 
-// TakeOver is Apply for a child that exists as an object of a Helm release. The object stays, and loses what only Helm
-// has set. It returns the names of object and release, or "" if there is no such object.
+// TakeOver adopts an existing object from a Helm release and applies config to it. The object is updated in place, and
+// the fields that only Helm had set are removed. The object is also annotated so that Helm does not delete it.
+//
+// TakeOver returns a description that names the object and the Helm release. It returns an empty string if the object
+// does not exist or does not belong to a Helm release.
 func (b *Batch) TakeOver(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (string, error) {
 	a := b.applier
 	want, err := a.render(b.owner, config)
@@ -64,8 +69,9 @@ func (b *Batch) TakeOver(ctx context.Context, config runtime.ApplyConfiguration,
 	return fmt.Sprintf("%s %s of the Helm release %s", want.GetKind(), want.GetName(), release), nil
 }
 
-// fieldsOfHelm returns what a take-over replaces. That includes the default strategy of a Deployment, which Helm 4 leaves
-// without an owner, and which no other strategy permits.
+// fieldsOfHelm returns the fields that the operator takes over from Helm when it adopts an object. For a Deployment,
+// they include the defaulted rollingUpdate settings. Helm 4 leaves those settings without an owner, and they are
+// invalid with any other strategy.
 func fieldsOfHelm(live *metav1.PartialObjectMetadata) *fieldpath.Set {
 	fields := fieldsOfManagers(live.ManagedFields, isHelm)
 	if live.Kind == "Deployment" {
@@ -74,7 +80,8 @@ func fieldsOfHelm(live *metav1.PartialObjectMetadata) *fieldpath.Set {
 	return fields.Difference(fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "annotations", helmPolicy)))
 }
 
-// fieldsOfManagers returns the fields of some managers, except for those that we have applied.
+// fieldsOfManagers returns the fields owned by the field managers for which chosen returns true. It ignores the
+// managedFields entries for subresources and for the operator's own server-side apply.
 func fieldsOfManagers(entries []metav1.ManagedFieldsEntry, chosen func(manager string) bool) *fieldpath.Set {
 	fields := fieldpath.NewSet()
 	for _, entry := range entries {
@@ -85,8 +92,8 @@ func fieldsOfManagers(entries []metav1.ManagedFieldsEntry, chosen func(manager s
 	return fields
 }
 
-// claim returns managedFields in which only we own the fields, as if we had applied them. It returns nil if that is so
-// already.
+// claim returns a copy of managedFields in which the operator is the only owner of the given fields, as if it had
+// applied them. It returns nil if the operator is already their only owner.
 func claim(entries []metav1.ManagedFieldsEntry, fields *fieldpath.Set, apiVersion string) ([]metav1.ManagedFieldsEntry, error) {
 	if !slices.ContainsFunc(entries, isOurs) {
 		entries = append(slices.Clone(entries), metav1.ManagedFieldsEntry{

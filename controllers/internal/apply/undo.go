@@ -11,14 +11,18 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 )
 
-// undoable matches what kubectl rollout undo replaces.
+// undoable is a filter that selects the fields that `kubectl rollout undo` replaces in a Deployment.
 var undoable = fieldpath.NewIncludeMatcherFilter(
 	fieldpath.MakePrefixMatcherOrDie("metadata", "annotations"),
 	fieldpath.MakePrefixMatcherOrDie("spec", "template"),
 )
 
-// ClaimUndone takes the fields that an undo has brought back to a Deployment, so that the next [Batch.ApplyExact] removes them.
-// mark is a rendered annotation that the undo has changed. It stays with the undo until that apply, so a crash forgets nothing.
+// ClaimUndone takes ownership of the fields that `kubectl rollout undo` has restored in a Deployment and that config
+// does not contain. The next call to [Batch.ApplyExact] then removes those fields.
+//
+// mark is the name of an annotation in config that the undo has changed, and is used to find the undo's field manager.
+// That manager keeps owning the annotation until the apply, so the undo can still be detected if the operator crashes
+// in between.
 func (b *Batch) ClaimUndone(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object, mark string) error {
 	want, err := toUnstructured(config)
 	if err != nil {
@@ -43,8 +47,11 @@ func (b *Batch) ClaimUndone(ctx context.Context, config runtime.ApplyConfigurati
 	return nil
 }
 
-// undoneFields returns the fields of an undo that are not rendered. The undo is the manager of the annotation mark, unless that
-// is another command of kubectl: only an undo writes under the bare name of its program.
+// undoneFields returns the fields that `kubectl rollout undo` has set and that are not in the desired configuration.
+//
+// The undo's managedFields entry is the one that owns the annotation named by mark. Managers with names such as
+// kubectl-edit are excluded, because those are other kubectl commands. Only an undo uses the plain program name as its
+// field manager.
 func undoneFields(entries []metav1.ManagedFieldsEntry, want map[string]any, mark string) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	i := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {
@@ -69,13 +76,14 @@ func undoneFields(entries []metav1.ManagedFieldsEntry, want map[string]any, mark
 	return found
 }
 
-// isKubectlCommand reports whether a field manager is a command such as kubectl set, edit or patch.
+// isKubectlCommand reports whether a field manager name belongs to a kubectl subcommand such as set, edit or patch.
 func isKubectlCommand(manager string) bool {
 	return strings.HasPrefix(manager, "kubectl-")
 }
 
-// overwrittenAdditions returns the maps and list items that people have added, and in which an undo has replaced all their
-// values. People still own such a map, or such an item with its key, although its content is the undo's.
+// overwrittenAdditions returns the maps and list items that users added with kubectl, but whose values were all
+// replaced by a later `kubectl rollout undo`. In managedFields, the user's command still owns the map or the list item
+// and its key, even though the content now comes from the undo.
 func overwrittenAdditions(undo, people *fieldpath.Set) *fieldpath.Set {
 	values := people.Union(undo).Leaves().Intersection(people)
 	found := fieldpath.NewSet()
@@ -91,12 +99,13 @@ func overwrittenAdditions(undo, people *fieldpath.Set) *fieldpath.Set {
 	return found
 }
 
-// subtree returns the fields of a set that are at or below a path.
+// subtree returns the members of a field set that are at or below the given path.
 func subtree(fields *fieldpath.Set, at fieldpath.Path) *fieldpath.Set {
 	return fields.Difference(fields.RecursiveDifference(fieldpath.NewSet(at)))
 }
 
-// withKey returns a path, and the fields of its key if it leads to a list item.
+// withKey returns a field set that contains the given path. If the path ends at a list item, the set also contains the
+// key fields of that item.
 func withKey(at fieldpath.Path) *fieldpath.Set {
 	fields := fieldpath.NewSet(at.Copy())
 	if key := at[len(at)-1].Key; key != nil {
@@ -107,8 +116,9 @@ func withKey(at fieldpath.Path) *fieldpath.Set {
 	return fields
 }
 
-// isPartOfAddition reports whether an undo has only changed a field of something that others have added, such as the image of
-// their container. That may be invalid without the field.
+// isPartOfAddition reports whether a field set by `kubectl rollout undo` is inside a map or list item that another
+// manager has added, such as the image of a container that a user added. The operator must not remove such a field,
+// because the rest of the item may be invalid without it.
 func isPartOfAddition(field fieldpath.Path, undo, others *fieldpath.Set, want map[string]any) bool {
 	for end := len(field); end > 0; end-- {
 		switch parent := field[:end]; {

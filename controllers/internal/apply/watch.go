@@ -10,8 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// EnqueueOwner enqueues the owner that OwnerAnnotation names, of the kind that is given. It is in
-// the namespace of the object, or cluster-scoped.
+// EnqueueOwner returns an event handler that enqueues the owner named in an object's [OwnerAnnotation], if that owner
+// is of the given kind. The owner is assumed to be in the object's namespace unless clusterScoped is true.
 func EnqueueOwner(kind string, clusterScoped bool) handler.EventHandler {
 	return handler.EnqueueRequestsFromMapFunc(func(_ context.Context, o client.Object) []reconcile.Request {
 		name, found := strings.CutPrefix(o.GetAnnotations()[OwnerAnnotation], kind+"/")

@@ -1,10 +1,9 @@
-// Package fairqueue is the work queue of the controllers: each namespace has its
-// own first-in-first-out line, and the lines are served in turn. A namespace in
-// which thousands of objects arrive delays an object of another one by a single
-// pass, not by all of its own. Within a namespace, objects that were just edited go first.
+// Package fairqueue provides a controller work queue that is fair across namespaces. Each namespace has its own FIFO
+// queue, and these queues are served round-robin. A namespace with thousands of queued objects therefore delays the
+// next object of another namespace by only one reconcile. Within a namespace, recently edited objects are served first.
 //
-// Everything but the order (that an item is in work once at a time and never
-// lost, delays, rate limits, metrics, shutdown) is client-go's work queue.
+// The package only determines the order. Everything else comes from client-go's work queue: delays, rate limits,
+// metrics, shutdown, and the guarantees that an item is never lost or processed by two workers at once.
 package fairqueue
 
 import (
@@ -23,11 +22,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// editPriority is how long an edited object goes first. It covers the reconciles that follow the edit's own, such as
-// after a conflict or a short migration.
+// editPriority is how long an object has priority in the queue after it was edited. It is long enough to include the
+// follow-up reconciles, such as those after a conflict or a short database migration.
 const editPriority = time.Minute
 
-// For begins the controller of a kind with this queue, and with a backoff from a second to five minutes.
+// For returns a controller builder for the given kind. The controller uses the fair queue, and retries failed
+// reconciles with an exponential backoff from one second to five minutes.
 func For(mgr manager.Manager, kind client.Object, options controller.Options, filters ...predicate.Predicate) *builder.Builder {
 	l := newLines()
 	options.NewQueue = l.newQueue
@@ -36,24 +36,25 @@ func For(mgr manager.Manager, kind client.Object, options controller.Options, fi
 	return builder.ControllerManagedBy(mgr).WithOptions(options).For(kind, builder.WithPredicates(filters...))
 }
 
-// lines are the items of each namespace and the order of the namespaces. The
-// queue that owns it calls it under its own lock.
+// lines implements workqueue.Queue with one queue (a "line") per namespace, served round-robin. It needs no locking,
+// because the client-go work queue holds its own lock while calling the methods of that interface.
 type lines struct {
-	// waiting holds no empty line.
+	// waiting maps each namespace to its queued items. A namespace is removed as soon as it has no items left.
 	waiting map[string]*line
-	// turns are the namespaces with a line; the first is served next.
+	// turns lists the namespaces that have queued items, in the order in which they will be served.
 	turns fifo[string]
 	total int
-	// edited has the items that go first. It has a lock of its own.
+	// edited contains the objects that were edited recently and therefore have priority. It is safe for concurrent use.
 	edited *cache.Expiring
 }
 
-// line is what waits in one namespace.
+// line holds the queued items of one namespace. The items in edited are served before those in others.
 type line struct{ edited, others fifo[reconcile.Request] }
 
 func newLines() *lines { return &lines{waiting: map[string]*line{}, edited: cache.NewExpiring()} }
 
-// newQueue returns the queue that owns the lines. It fits controller.Options.
+// newQueue returns a rate-limited client-go work queue that uses l to order its items. Its signature matches
+// controller.Options.NewQueue.
 func (l *lines) newQueue(
 	name string, limiter workqueue.TypedRateLimiter[reconcile.Request],
 ) workqueue.TypedRateLimitingInterface[reconcile.Request] {
@@ -63,8 +64,9 @@ func (l *lines) newQueue(
 		workqueue.TypedRateLimitingQueueConfig[reconcile.Request]{Name: name, DelayingQueue: delaying})
 }
 
-// noteEdit records a changed spec or annotation, or a deletion, and passes every update. A creation is no edit: a release
-// must not wait behind a thousand new objects.
+// noteEdit is an update predicate that gives an object priority in the queue if its spec or annotations changed or its
+// deletion began. It never filters out an event. Newly created objects do not get priority, so that the release of an
+// existing Application does not have to wait behind a thousand new objects.
 func (l *lines) noteEdit(e event.UpdateEvent) bool {
 	before, after := e.ObjectOld, e.ObjectNew
 	if before.GetGeneration() != after.GetGeneration() || !maps.Equal(before.GetAnnotations(), after.GetAnnotations()) {
@@ -78,7 +80,8 @@ func (l *lines) isEdited(item reconcile.Request) bool {
 	return found
 }
 
-// Touch implements workqueue.Queue: an item that waits already keeps its place, unless it was edited since.
+// Touch implements workqueue.Queue. It is called when an item that is already queued is added again. The item keeps its
+// position, unless it was edited in the meantime and now has priority.
 func (l *lines) Touch(item reconcile.Request) {
 	if own := l.waiting[item.Namespace]; l.isEdited(item) && own.others.remove(item) {
 		own.edited.push(item)
@@ -104,7 +107,7 @@ func (l *lines) Push(item reconcile.Request) {
 // Len implements workqueue.Queue.
 func (l *lines) Len() int { return l.total }
 
-// Pop implements workqueue.Queue. It is not called when Len is 0.
+// Pop implements workqueue.Queue. The work queue never calls it when Len is 0.
 func (l *lines) Pop() reconcile.Request {
 	namespace := l.turns.pop()
 	own := l.waiting[namespace]
@@ -122,10 +125,10 @@ func (l *lines) Pop() reconcile.Request {
 	return item
 }
 
-// fifo is a queue of its own; its memory follows what it holds.
+// fifo is a first-in, first-out queue that releases memory as it drains.
 type fifo[E comparable] struct {
 	items []E
-	// head is the index of the first item; what is before it was popped.
+	// head is the index of the next item to pop. The elements before it have already been popped.
 	head int
 }
 
@@ -145,7 +148,7 @@ func (f *fifo[E]) pop() E {
 	return e
 }
 
-// remove removes an item, and reports whether it was there.
+// remove removes an item from any position in the queue, and reports whether the item was found.
 func (f *fifo[E]) remove(e E) bool {
 	i := slices.Index(f.items[f.head:], e)
 	if i >= 0 {

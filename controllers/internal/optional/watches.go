@@ -1,4 +1,5 @@
-// Package optional watches kinds that may be installed, or permitted, only after the operator has started.
+// Package optional starts watches on demand, for kinds whose CRDs or RBAC permissions may only be installed after the
+// operator has started.
 package optional
 
 import (
@@ -14,50 +15,54 @@ import (
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 )
 
-// refusalInterval is the time between two attempts to watch a kind after a refusal.
+// refusalInterval is how long to wait before trying again to watch a kind after a Forbidden error.
 const refusalInterval = 30 * time.Second
 
-// Kind is a schema.GroupVersionKind, or a type that embeds one.
+// Kind identifies a kind of Kubernetes object. It is satisfied by schema.GroupVersionKind and by types that embed it.
 type Kind interface {
 	comparable
 	GroupKind() schema.GroupKind
 	GroupVersion() schema.GroupVersion
 }
 
-// Watches starts the watch of each kind once, at its first use after it is installed. Several workers may use it at once.
+// Watches starts at most one watch per kind, the first time that the kind is needed after it has been installed. It is
+// safe for concurrent use.
 type Watches[K Kind] struct {
 	mapper meta.RESTMapper
 	start  func(context.Context, K) error
 
 	starting sync.Mutex
 	started  sync.Map
-	// refusals has the kinds whose start was forbidden a moment ago.
+	// refusals contains the kinds whose watch recently failed to start with a Forbidden error.
 	refusals *utilcache.Expiring
 }
 
-// NewWatches returns watches of which none has started. start may return Forbidden for a kind that must not be watched yet.
+// NewWatches returns a Watches that calls start to begin watching a kind. start may return a Forbidden error if the
+// operator is not yet permitted to watch the kind.
 func NewWatches[K Kind](mapper meta.RESTMapper, start func(context.Context, K) error) *Watches[K] {
 	return &Watches[K]{mapper: mapper, start: start, refusals: utilcache.NewExpiring()}
 }
 
-// Has reports whether a kind is watched.
+// Has reports whether the watch for a kind has been started.
 func (w *Watches[K]) Has(kind K) bool {
 	_, found := w.started.Load(kind)
 	return found
 }
 
-// IsRefused reports whether the watch of a kind was forbidden a moment ago.
+// IsRefused reports whether a recent attempt to watch the kind failed with a Forbidden error.
 func (w *Watches[K]) IsRefused(kind K) bool {
 	_, found := w.refusals.Get(kind)
 	return found
 }
 
-// Ensure watches a kind if it is installed and permitted, and reports whether the kind is watched.
+// Ensure starts the watch for a kind unless it is already running, and reports whether the kind is now watched. It
+// returns false without an error if the kind is not installed or the operator is not permitted to watch it.
 func (w *Watches[K]) Ensure(ctx context.Context, kind K) (bool, error) {
 	if w.Has(kind) {
 		return true, nil
 	}
-	// The mapper may send a request, for which the other workers must not wait.
+	// Look up the kind before taking the lock. The REST mapper may send a discovery request, which must not block other
+	// workers.
 	_, err := w.mapper.RESTMapping(kind.GroupKind(), kind.GroupVersion().Version)
 	if err == nil {
 		err = w.startOnce(ctx, kind)
@@ -68,7 +73,7 @@ func (w *Watches[K]) Ensure(ctx context.Context, kind K) (bool, error) {
 	return w.Has(kind), nil
 }
 
-// EnsureAll calls Ensure for each kind.
+// EnsureAll calls [Watches.Ensure] for each kind, and joins the errors.
 func (w *Watches[K]) EnsureAll(ctx context.Context, kinds ...K) (errs error) {
 	for _, kind := range kinds {
 		_, err := w.Ensure(ctx, kind)

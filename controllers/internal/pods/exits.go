@@ -9,8 +9,9 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// Failure says how the pod of a Job has failed, and what to do. It continues a sentence about the Job, and leaves out the
-// output, which may contain secrets.
+// Failure describes how the pod of a Job failed and what the user can do about it. The text has no subject ("has failed
+// with ..."), so the caller must put the name of the Job in front of it. It never includes the container's output,
+// which may contain secrets.
 func Failure(pod *corev1.Pod) string {
 	if cause := InitFailure(pod); cause != "" {
 		return "has failed, because " + cause
@@ -33,8 +34,9 @@ func Failure(pod *corev1.Pod) string {
 	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, pod.Namespace, logs)
 }
 
-// InitFailure describes the init container that has failed in the pod of a Job, or returns "" if there is none.
-// Sidecars are ignored, because the kubelet terminates them after the other containers, often with a non-zero code.
+// InitFailure describes the failed init container in the pod of a Job. It returns an empty string if no init container
+// has failed. Sidecars are ignored, because the kubelet terminates them after the other containers, often with a
+// non-zero exit code.
 func InitFailure(pod *corev1.Pod) string {
 	for i := range pod.Status.InitContainerStatuses {
 		s := &pod.Status.InitContainerStatuses[i]
@@ -56,8 +58,9 @@ func InitFailure(pod *corev1.Pod) string {
 	return ""
 }
 
-// exitProblem returns why the kubelet has to restart a container, or nil. An exit no longer counts once the container has
-// been ready again.
+// exitProblem describes why the kubelet has to restart a container. It returns nil if the container has become ready
+// since its last exit. It also returns nil for a first exit, unless the container ran out of memory, could not be
+// started or failed its startup probe. After one restart, an exit with code 0 is still ignored.
 func exitProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 	last := cmp.Or(s.State.Terminated, s.LastTerminationState.Terminated)
 	restarts := s.RestartCount > 0 || pod.Spec.RestartPolicy == corev1.RestartPolicyAlways
@@ -80,12 +83,14 @@ func exitProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 		subject, how, pod.Namespace, logSource(pod, s.Name))}
 }
 
-// ranOutOfMemory reports whether the kernel has killed a container. With a very low limit, that happens while runc starts it.
+// ranOutOfMemory reports whether the kernel's OOM killer terminated a container. With a very low memory limit, this can
+// happen while runc is still starting the container, and is then reported as a start error.
 func ranOutOfMemory(ended *corev1.ContainerStateTerminated) bool {
 	return ended.Reason == "OOMKilled" || couldNotStart(ended) && strings.Contains(ended.Message, "OOM-killed")
 }
 
-// couldNotStart reports whether the program of a container never ran, so that it has no log.
+// couldNotStart reports whether the container runtime failed to start a container's command. Such a container has no
+// logs.
 func couldNotStart(ended *corev1.ContainerStateTerminated) bool {
 	return ended.Reason == "StartError" || ended.Reason == "ContainerCannotRun"
 }
@@ -103,7 +108,7 @@ func startAdvice(pod *corev1.Pod) string {
 		pod.Namespace, pod.Name)
 }
 
-// logSource returns the arguments of kubectl logs for a container.
+// logSource returns the `kubectl logs` arguments that select the given container of a pod.
 func logSource(pod *corev1.Pod, container string) string {
 	if all := pod.Status.ContainerStatuses; len(all) == 1 && all[0].Name == container {
 		return pod.Name
@@ -111,7 +116,8 @@ func logSource(pod *corev1.Pod, container string) string {
 	return pod.Name + " -c " + container
 }
 
-// containerNamed returns a container or an init container of a pod, or an empty container.
+// containerNamed returns the container or init container with the given name. It returns an empty Container if the pod
+// has none with that name.
 func containerNamed(pod *corev1.Pod, name string) *corev1.Container {
 	for _, containers := range [][]corev1.Container{pod.Spec.Containers, pod.Spec.InitContainers} {
 		for i := range containers {

@@ -10,18 +10,20 @@ import (
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 )
 
-// hashRounds make it slow to guess a weak password from a hash. Only a test changes them.
+// hashRounds is the number of PBKDF2 iterations, which make it slow to guess a weak password from a hash. It is a
+// variable only so that a test can change it.
 var hashRounds = 10_000
 
-// Hasher computes a hash over the values of Secrets that pods read, without holding them in memory. In the pod template
-// the hash restarts the pods when a value changes.
+// Hasher computes a hash of the Secret values that a pod uses, without keeping all of those values in memory. The hash
+// is stored in the pod template, so that the pods restart when a value changes.
 type Hasher struct {
-	// head has the first bytes, up to one more than a block.
+	// head holds the start of the input, up to one byte more than a SHA-256 block. The extra byte shows that the input
+	// is longer than a block.
 	head   []byte
 	digest hash.Hash
 }
 
-// NewHasher returns a Hasher without values.
+// NewHasher returns an empty Hasher.
 func NewHasher() *Hasher { return &Hasher{digest: sha256.New()} }
 
 // Write implements io.Writer. It never fails.
@@ -31,13 +33,16 @@ func (h *Hasher) Write(values []byte) (int, error) {
 	return h.digest.Write(values)
 }
 
-// Sum returns PBKDF2 of all that was written, or "" if that is nothing. The salt must be different for each Deployment.
+// Sum returns the hex-encoded PBKDF2 hash of the data written so far. It returns an empty string if no data was
+// written. Each Deployment must use a different salt.
 func (h *Hasher) Sum(salt string) (string, error) {
 	password := h.head
 	switch {
 	case len(password) == 0:
 		return "", nil
-	case len(password) > sha256.BlockSize: // HMAC replaces such a key with its digest, so the result is the same
+	// PBKDF2 uses the password as an HMAC key, and HMAC replaces a key that is longer than one block with its digest.
+	// Passing the digest therefore gives the same result as passing the whole input.
+	case len(password) > sha256.BlockSize:
 		password = h.digest.Sum(nil)
 	}
 	key := sha256.Sum256(append([]byte(salt+"\x00"), password...))
@@ -53,13 +58,17 @@ func (h *Hasher) Sum(salt string) (string, error) {
 	return sum, nil
 }
 
-// recentSums has results of [Hasher.Sum] by a fast hash of its inputs. A Secret often changes only in what no pod reads.
-// They expire by time: with a fixed number of them, a queue of more Deployments than that would find none.
+// recentSums caches the results of the slow [Hasher.Sum], keyed by a fast hash of the inputs. The inputs often repeat,
+// because many changes to a Secret do not affect the values that pods use.
+//
+// Entries expire by age. A cache of fixed size would never produce a hit if the operator cycled through more
+// Deployments than the cache can hold.
 var recentSums = utilcache.NewExpiring()
 
-// SecretsHash returns the sum of a [Hasher] for values that are in memory.
+// SecretsHash computes the same hash as a [Hasher], for Secret values that are already in memory.
 func SecretsHash(values, salt string) (string, error) {
 	hasher := NewHasher()
-	_, _ = hasher.Write([]byte(values)) // never fails
+	// Hasher.Write never fails.
+	_, _ = hasher.Write([]byte(values))
 	return hasher.Sum(salt)
 }

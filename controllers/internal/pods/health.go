@@ -14,19 +14,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// statusLag is how much later than the start of a container the kubelet may first report that it is not ready.
+// statusLag is how long after a container starts the kubelet may take to first report the pod as not ready. A later
+// transition to not ready means that the pod was ready in between.
 const statusLag = 5 * time.Second
 
-// Unready is a container that runs, and waits for its health check.
+// Unready describes a container that is running but is not passing its startup or readiness probe.
 type Unready struct {
+	// Container is the name of the container.
 	Container string
-	Started   time.Time
-	// Message names the container and its check.
+	// Started is the time at which the container's current run began.
+	Started time.Time
+	// Message is a description for users that names the container and its health check.
 	Message string
 }
 
-// FindUnready returns the unready container that has started last, or nil. Older pods may have a check that has been
-// corrected since.
+// FindUnready returns a container that is running but not ready, and nil if there is none. It ignores terminating pods.
+// If several pods have such a container, it picks the one that started last, because older pods may still use a probe
+// that has since been fixed.
 func FindUnready(pods []corev1.Pod) *Unready {
 	var found []*Unready
 	for i := range pods {
@@ -42,7 +46,9 @@ func FindUnready(pods []corev1.Pod) *Unready {
 	})
 }
 
-// firstUnready returns the first unready container of a pod, or nil. Sidecars come first, because the others depend on them.
+// firstUnready returns the first container of a pod that is running but not ready, and nil if there is none. Sidecars
+// are checked first, because the other containers depend on them. Other containers are only considered if they have a
+// probe.
 func firstUnready(pod *corev1.Pod) *Unready {
 	for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		container := containerNamed(pod, s.Name)
@@ -68,7 +74,8 @@ func firstUnready(pod *corev1.Pod) *Unready {
 	return nil
 }
 
-// describeCheck says what a probe asks, which may be nil. It leaves out a query and a command, which may contain secrets.
+// describeCheck describes a probe for use in a status message. It omits the query string of an HTTP probe and the
+// command of an exec probe, because they may contain secrets. probe may be nil.
 func describeCheck(container *corev1.Container, probe *corev1.Probe) string {
 	const check = "its health check"
 	switch {
@@ -85,7 +92,8 @@ func describeCheck(container *corev1.Container, probe *corev1.Probe) string {
 	return check + ", a command"
 }
 
-// portNumber returns the number of a port, or its name if the container does not declare it.
+// portNumber resolves the port of a probe to its number. It returns the port's name if the container does not declare a
+// port with that name.
 func portNumber(container *corev1.Container, port intstr.IntOrString) string {
 	for _, declared := range container.Ports {
 		if declared.Name == port.String() {
@@ -95,14 +103,16 @@ func portNumber(container *corev1.Container, port intstr.IntOrString) string {
 	return port.String()
 }
 
-// wasReady reports whether a pod has stopped being ready while its containers ran.
+// wasReady reports whether a pod used to be ready, and became unready while its containers kept running. It returns
+// false for a terminating pod.
 func wasReady(pod corev1.Pod) bool {
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 	hasLost := func(s corev1.ContainerStatus) bool { return hasLostReadiness(&pod, &s) }
 	return pod.DeletionTimestamp == nil && slices.ContainsFunc(containers, hasLost)
 }
 
-// hasLostReadiness reports whether an unready container has been ready in its current run.
+// hasLostReadiness reports whether a running container is not ready now, but has been ready at some point since it last
+// started.
 func hasLostReadiness(pod *corev1.Pod, s *corev1.ContainerStatus) bool {
 	return !s.Ready && s.State.Running != nil && becameUnreadyAfter(pod, s.State.Running.StartedAt.Time)
 }
@@ -112,8 +122,9 @@ func becameUnreadyAfter(pod *corev1.Pod, start time.Time) bool {
 	return ready.Status == corev1.ConditionFalse && start.Add(statusLag).Before(ready.LastTransitionTime.Time)
 }
 
-// hasMissedStartup reports whether a run was never ready, and ended when its startup probe gave up. The kubelet says so
-// only in an Event. The probe may be nil.
+// hasMissedStartup reports whether a container appears to have been killed because it failed its startup probe. The
+// kubelet only reports this in an Event, so it is inferred: the container never became ready, and it terminated at
+// about the time when the probe would have given up. probe may be nil.
 func hasMissedStartup(pod *corev1.Pod, probe *corev1.Probe, run *corev1.ContainerStateTerminated) bool {
 	if probe == nil || becameUnreadyAfter(pod, run.StartedAt.Time) {
 		return false

@@ -8,11 +8,12 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 )
 
-// lostNodeSeconds is how long a pod that can start anywhere stays on a node that does not answer. Kubernetes' default is 300.
+// lostNodeSeconds is how long a pod stays on an unreachable or not-ready node before it is evicted. It is meant for
+// pods that can be rescheduled to any node. The Kubernetes default is 300 seconds.
 const lostNodeSeconds = 30
 
-// LeaveLostNode returns the tolerations with which a pod is replaced soon after its node is lost. It leaves out
-// the taints that the pod's own tolerations cover.
+// LeaveLostNode returns tolerations that make Kubernetes replace a pod soon after its node becomes unreachable or not
+// ready. own contains the pod's existing tolerations. No toleration is returned for a taint that they already cover.
 func LeaveLostNode(own []corev1.Toleration) (tolerations []*corev1ac.TolerationApplyConfiguration) {
 	for _, taint := range []string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable} {
 		covered := slices.ContainsFunc(own, func(t corev1.Toleration) bool {
@@ -29,9 +30,13 @@ func LeaveLostNode(own []corev1.Toleration) (tolerations []*corev1ac.TolerationA
 	return tolerations
 }
 
-// isOnLostNode reports whether the control plane has given up on the node of a pod. The pod shows that, so no
-// right to read Nodes is needed: it is marked as not ready, with no reason and while its kubelet last called
-// all containers ready, or it was evicted for a taint and its kubelet has not reacted.
+// isOnLostNode reports whether a pod appears to be on a node that has stopped responding. It only looks at the pod, so
+// the operator needs no permission to read Nodes. A pod that has not finished is on a lost node if either of these is
+// true:
+//
+//   - Its Ready condition is False without a reason, while ContainersReady is still True. This shows that the control
+//     plane, and not the kubelet, marked the pod as not ready.
+//   - It is being evicted because of a node taint, and is not ready.
 func isOnLostNode(pod *corev1.Pod) bool {
 	if pod.Spec.NodeName == "" || HasEnded(pod) {
 		return false
@@ -41,7 +46,8 @@ func isOnLostNode(pod *corev1.Pod) bool {
 	if marked && Condition(pod, corev1.ContainersReady).Status == corev1.ConditionTrue {
 		return true
 	}
-	// A pod that was not ready before is not marked. It shows the loss once it is evicted.
+	// The control plane does not update a pod that was already unready when its node was lost. For such a pod, the loss
+	// only becomes visible when the pod is evicted.
 	disruption := Condition(pod, corev1.DisruptionTarget)
 	evicted := disruption.Status == corev1.ConditionTrue && disruption.Reason == "DeletionByTaintManager"
 	return evicted && ready.Status != corev1.ConditionTrue
@@ -54,7 +60,8 @@ func lostNode(name string) *problem {
 		"kubectl taint node %[1]s %s=nodeshutdown:NoExecute", name, corev1.TaintNodeOutOfService)}
 }
 
-// ContainerStatus returns the status of a container, which is empty until the kubelet has reported it.
+// ContainerStatus returns the status of the named container. It returns an empty status if the kubelet has not reported
+// one yet.
 func ContainerStatus(statuses []corev1.ContainerStatus, name string) *corev1.ContainerStatus {
 	for i := range statuses {
 		if statuses[i].Name == name {
@@ -64,7 +71,8 @@ func ContainerStatus(statuses []corev1.ContainerStatus, name string) *corev1.Con
 	return &corev1.ContainerStatus{}
 }
 
-// Condition returns a condition of a pod, or an empty one.
+// Condition returns the pod's condition of the given type. It returns an empty condition if the pod has none of that
+// type.
 func Condition(pod *corev1.Pod, conditionType corev1.PodConditionType) corev1.PodCondition {
 	for _, c := range pod.Status.Conditions {
 		if c.Type == conditionType {
@@ -74,12 +82,12 @@ func Condition(pod *corev1.Pod, conditionType corev1.PodConditionType) corev1.Po
 	return corev1.PodCondition{}
 }
 
-// HasEnded reports whether all containers of a pod have ended for good.
+// HasEnded reports whether a pod is in the Succeeded or Failed phase, so that none of its containers will run again.
 func HasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 }
 
-// IsReady reports whether a pod serves, and is not being deleted.
+// IsReady reports whether a pod is Ready and is not being deleted.
 func IsReady(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil && Condition(pod, corev1.PodReady).Status == corev1.ConditionTrue
 }

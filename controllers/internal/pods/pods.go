@@ -1,4 +1,6 @@
-// Package pods finds out why the pods of a Deployment are not ready.
+// Package pods diagnoses why the pods of a Deployment or Job are not running or not ready, and describes the cause for
+// a status condition. Start reading at [Unavailable] and [Problem]. The package also provides two settings for pod
+// templates: a hash of Secret values, and tolerations for lost nodes.
 package pods
 
 import (
@@ -19,21 +21,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Reasons that callers tell apart.
+// Condition reasons that other packages need to distinguish.
 const (
-	// Starting is the reason if the pods show no problem.
+	// Starting is the reason for a Deployment whose rollout is in progress and whose pods show no problem.
 	Starting = rolloutInProgress
-	// NodeLost outranks all others.
+	// NodeLost is the reason if a pod is on a node that has stopped responding. It takes precedence over the other
+	// problems that [Problem] finds in pods, and is never replaced by RolloutFailed. However, [Unavailable] reports a
+	// pending spec change or rejected pods without checking for a lost node.
 	NodeLost = "NodeLost"
 	// Unschedulable is the reason if a pod cannot be scheduled.
 	Unschedulable = unschedulable
-	// ImagePullFailed is the reason if the image of a container cannot be had.
+	// ImagePullFailed is the reason if the image of a container cannot be pulled.
 	ImagePullFailed = imagePullFailed
-	// RolloutFailed is the reason once a rollout has passed its deadline. It is the only one that is stalled.
+	// RolloutFailed is the reason if a rollout has exceeded its progress deadline. It is the only reason that this
+	// package reports as stalled, meaning that it needs manual intervention.
 	RolloutFailed = "RolloutFailed"
 )
 
-// Reasons of the condition.
+// The condition reasons that this package reports.
 const (
 	rolloutInProgress = "RolloutInProgress"
 	notReady          = "PodNotReady"
@@ -46,15 +51,17 @@ const (
 )
 
 const (
-	// pause is the time between two looks at pods that are not ready. Pods are not watched: a
-	// cluster has far more of them than Deployments of ours.
+	// pause is the polling interval while the pods of a Deployment are not ready. The operator polls instead of
+	// watching pods, because a cluster has far more pods than the operator has Deployments.
 	pause = 15 * time.Second
-	// most is the number of pods that are looked at. It leaves room for evicted pods, which stay listed.
+	// most is the maximum number of pods that are listed for one Deployment. It is generous because evicted pods remain
+	// in the list.
 	most = 500
 )
 
-// Unavailable returns why a Deployment does not have all its pods, ready and with the
-// current template, as an Error in the given condition. It returns nil if it has.
+// Unavailable explains why a Deployment is not fully rolled out, as a status.Error for the given condition. It returns
+// nil if all desired pods are available and use the current template. The second result is an error from listing the
+// pods.
 func Unavailable(ctx context.Context, live client.Reader, d *appsv1.Deployment, condition string) (*status.Error, error) {
 	problem := unavailable(d, nil)
 	if problem == nil {
@@ -76,18 +83,21 @@ func Unavailable(ctx context.Context, live client.Reader, d *appsv1.Deployment, 
 	return problem, nil
 }
 
-// Changed returns the problem of a Deployment whose controller has not seen its spec yet.
+// Changed returns the error to report while the Deployment controller has not yet observed the latest spec of a
+// Deployment.
 func Changed() *status.Error {
 	return status.Waiting("", rolloutInProgress, "waiting for Kubernetes to start the rollout")
 }
 
-// RolledOut reports whether all pods run the current template.
+// RolledOut reports whether a Deployment has all its desired pods and all of them use the current template. The pods do
+// not have to be ready. It returns false if the Deployment is being deleted.
 func RolledOut(d *appsv1.Deployment) bool {
 	return d.DeletionTimestamp == nil && d.Status.ObservedGeneration >= d.Generation &&
 		d.Status.UpdatedReplicas == d.Status.Replicas && d.Status.UpdatedReplicas >= ptr.Deref(d.Spec.Replicas, 1)
 }
 
-// Fail turns the problem of a Deployment into that of a failed rollout, unless a lost node is the cause.
+// Fail modifies problem to report that the rollout of the Deployment has failed and needs manual intervention. It
+// leaves problem unchanged if the cause is a lost node, or if problem already reports a failed rollout.
 func Fail(d *appsv1.Deployment, problem *status.Error) {
 	if problem.Reason == NodeLost || problem.Reason == RolloutFailed {
 		return
@@ -97,20 +107,23 @@ func Fail(d *appsv1.Deployment, problem *status.Error) {
 	problem.Message = fmt.Sprintf("the rollout has made no progress for %s: %s", deadline(d), problem.Message)
 }
 
-// AwaitsOldPods reports whether a Deployment with the strategy Recreate has made no attempt at a new pod yet. Kubernetes makes
-// it when the last old pod has ended. A paused Deployment stops no pod, and waits for a person.
+// AwaitsOldPods reports whether a Deployment with the Recreate strategy has not tried to create a new pod yet.
+// Kubernetes only does so after the last old pod has terminated. The result is false for a paused Deployment, which
+// does not terminate its old pods until a user resumes it.
 func AwaitsOldPods(d *appsv1.Deployment) bool {
 	recreates := d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && ptr.Deref(d.Spec.Replicas, 1) > 0
 	isObserved := d.Status.ObservedGeneration > 0 && d.Status.ObservedGeneration >= d.Generation
 	return recreates && !d.Spec.Paused && isObserved && d.Status.UpdatedReplicas == 0 && !IsRefused(d)
 }
 
-// IsRefused reports whether the cluster rejects the pods of a Deployment, as a quota or a policy does.
+// IsRefused reports whether the API server rejects the pods of a Deployment, for example because of a quota or an
+// admission policy.
 func IsRefused(d *appsv1.Deployment) bool {
 	return message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue) != ""
 }
 
-// LastToEnd returns the terminating pod whose grace period ends last, or nil. Its DeletionTimestamp is that end.
+// LastToEnd returns the terminating pod whose grace period ends last, and nil if no pod is terminating. The pod's
+// DeletionTimestamp is the end of its grace period.
 func LastToEnd(pods []corev1.Pod) (last *corev1.Pod) {
 	for i := range pods {
 		pod := &pods[i]
@@ -121,8 +134,9 @@ func LastToEnd(pods []corev1.Pod) (last *corev1.Pod) {
 	return last
 }
 
-// TimedOut reports whether the rollout of a Deployment has passed its deadline, and lacks pods. A deadline that passes while
-// old pods end says nothing about the new template.
+// TimedOut reports whether the rollout of a Deployment has exceeded its progress deadline and is still incomplete. It
+// ignores a deadline that passes while the Recreate strategy is waiting for old pods to terminate, because the new
+// template has not been tried yet. It also ignores an exceeded deadline that is left over from an earlier template.
 func TimedOut(d *appsv1.Deployment) bool {
 	if AwaitsOldPods(d) {
 		return false
@@ -132,8 +146,9 @@ func TimedOut(d *appsv1.Deployment) bool {
 	return d.Status.ObservedGeneration >= d.Generation && !isComplete && i >= 0 && !isOfEarlierTemplate(d, &d.Status.Conditions[i])
 }
 
-// isOfEarlierTemplate reports whether a condition is older than the last apply, whose template has not had an attempt at a pod yet.
-// Kubernetes keeps an exceeded deadline until the next rollout makes progress.
+// isOfEarlierTemplate reports whether a Deployment condition is left over from a previous pod template. That is the
+// case if the condition predates the last apply, and Kubernetes has not yet tried to create a pod from the new
+// template. Kubernetes keeps reporting ProgressDeadlineExceeded until the next rollout makes progress.
 func isOfEarlierTemplate(d *appsv1.Deployment, c *appsv1.DeploymentCondition) bool {
 	if d.Status.UpdatedReplicas > 0 || IsRefused(d) || c.LastUpdateTime.IsZero() {
 		return false
@@ -151,7 +166,9 @@ func deadline(d *appsv1.Deployment) time.Duration {
 	return time.Duration(ptr.Deref(d.Spec.ProgressDeadlineSeconds, 600)) * time.Second
 }
 
-// readiness says how many pods are ready. Old ones are taken to be, so that they never count for new ones.
+// readiness returns a message that states how many of a Deployment's new pods are ready. The status does not separate
+// old from new available pods. All old pods are therefore assumed to be ready, so that they are never counted as ready
+// new pods.
 func readiness(d *appsv1.Deployment) string {
 	want, old := ptr.Deref(d.Spec.Replicas, 1), max(d.Status.Replicas-d.Status.UpdatedReplicas, 0)
 	ready := min(max(d.Status.AvailableReplicas-old, 0), d.Status.UpdatedReplicas)
@@ -161,13 +178,15 @@ func readiness(d *appsv1.Deployment) string {
 	return fmt.Sprintf("%d of %d new pods are ready, beside %d old", ready, want, old)
 }
 
-// HasSettled reports whether the last rollout of a Deployment has completed. Pods that it lacks were lost or added since.
+// HasSettled reports whether the last rollout of a Deployment has completed. If such a Deployment is short of ready
+// pods, those pods were lost or added after the rollout.
 func HasSettled(d *appsv1.Deployment) bool {
 	return isTakenForComplete(d) && d.Status.UpdatedReplicas == d.Status.Replicas
 }
 
-// LacksDeadline reports whether Kubernetes takes a rollout for complete, and so keeps no deadline, although the Deployment has old
-// pods or no ready one. That happens after a suspension, and on a return to an existing ReplicaSet.
+// LacksDeadline reports whether Kubernetes considers a rollout complete although the Deployment still has old pods or
+// has no available pod. Kubernetes does not enforce the progress deadline in this state. It occurs when a suspended
+// Deployment is scaled up again, and when a Deployment returns to an existing ReplicaSet.
 func LacksDeadline(d *appsv1.Deployment) bool {
 	isDown := d.Status.AvailableReplicas == 0 && ptr.Deref(d.Spec.Replicas, 1) > 0
 	return isTakenForComplete(d) && (isDown || d.Status.UpdatedReplicas < d.Status.Replicas)
@@ -180,6 +199,8 @@ func isTakenForComplete(d *appsv1.Deployment) bool {
 	return completed && d.Status.ObservedGeneration >= d.Generation
 }
 
+// unavailable explains why a Deployment is not fully rolled out, based on its status and the given pods. It returns nil
+// if the rollout is complete and all pods are available.
 func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	want := ptr.Deref(d.Spec.Replicas, 1)
 	refusal := message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue)
@@ -208,7 +229,8 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	return awaitedReadiness(d, relevant, lastEviction(pods, hash))
 }
 
-// awaitedReadiness returns the problem of a Deployment whose new pods can run, and are not ready. evicted may be nil.
+// awaitedReadiness returns the error to report for a Deployment whose new pods are able to run but are not ready.
+// evicted is the evicted pod to mention in the message, and may be nil.
 func awaitedReadiness(d *appsv1.Deployment, pods []corev1.Pod, evicted *corev1.Pod) *status.Error {
 	problem := status.Waiting("", rolloutInProgress, "%s", readiness(d))
 	failsCheck := HasSettled(d) && slices.ContainsFunc(pods, wasReady)
@@ -237,10 +259,12 @@ func awaitedReadiness(d *appsv1.Deployment, pods []corev1.Pod, evicted *corev1.P
 	return problem
 }
 
-// podName begins the message of a refusal, and is different at each attempt.
+// podName matches the start of the message with which the API server rejects a pod. That part is removed from status
+// messages, because it contains a pod name that differs on every attempt.
 var podName = regexp.MustCompile(`^pods "[^"]*" is forbidden: `)
 
-// message returns the message of a Deployment's condition if it has this status, or "".
+// message returns the shortened message of a Deployment condition. It returns an empty string if the Deployment has no
+// condition with the given type and status.
 func message(d *appsv1.Deployment, conditionType appsv1.DeploymentConditionType, is corev1.ConditionStatus) string {
 	for i := range d.Status.Conditions {
 		if c := &d.Status.Conditions[i]; c.Type == conditionType && c.Status == is {
@@ -250,15 +274,21 @@ func message(d *appsv1.Deployment, conditionType appsv1.DeploymentConditionType,
 	return ""
 }
 
-// problem is what keeps a pod from being ready. The one with the lowest rank is reported. What
-// all pods of a template have in common names no pod: the message would change, and the status
-// be written, when another pod reports the same.
+// problem describes why a pod is not ready. If several problems are found, the one with the lowest rank is reported.
+//
+// The message should not name a pod if the problem affects all pods of a template. Otherwise the message would change,
+// and cause a status update, whenever a different pod reported the same problem.
 type problem struct {
 	rank            int
 	reason, message string
 }
 
-// Problem returns what keeps one of the pods from running, or nil. An ended pod counts only if it belongs to a Job.
+// Problem returns the most important problem that prevents any of the given pods from running, and nil if it finds
+// none. In order of precedence, it detects a lost node, a container that cannot be started, an image that cannot be
+// pulled, a crashing container, and an unschedulable pod.
+//
+// A terminating pod is only checked for a lost node. A pod that has succeeded or failed is ignored if its restart
+// policy is Always, as in a Deployment. With any other policy, as in a Job, it is still examined.
 func Problem(pods []corev1.Pod) *status.Error {
 	if found := podProblem(pods); found != nil {
 		return status.Waiting("", found.reason, "%s", found.message)
@@ -266,7 +296,8 @@ func Problem(pods []corev1.Pod) *status.Error {
 	return nil
 }
 
-// whyUnscheduled returns the message for a pod that the scheduler has turned down. It does so until a new claim is bound.
+// whyUnscheduled returns the status message for a pod that cannot be scheduled. An unbound PersistentVolumeClaim is
+// marked as normal during startup, because the scheduler reports it until a new claim is bound.
 func whyUnscheduled(cause string) string {
 	text := "a pod cannot be scheduled: " + status.Shorten(cause)
 	if strings.Contains(cause, "unbound immediate PersistentVolumeClaims") {
@@ -302,15 +333,17 @@ func podProblem(pods []corev1.Pod) *problem {
 	return slices.MinFunc(found, func(a, b *problem) int { return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.message, b.message)) })
 }
 
-// containerProblem reads the state that the kubelet reports. The answer of a registry is
-// left out: it may contain a signed address.
+// containerProblem returns the problem shown by the kubelet's status for a container, and nil if there is none. For an
+// image pull error, it omits the registry's response, which may contain a signed URL.
 func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 	exit := exitProblem(pod, s)
 	if waiting := s.State.Waiting; waiting != nil {
 		switch waiting.Reason {
 		case "CreateContainerConfigError", "CreateContainerError", "RunContainerError":
 			if last := s.LastTerminationState.Terminated; exit != nil && last != nil && couldNotStart(last) {
-				return exit // the same message as between two attempts
+				// Return the same message as between two start attempts, so that the status does not alternate between
+				// two messages.
+				return exit
 			}
 			return &problem{0, configInvalid, fmt.Sprintf("container %s cannot start: %s", s.Name, status.Shorten(waiting.Message))}
 		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed":

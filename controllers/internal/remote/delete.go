@@ -9,8 +9,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Delete deletes the objects of a resource that is being deleted. What another resource
-// has recorded stays, and so does an object whose adoption is incomplete.
+// Delete deletes the objects on terdut-server that belong to a custom resource that is being deleted. It leaves an
+// object on the server in these cases:
+//
+//   - The status of another custom resource also refers to the object.
+//   - The object was adopted, but the spec was never applied to it.
+//   - [Desired.Keep] is set. An object that was replaced by a key rotation is still deleted, and so is an unrecorded
+//     object that still has its provisional name.
 func Delete(ctx context.Context, w *status.Writer, self client.Object, k Kind) error {
 	r := &reconciler{Kind: k, w: w, self: self}
 	if err := r.look(ctx, true); err != nil {
@@ -39,14 +44,17 @@ func Delete(ctx context.Context, w *status.Writer, self client.Object, k Kind) e
 	return nil
 }
 
-// isAdoptionIncomplete reports whether the recorded object may be older than the resource, and was never as desired.
-// Deleting such a resource cancels the adoption, so the object stays.
+// isAdoptionIncomplete reports whether the custom resource seems to have adopted an existing object on terdut-server
+// without ever bringing it to the desired state. Deleting the resource at that point only cancels the adoption, so the
+// object must stay on the server.
 func (r *reconciler) isAdoptionIncomplete() bool {
 	mayBeOlder := r.current.Name != r.desired.Provisional && r.current.CreatedAt.Before(r.self.GetCreationTimestamp().Time)
 	return mayBeOlder && len(r.current.Differs) > 0 && !r.w.WasEverApplied()
 }
 
-// DeleteRecorded deletes one object, unless it is gone or another resource has recorded it.
+// DeleteRecorded deletes the object on terdut-server that record identifies. It is used to clean up after a resource
+// has moved to another team. It does nothing if the object no longer exists, or if the status of another custom
+// resource refers to it.
 func DeleteRecorded(ctx context.Context, w *status.Writer, k Kind, record Record) error {
 	objects, err := k.List(ctx, true)
 	i := slices.IndexFunc(objects, func(o Object) bool { return record.is(&o, record.Name) })

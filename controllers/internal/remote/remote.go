@@ -1,19 +1,22 @@
-// Package remote keeps one object behind a REST API as a custom resource asks for it:
-// a team, a dead man's switch, an integration. The server keeps no label of ours: an ID,
-// a name and the time of creation are all there is.
+// Package remote synchronizes an object on terdut-server, such as a team, a dead man's switch or an integration, with
+// the custom resource that describes it. The server's REST API has no labels or owner references, so an object can only
+// be identified by its ID, name and creation time. The resource stores these in its status, and is then said to have
+// recorded the object.
 //
-// [Reconcile] finds out what is on the server, takes one step, and looks again, until
-// nothing is left to do. A crash or a lost answer between two steps does no harm:
+// Start reading at [Reconcile]. It compares the objects on the server with the spec, takes one step, and repeats until
+// nothing is left to do. The following rules make it safe for the operator to crash, or for a response to be lost,
+// between any two steps:
 //
-//   - Objects are created under a provisional name that contains the UID of the resource,
-//     and renamed when their ID is in the status. An unfinished object is found by this name.
-//   - The status records ID and time of creation. Both must match: a server that was
-//     restored from a backup uses IDs again.
-//   - An object that two resources have recorded belongs to the older one.
-//   - The name of an object that the server has lost is kept for the resource that has recorded it.
+//   - A new object is created under a provisional name that contains the UID of the resource, and is only renamed once
+//     its ID is in the status. An object that was created but not recorded is called unfinished, and is found again by
+//     that name.
+//   - Both the recorded ID and the recorded creation time must match, because a server that was restored from a backup
+//     reuses IDs.
+//   - If two resources have recorded the same object, it belongs to the older resource.
+//   - If the server loses an object, its name stays reserved for the resource that recorded it.
 //
-// A kind that cannot be renamed is created under its final name, and an unfinished object
-// is one that equals the spec in every field.
+// Some kinds cannot be renamed, so their objects are created under the final name. For these kinds, an unrecorded
+// object counts as unfinished if it matches the spec in every field.
 package remote
 
 import (
@@ -32,17 +35,18 @@ import (
 )
 
 const (
-	// synced is the condition of everything in this package.
+	// synced is the type of the condition in which this package reports all of its errors.
 	synced       = "Synced"
 	invalid      = "Invalid"
 	nameConflict = "NameConflict"
 
-	// maxSteps ends a reconcile that does not come to rest.
+	// maxSteps limits the number of steps in one reconcile, in case the object on the server never reaches the desired
+	// state.
 	maxSteps = 12
 )
 
-// Reconcile brings the object on the server to the desired state. It makes no request if
-// the cached lists show that nothing is left to do.
+// Reconcile brings the object on terdut-server to the state that the custom resource self describes. It sends no
+// requests if the cached list of the server's objects shows that there is nothing to do.
 func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind) error {
 	r := &reconciler{Kind: k, w: w, self: self}
 	if err := r.look(ctx, w.Forced()); err != nil {
@@ -54,8 +58,9 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 	if r.current == nil || r.current.KeyLost || r.outdated() {
 		w.OutOfSync()
 	}
-	// Before anything is done: the resource and the list as they are now. A resource without the finalizer needs no
-	// read, because the patch that adds it before the first step fails if the resource is outdated.
+	// The checks so far used cached data, so read the custom resource and the server's objects again before making
+	// changes. A resource without the finalizer does not need to be read, because the patch that adds the finalizer
+	// before the first step fails if the resource is stale.
 	if w.HasFinalizer() {
 		if err := w.RefreshSameSpec(ctx); err != nil {
 			return err
@@ -67,10 +72,12 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 	return r.converge(ctx)
 }
 
-// errUnsettled has a reconcile that does not come to rest retried with backoff.
+// errUnsettled is the cause of the error that is returned when a reconcile reaches maxSteps. Giving that error a cause
+// ensures that it is retried with backoff.
 var errUnsettled = errors.New("does not come to rest")
 
-// converge takes steps until none is left.
+// converge runs one step at a time until there is nothing left to do on terdut-server. It returns an error if that
+// takes maxSteps steps or more.
 func (r *reconciler) converge(ctx context.Context) error {
 	for range maxSteps {
 		step := r.next()
@@ -92,7 +99,8 @@ func (r *reconciler) converge(ctx context.Context) error {
 		r.desired.Noun, r.desired.Name, maxSteps).Because(errUnsettled)
 }
 
-// addFinalizer adds the finalizer if it is missing, or returns status.ErrStale if the resource has changed or gone.
+// addFinalizer adds the finalizer if it is missing. It returns status.ErrStale if the patch fails because the custom
+// resource was changed or deleted.
 func (r *reconciler) addFinalizer(ctx context.Context) error {
 	err := r.w.AddFinalizer(ctx)
 	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
@@ -101,8 +109,8 @@ func (r *reconciler) addFinalizer(ctx context.Context) error {
 	return err
 }
 
-// reconciler is one reconcile. The pointers lead into objects; nil means that there is no
-// such object.
+// reconciler holds the state of one reconcile. Its *Object fields point to elements of the objects slice, and are nil
+// if terdut-server has no such object.
 type reconciler struct {
 	Kind
 	w       *status.Writer
@@ -111,20 +119,22 @@ type reconciler struct {
 	state   State
 	objects []Object
 
-	// current is the recorded object.
+	// current is the object that the custom resource's status refers to.
 	current *Object
-	// unfinished was created for the resource and is not recorded.
+	// unfinished is an object that was created for the custom resource, but is not recorded in its status.
 	unfinished *Object
 	retiring   *Object
-	// sameName is another object with the desired name, and holder the resource that has
-	// recorded it. A holder without such an object is about to create it again.
+	// sameName is an object other than current that has the desired name. holder is the other custom resource whose
+	// status refers to that object. If holder is set but sameName is nil, the name is reserved for holder, which is
+	// about to recreate its object.
 	sameName *Object
 	holder   client.Object
-	// named is true after the server was asked for the desired name.
+	// named is true if the last create or update in this reconcile requested the desired name from terdut-server.
 	named bool
 }
 
-// look reads everything that the next step depends on.
+// look lists the objects on terdut-server and identifies those that are relevant to the custom resource. If fresh is
+// false, the list may come from a cache.
 func (r *reconciler) look(ctx context.Context, fresh bool) (err error) {
 	if r.objects, err = r.List(ctx, fresh); err != nil {
 		return err
@@ -132,7 +142,8 @@ func (r *reconciler) look(ctx context.Context, fresh bool) (err error) {
 	return r.find(ctx)
 }
 
-// find finds the objects that concern the resource.
+// find goes through the listed objects and sets the current, unfinished, retiring, sameName and holder fields of the
+// reconciler.
 func (r *reconciler) find(ctx context.Context) error {
 	r.desired, r.state = r.Desired(), r.Load()
 	r.current, r.unfinished, r.retiring, r.sameName, r.holder = nil, nil, nil, nil, nil
@@ -162,7 +173,8 @@ func (r *reconciler) find(ctx context.Context) error {
 	return r.findClaimant(ctx)
 }
 
-// findClaimant sets holder if the desired name is free on the server, and kept for another resource.
+// findClaimant sets r.holder if no object on terdut-server has the desired name, but the name is reserved for another
+// custom resource.
 func (r *reconciler) findClaimant(ctx context.Context) (err error) {
 	hasName := r.current != nil && r.current.Name == r.desired.Name
 	if r.sameName == nil && !hasName && !r.w.Deleting() {
@@ -176,12 +188,15 @@ func (r *reconciler) concerns(o *Object) bool {
 		r.state.Current.is(o, r.desired.Name) || r.state.Retiring.is(o, r.desired.Name)
 }
 
+// madeForUs reports whether an object on terdut-server was created for this custom resource, regardless of whether the
+// status refers to it.
 func (r *reconciler) madeForUs(o *Object) bool {
 	return o.Ours || r.desired.Provisional != "" && o.Name == r.desired.Provisional
 }
 
-// olderHolder returns another resource that has recorded the object. One that is younger
-// than ours counts only if we have not recorded the object ourselves.
+// olderHolder returns another custom resource whose claim to the object takes precedence, and nil if there is none. If
+// this resource's status refers to the object, only an older resource with the same reference takes precedence.
+// Otherwise any resource that refers to the object does.
 func (r *reconciler) olderHolder(ctx context.Context, o *Object) (client.Object, error) {
 	holders, err := r.Holders(ctx, *o)
 	if err != nil {
@@ -196,20 +211,23 @@ func (r *reconciler) olderHolder(ctx context.Context, o *Object) (client.Object,
 	return nil, nil
 }
 
-// renamed reports whether the recorded object has another name than desired. One that the
-// server has trimmed or folded stays as the server has answered.
+// renamed reports whether the current object's name on terdut-server differs from the desired name. A difference is
+// ignored if the server merely normalized the desired name when it stored it, for example by trimming spaces or
+// changing case.
 func (r *reconciler) renamed() bool {
 	as := r.current.Name
 	folded := (r.named || r.w.IsApplied()) && as == r.state.Current.Name && SameName(as, r.desired.Name)
 	return as != r.desired.Name && !folded
 }
 
-// taken reports whether an object that is not ours has the desired name, or is about to.
+// taken reports whether the desired name is unavailable, because an object that does not belong to this resource has it
+// or because it is reserved for another resource.
 func (r *reconciler) taken() bool {
 	return r.holder != nil || r.sameName != nil && r.sameName != r.retiring
 }
 
-// next returns the next step, or nil if nothing can be done.
+// next returns the next step towards the desired state. It returns nil if the object is up to date, or if progress is
+// blocked by a name conflict or by a request that the server recently rejected.
 func (r *reconciler) next() func(context.Context) error {
 	switch {
 	case r.unfinished != nil && (r.unfinished.KeyLost || r.current != nil && !r.current.KeyLost):
@@ -230,6 +248,8 @@ func (r *reconciler) next() func(context.Context) error {
 	return r.create
 }
 
+// nextForCurrent returns the next step for a custom resource whose recorded object exists on terdut-server. It returns
+// nil if there is no step to take.
 func (r *reconciler) nextForCurrent() func(context.Context) error {
 	rotate := r.rotationDue()
 	switch {
@@ -253,16 +273,19 @@ func (r *reconciler) rotationDue() bool {
 
 func (r *reconciler) outdated() bool { return len(r.current.Differs) > 0 || r.canRename() }
 
-// expired reports whether the grace period of the retired object is over.
+// expired reports whether the object that was replaced in a key rotation can be cleaned up, because its grace period is
+// over or it no longer exists.
 func (r *reconciler) expired() bool {
 	return r.retiring == nil || !r.w.Now().Before(r.state.DeleteAfter)
 }
 
 func (r *reconciler) canRename() bool { return r.renamed() && !r.taken() }
 
-// result is the outcome when nothing can be done any more.
+// result returns the outcome of the reconcile once there are no more steps to take. That is nil if the object is in the
+// desired state, and otherwise an error that explains what blocks it.
 func (r *reconciler) result(ctx context.Context) error {
-	if r.current != nil && !r.w.HasFinalizer() { // somebody has removed it
+	// The object exists, so the finalizer must have been removed by a user or another controller. Add it again.
+	if r.current != nil && !r.w.HasFinalizer() {
 		if err := r.addFinalizer(ctx); err != nil {
 			return err
 		}
@@ -278,12 +301,15 @@ func (r *reconciler) result(ctx context.Context) error {
 		r.Store(r.state)
 	}
 	if r.current == nil || r.outdated() {
-		return cmp.Or(r.w.Refusal(synced), error(status.ErrStale)) // the refusal may have expired just now
+		// A recently rejected request is blocking progress. If that rejection has expired since next checked it, return
+		// ErrStale to retry.
+		return cmp.Or(r.w.Refusal(synced), error(status.ErrStale))
 	}
 	return nil
 }
 
-// remember keeps a request that the server calls invalid from being sent again before the next resync.
+// remember stores err if terdut-server rejected the request as invalid, so that the request is not sent again before
+// the next resync.
 func (r *reconciler) remember(err error) {
 	if status.HasReason(err, invalid) {
 		r.w.RememberRefusal(synced, err)
@@ -301,12 +327,14 @@ func (r *reconciler) conflict() error {
 		r.desired.Noun, r.desired.Name, who)
 }
 
+// deleteUnfinished deletes an object that was created but never recorded in the status. It is used if the object's key
+// is lost, or if the resource already has a working object.
 func (r *reconciler) deleteUnfinished(ctx context.Context) error {
 	return r.delete(ctx, r.unfinished)
 }
 
-// deleteCurrent deletes an object whose key was never kept, to create another one. The key of
-// the retired object is still in use.
+// deleteCurrent deletes the current object so that a new one can be created. It is used when a key rotation failed to
+// store the new key. The previous object must not be deleted instead, because its key is still in use.
 func (r *reconciler) deleteCurrent(ctx context.Context) error {
 	return r.delete(ctx, r.current)
 }
@@ -320,8 +348,10 @@ func (r *reconciler) delete(ctx context.Context, o *Object) error {
 	return nil
 }
 
-// recordUnfinished records an object of ours. A recorded one whose key is lost retires: the
-// status is older than the last rotation.
+// recordUnfinished records in the status an object that was created for the custom resource but not recorded yet.
+//
+// If the status refers to a different object whose key is lost, the status predates the last key rotation. That older
+// object is then marked as retiring, and is deleted after the grace period.
 func (r *reconciler) recordUnfinished(ctx context.Context) error {
 	if r.current != nil {
 		r.state.Retiring, r.state.DeleteAfter = r.state.Current, r.w.Now().Add(r.desired.Grace)
@@ -329,7 +359,7 @@ func (r *reconciler) recordUnfinished(ctx context.Context) error {
 	return r.record(ctx, *r.unfinished)
 }
 
-// record writes into the status that an object belongs to the resource.
+// record saves a reference to the object in the custom resource's status, which makes it the resource's current object.
 func (r *reconciler) record(ctx context.Context, o Object) error {
 	r.state.Current = &Record{ID: o.ID, CreatedAt: o.CreatedAt, Name: o.Name}
 	r.state.Rotated = r.desired.Rotate
@@ -337,7 +367,8 @@ func (r *reconciler) record(ctx context.Context, o Object) error {
 	return r.w.Save(ctx)
 }
 
-// adopt takes over the object with the desired name. If the server has several, it cannot tell which is meant.
+// adopt takes over the existing object on terdut-server that has the desired name. It returns a stalled error if
+// several objects have that name, because it cannot tell which one is meant.
 func (r *reconciler) adopt(ctx context.Context) error {
 	isNamesake := func(o Object) bool { return o.Name == r.sameName.Name && o.ID != r.sameName.ID }
 	if slices.ContainsFunc(r.objects, isNamesake) {
@@ -358,7 +389,9 @@ func (r *reconciler) create(ctx context.Context) error {
 	if name == "" {
 		name = r.desired.Name
 	}
-	if r.retiring != nil && r.retiring.Name == name { // replaced before it got its final name
+	// The previous object was replaced before it received its final name, so it still occupies the provisional name.
+	// Rename it first.
+	if r.retiring != nil && r.retiring.Name == name {
 		return r.renameRetired(ctx)
 	}
 	o, err := r.Create(ctx, name)
@@ -377,6 +410,8 @@ func (r *reconciler) create(ctx context.Context) error {
 	return errors.Join(err, r.record(ctx, o))
 }
 
+// deleteRetired deletes the object that was replaced in a key rotation, if it still exists, and removes it from the
+// status.
 func (r *reconciler) deleteRetired(ctx context.Context) error {
 	if r.retiring != nil {
 		if err := r.delete(ctx, r.retiring); err != nil {
@@ -389,7 +424,8 @@ func (r *reconciler) deleteRetired(ctx context.Context) error {
 	return r.w.Save(ctx)
 }
 
-// retire makes room for a new object. The old one works until the grace period is over.
+// retire starts a key rotation by marking the current object as retiring, so that a later step creates its replacement.
+// The key of the old object keeps working until the grace period is over.
 func (r *reconciler) retire(ctx context.Context) error {
 	until := r.w.Now().Add(r.desired.Grace)
 	r.w.Event("Rotated", "replaces %s %q (ID %d), whose key works until %s", r.desired.Noun, r.desired.Name, r.current.ID, until.UTC().Format(time.RFC3339))
@@ -398,8 +434,10 @@ func (r *reconciler) retire(ctx context.Context) error {
 	return r.w.Save(ctx)
 }
 
-// renameRetired frees the name for the new object. It reads the list again, because no write of
-// the status comes before the next step and would show that another instance has taken it.
+// renameRetired renames the object that was replaced in a key rotation, so that the new object can take its name.
+//
+// It then lists the objects again, in case another operator instance has already performed the next step. This step
+// does not write the status, so there is no write conflict that would reveal the other instance.
 func (r *reconciler) renameRetired(ctx context.Context) error {
 	if err := r.change(ctx, r.retiring, retiredName(r.retiring.ID)); err != nil {
 		return err
@@ -416,7 +454,9 @@ func (r *reconciler) update(ctx context.Context) error {
 		name = r.current.Name
 	}
 	before := *r.current
-	if r.state.Current.Name == r.desired.Provisional { // the answer to the rename may be lost, and the update may fail for good
+	// The status still has the provisional name, possibly because the response to an earlier rename was lost. Record
+	// the actual name now, because the update below may never succeed.
+	if r.state.Current.Name == r.desired.Provisional {
 		r.state.Current.Name = before.Name
 		r.Store(r.state)
 	}
@@ -437,7 +477,8 @@ func (r *reconciler) update(ctx context.Context) error {
 	return nil
 }
 
-// change updates an object in place, and records its identity if that has changed.
+// change updates an object on terdut-server, and overwrites o with the result. If the update replaced the object with
+// one that has a new ID, change saves the new ID in the status.
 func (r *reconciler) change(ctx context.Context, o *Object, name string) error {
 	id := o.ID
 	now, err := r.Update(ctx, *o, name)

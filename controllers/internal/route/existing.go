@@ -12,7 +12,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// PathsOf returns the paths of a typed Ingress or of an unstructured HTTPRoute, as far as they have the form that we render.
+// PathsOf returns the paths of a typed Ingress or an unstructured HTTPRoute. It only recognizes the forms that the
+// operator generates: HTTPRoute rules with exactly one match and one backend, and the Service backends in the first
+// rule of an Ingress.
 func PathsOf(object runtime.Object) (paths []Path) {
 	switch o := object.(type) {
 	case *unstructured.Unstructured:
@@ -34,7 +36,7 @@ func PathsOf(object runtime.Object) (paths []Path) {
 	return slices.DeleteFunc(paths, func(p Path) bool { return !strings.HasPrefix(p.Prefix, "/") })
 }
 
-// specOf returns the spec of an HTTPRoute, which is empty if it cannot be read.
+// specOf decodes the spec of an unstructured HTTPRoute. It returns an empty spec if decoding fails.
 func specOf(httpRoute *unstructured.Unstructured) spec {
 	var existing spec
 	content, _ := httpRoute.Object["spec"].(map[string]any)
@@ -44,7 +46,7 @@ func specOf(httpRoute *unstructured.Unstructured) spec {
 	return existing
 }
 
-// FiltersOf returns the filters that every rule of an HTTPRoute has.
+// FiltersOf returns the ExtensionRef filters that are present in every rule of an HTTPRoute.
 func FiltersOf(httpRoute *unstructured.Unstructured) (filters []Filter) {
 	rules := specOf(httpRoute).Rules
 	if len(rules) == 0 {
@@ -59,7 +61,8 @@ func FiltersOf(httpRoute *unstructured.Unstructured) (filters []Filter) {
 	return filters
 }
 
-// AddFilters appends filters to each rule of an HTTPRoute that lacks them. It keeps the fields that we do not render.
+// AddFilters appends the given filters to each rule of an HTTPRoute that does not have them yet. It preserves all other
+// fields, including those that the operator does not manage.
 func AddFilters(httpRoute *unstructured.Unstructured, filters []Filter) error {
 	rules, _, err := unstructured.NestedSlice(httpRoute.Object, "spec", "rules")
 	if err != nil || len(rules) == 0 {
@@ -68,7 +71,8 @@ func AddFilters(httpRoute *unstructured.Unstructured, filters []Filter) error {
 	for _, f := range filters {
 		wanted := *apply.As[any](extension(f))
 		for _, item := range rules {
-			fields, _ := item.(map[string]any) // the API server admits only objects
+			// The type assertion is safe, because the API server only accepts objects as rules.
+			fields, _ := item.(map[string]any)
 			existing, _ := fields["filters"].([]any)
 			if !slices.ContainsFunc(existing, func(other any) bool { return reflect.DeepEqual(other, wanted) }) {
 				fields["filters"] = append(existing, wanted)
@@ -78,8 +82,8 @@ func AddFilters(httpRoute *unstructured.Unstructured, filters []Filter) error {
 	return unstructured.SetNestedSlice(httpRoute.Object, rules, "spec", "rules")
 }
 
-// RemoveHostnames removes hostnames from a typed Ingress or an unstructured HTTPRoute. An HTTPRoute that has none left
-// matches every host.
+// RemoveHostnames removes the hostnames for which isRemoved returns true from a typed Ingress or an unstructured
+// HTTPRoute. If it removes all hostnames of an HTTPRoute, that route matches every host.
 func RemoveHostnames(object runtime.Object, isRemoved func(hostname string) bool) error {
 	switch o := object.(type) {
 	case *unstructured.Unstructured:

@@ -9,7 +9,8 @@ import (
 	networkingv1ac "k8s.io/client-go/applyconfigurations/networking/v1"
 )
 
-// RenderIngress returns the route as an Ingress of a class, without TLS.
+// RenderIngress returns the apply configuration of an Ingress for the route, with the given IngressClass. It does not
+// configure TLS.
 func RenderIngress(r *Route, class string) *networkingv1ac.IngressApplyConfiguration {
 	paths := networkingv1ac.HTTPIngressRuleValue()
 	for _, p := range r.Paths {
@@ -25,14 +26,16 @@ func RenderIngress(r *Route, class string) *networkingv1ac.IngressApplyConfigura
 	return networkingv1ac.Ingress(r.Name, r.Namespace).WithLabels(r.Labels).WithSpec(ingress)
 }
 
-// HasAddress reports whether a controller has given an Ingress an address. An Ingress has no other sign of being accepted.
+// HasAddress reports whether an ingress controller has assigned an address to the Ingress. This is the only indication
+// that a controller has accepted an Ingress.
 func HasAddress(ingress *networkingv1.Ingress) bool {
 	return slices.ContainsFunc(ingress.Status.LoadBalancer.Ingress, func(address networkingv1.IngressLoadBalancerIngress) bool {
 		return address.IP != "" || address.Hostname != ""
 	})
 }
 
-// Hostnames returns those of a typed Ingress or of an unstructured HTTPRoute. A rule of an Ingress for every host has "".
+// Hostnames returns the hostnames of a typed Ingress or an unstructured HTTPRoute. For an Ingress, an empty string in
+// the result stands for a rule or default backend that matches every host.
 func Hostnames(object runtime.Object) (hostnames []string) {
 	switch o := object.(type) {
 	case *unstructured.Unstructured:

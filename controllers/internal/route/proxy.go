@@ -10,18 +10,19 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Proxy is where a route takes its requests: a class of Ingresses, or else a Gateway.
+// Proxy identifies the reverse proxy from which a route receives its requests. It is an IngressClass if that field is
+// set, and a Gateway otherwise.
 type Proxy struct {
 	IngressClass string
 	Gateway      types.NamespacedName
-	// Listener is a listener of the Gateway; empty means all.
+	// Listener is the name of one of the Gateway's listeners. If it is empty, all listeners are used.
 	Listener string
 }
 
-// IsIngress reports whether routes of the proxy are Ingresses.
+// IsIngress reports whether the proxy is configured with Ingresses rather than HTTPRoutes.
 func (p Proxy) IsIngress() bool { return p.IngressClass != "" }
 
-// String names the class or the Gateway.
+// String returns the name of the IngressClass or Gateway, for use in messages.
 func (p Proxy) String() string {
 	if p.IsIngress() {
 		return "Ingress class " + p.IngressClass
@@ -29,19 +30,20 @@ func (p Proxy) String() string {
 	return "Gateway " + p.Gateway.String()
 }
 
-// HasAddressOf reports whether two proxies are the same class, or the same Gateway.
+// HasAddressOf reports whether two proxies refer to the same IngressClass or the same Gateway, regardless of the
+// listener.
 func (p Proxy) HasAddressOf(other Proxy) bool {
 	return p.IngressClass == other.IngressClass && p.Gateway == other.Gateway
 }
 
-// MayOverlap reports whether a request can reach both proxies. That is always possible for a class and a Gateway, because
-// one program can serve both.
+// MayOverlap reports whether the same request could reach both proxies. An IngressClass and a Gateway are always
+// assumed to overlap, because a single controller can serve both.
 func (p Proxy) MayOverlap(other Proxy) bool {
 	sharesListener := p.Listener == other.Listener || p.Listener == "" || other.Listener == ""
 	return p.IsIngress() != other.IsIngress() || p.HasAddressOf(other) && sharesListener
 }
 
-// ProxiesOf returns the proxies that a typed Ingress or an unstructured HTTPRoute names.
+// ProxiesOf returns the IngressClass of a typed Ingress, or the Gateways that an unstructured HTTPRoute is attached to.
 func ProxiesOf(object runtime.Object) (proxies []Proxy) {
 	switch o := object.(type) {
 	case *unstructured.Unstructured:
@@ -57,7 +59,8 @@ func ProxiesOf(object runtime.Object) (proxies []Proxy) {
 	return proxies
 }
 
-// IsAccepted reports whether a proxy has accepted some version of a typed Ingress or an unstructured HTTPRoute.
+// IsAccepted reports whether a controller has accepted a typed Ingress or an unstructured HTTPRoute. The accepted
+// generation does not have to be the current one.
 func IsAccepted(object runtime.Object) bool {
 	switch o := object.(type) {
 	case *unstructured.Unstructured:
@@ -72,8 +75,9 @@ func IsAccepted(object runtime.Object) bool {
 	return false
 }
 
-// BackendPrefixes returns the prefixes under which a route of any form may send requests to a backend. A rule that only
-// redirects has none.
+// BackendPrefixes returns the path prefixes for which a route may forward requests to a backend. For an HTTPRoute, it
+// also handles rules that the operator did not generate: a regular expression counts as "/", and a rule that only
+// redirects is skipped. For an Ingress, it returns the prefixes from [PathsOf].
 func BackendPrefixes(object runtime.Object) (prefixes []string) {
 	httpRoute, isHTTPRoute := object.(*unstructured.Unstructured)
 	if !isHTTPRoute {

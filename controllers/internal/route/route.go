@@ -1,4 +1,5 @@
-// Package route leads hostnames from a Gateway or an Ingress controller to a Service.
+// Package route builds and inspects the HTTPRoutes and Ingresses that route requests for a set of hostnames to
+// Services.
 package route
 
 import (
@@ -16,54 +17,59 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Kind is written with structs of our own: a dozen fields do not need the module that has
-// its types.
+// Kind is the GroupVersionKind of HTTPRoute. This package defines its own structs for that kind, because the dozen
+// fields that it needs do not justify a dependency on the Gateway API module.
 var Kind = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"}
 
-// Route leads hostnames to Services. An Ingress has no Gateway, Section, Filters or Timeout.
+// Route describes how requests for a set of hostnames are routed to Services. It can be rendered as an HTTPRoute or an
+// Ingress. An Ingress ignores the Gateway, Section, Filters and Timeout fields.
 type Route struct {
 	Namespace, Name string
 	Labels          map[string]string
 	Hostnames       []string
 	Gateway         types.NamespacedName
-	// Section is a listener of the Gateway; empty means all.
+	// Section is the name of the Gateway listener to attach to. If it is empty, the route attaches to all listeners.
 	Section string
 	Paths   []Path
-	// Filters apply to all paths, in this order.
+	// Filters are applied to the requests for all paths, in the order listed.
 	Filters []Filter
-	// Timeout is that of each request, as a duration of the Gateway API; empty means that of the Gateway.
+	// Timeout is the request timeout, in the duration format of the Gateway API. If it is empty, the Gateway's default
+	// applies.
 	Timeout string
 }
 
-// Path leads requests with a prefix to a Service.
+// Path routes the requests whose URL path starts with Prefix to a port of a Service.
 type Path struct {
 	Prefix  string `json:"prefix"`
 	Service string `json:"service"`
 	Port    int32  `json:"port"`
 }
 
-// Covers reports whether a prefix matches a path. It compares whole segments, and ignores a slash at the end.
+// Covers reports whether a URL path starts with the given prefix. It compares whole path segments, and ignores a
+// trailing slash.
 func Covers(prefix, path string) bool {
 	return strings.HasPrefix(path+"/", strings.TrimSuffix(prefix, "/")+"/")
 }
 
-// SamePrefix reports whether two prefixes match the same requests.
+// SamePrefix reports whether two path prefixes are equal, ignoring a trailing slash.
 func SamePrefix(a, b string) bool { return strings.TrimSuffix(a, "/") == strings.TrimSuffix(b, "/") }
 
-// Filter names an object of the Gateway's proxy, in the namespace of the route.
+// Filter refers to a resource that configures request processing in the Gateway's implementation, such as a Traefik
+// Middleware. The resource must be in the same namespace as the route.
 type Filter struct {
 	Group string `json:"group"`
 	Kind  string `json:"kind"`
 	Name  string `json:"name"`
 }
 
+// spec contains the fields of an HTTPRoute's spec that the operator uses.
 type spec struct {
 	ParentRefs []reference `json:"parentRefs"`
 	Hostnames  []string    `json:"hostnames"`
 	Rules      []rule      `json:"rules"`
 }
 
-// reference names a Gateway or a Service.
+// reference is an HTTPRoute's reference to a parent Gateway or a backend Service.
 type reference struct {
 	Group       string `json:"group"`
 	Kind        string `json:"kind"`
@@ -99,8 +105,9 @@ type match struct {
 	} `json:"path"`
 }
 
-// Render returns the HTTPRoute. Each of its lists is one field to the API server, so all
-// defaults in them are set.
+// Render returns the apply configuration of an HTTPRoute for the route. Server-side apply treats each list in an
+// HTTPRoute as a single atomic value. Render therefore sets all defaulted fields in those lists explicitly, so that the
+// applied lists equal the stored ones.
 func Render(r *Route) runtime.ApplyConfiguration {
 	var limits *timeouts
 	if r.Timeout != "" {
@@ -124,19 +131,20 @@ func Render(r *Route) runtime.ApplyConfiguration {
 	})
 }
 
-// advice explains reasons of the Gateway API, which Traefik reports without a message.
+// advice maps Gateway API condition reasons to instructions for the user. It is needed because Traefik reports these
+// reasons without a message.
 var advice = map[string]string{
 	"NoMatchingParent":           "check the name of the listener, or ask the platform team whether its certificate is missing",
 	"NotAllowedByListeners":      "the allowedRoutes of the listener must admit this namespace",
 	"NoMatchingListenerHostname": "choose a host name that the listener serves",
 }
 
-// parent is what a Gateway reports about a route.
+// parent is the status that one Gateway reports for an HTTPRoute.
 type parent struct {
 	Conditions []metav1.Condition `json:"conditions"`
 }
 
-// parentsOf returns the reports in the status of an HTTPRoute, or nil if they cannot be read.
+// parentsOf decodes status.parents of an unstructured HTTPRoute. It returns nil if decoding fails.
 func parentsOf(httpRoute *unstructured.Unstructured) []parent {
 	var reported struct {
 		Parents []parent `json:"parents"`
@@ -148,7 +156,8 @@ func parentsOf(httpRoute *unstructured.Unstructured) []parent {
 	return reported.Parents
 }
 
-// NotAccepted returns why no Gateway routes by an HTTPRoute, or "".
+// NotAccepted returns a message that explains why no Gateway is serving the HTTPRoute. It returns an empty string if at
+// least one Gateway has accepted the current generation of the route and resolved its references.
 func NotAccepted(object *unstructured.Unstructured) string {
 	parents := parentsOf(object)
 	if len(parents) == 0 {

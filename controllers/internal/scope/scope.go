@@ -1,4 +1,4 @@
-// Package scope says which namespaces the operator watches.
+// Package scope restricts the operator's caches and list requests to the namespaces that it is configured to watch.
 package scope
 
 import (
@@ -14,25 +14,28 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Namespaces are the watched namespaces. An empty list means all of them. With a list, the operator has a Role in each
-// namespace and no ClusterRole, so it can neither watch Namespaces nor list a kind in the whole cluster.
+// Namespaces lists the namespaces that the operator watches. An empty list means all namespaces. With a non-empty list,
+// the operator has a Role in each namespace and no ClusterRole, so it cannot watch Namespace objects or list resources
+// across the whole cluster.
 type Namespaces []string
 
-// Unreadable are the namespaces that the operator should watch, but skips because it may not read them. They may still have resources.
+// Unreadable lists the namespaces that the operator is configured to watch, but skips because it has no permission to
+// read them. These namespaces may still contain custom resources that the operator cannot see.
 type Unreadable []string
 
-// Advice returns the end of a message: the cause, and what to do.
+// Advice returns text to append to an error message. It names the unreadable namespaces and explains how to fix the
+// problem.
 func (u Unreadable) Advice() string {
 	return "the operator may not read namespace " + strings.Join(u, " or ") +
 		": the platform team must correct watchNamespaces, or restore the operator's Role there"
 }
 
-// Contains reports whether a namespace is watched.
+// Contains reports whether the operator watches the given namespace.
 func (s Namespaces) Contains(namespace string) bool {
 	return len(s) == 0 || slices.Contains(s, namespace)
 }
 
-// Cached returns the option DefaultNamespaces of a cache.
+// Cached returns the value for cache.Options.DefaultNamespaces. It returns nil if all namespaces are watched.
 func (s Namespaces) Cached() map[string]cache.Config {
 	if len(s) == 0 {
 		return nil
@@ -44,7 +47,8 @@ func (s Namespaces) Cached() map[string]cache.Config {
 	return out
 }
 
-// Reader returns a reader that lists the watched namespaces one by one when it is asked for the whole cluster.
+// Reader wraps live so that a cluster-wide List is performed as one request per watched namespace. It returns live
+// unchanged if all namespaces are watched.
 func (s Namespaces) Reader(live client.Reader) client.Reader {
 	if len(s) == 0 {
 		return live

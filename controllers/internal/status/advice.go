@@ -1,5 +1,5 @@
 package status
 
-// CheckServer ends the message of an answer that no terdut-server should give. The command reads the server's key, which a
-// tenant cannot.
+// CheckServer is appended to error messages about a response that a correct terdut-server would never send. It refers
+// to the platform team because the suggested command needs the server's API key, which tenants cannot read.
 const CheckServer = "The platform team can list what differs with kubectl terdut check-server -n NAMESPACE SERVER"

@@ -11,10 +11,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// setParts sets the conditions that have no error, and makes those Unknown that an error has kept
-// from being observed.
+// setParts sets the conditions in good, except for those whose type also has an error in known. It then handles the
+// conditions that could not be checked because a prerequisite failed (see [Writer.Requires]). Those that are already in
+// the status become Unknown.
 func (w *Writer) setParts(known []*Error, good []metav1.Condition) {
-	// Setting a condition twice would change its time at each reconcile.
+	// Skip the conditions that have an error, because summarize sets them later. Setting a condition to two different
+	// statuses would update its lastTransitionTime on every reconcile.
 	fails := func(t string) bool {
 		return slices.ContainsFunc(known, func(e *Error) bool { return e.Condition == t })
 	}
@@ -33,10 +35,12 @@ func (w *Writer) setParts(known []*Error, good []metav1.Condition) {
 	}
 }
 
-// summarize sets the conditions of the errors, Ready, and those that are present only while
-// they are True.
+// summarize sets the condition of each error in known, and the Ready condition. It also adds or removes the
+// Reconciling, Stalled, Paused and Degraded conditions, which are only present while they are True.
 func (w *Writer) summarize(known []*Error) {
-	last := map[string]*Error{} // setting a condition twice would change its time at each reconcile
+	// Use only the last error for each condition type. Setting a condition to two different statuses would update its
+	// lastTransitionTime on every reconcile.
+	last := map[string]*Error{}
 	for _, e := range known {
 		last[e.Condition] = e
 	}
@@ -57,7 +61,9 @@ func (w *Writer) summarize(known []*Error) {
 	for _, c := range summary {
 		part := c.Type
 		if i := slices.IndexFunc(known, func(e *Error) bool { return e.Message == c.Message }); i >= 0 {
-			part = known[i].Condition // a warning may name the cause of the error
+			// Show the warnings of the condition that this message came from, because one of them may explain the
+			// error.
+			part = known[i].Condition
 		}
 		w.setWithWarnings(c, w.warnings[part])
 	}
@@ -66,6 +72,12 @@ func (w *Writer) summarize(known []*Error) {
 	}
 }
 
+// summary returns the Ready condition, which reflects the first error if there is one. If there are errors, it also
+// returns one of these conditions:
+//
+//   - Degraded, if the resource is being deleted.
+//   - Stalled, if any error needs manual intervention.
+//   - Reconciling otherwise.
 func (w *Writer) summary(known []*Error) []metav1.Condition {
 	if len(known) == 0 {
 		return []metav1.Condition{w.success}
@@ -87,7 +99,8 @@ func (w *Writer) summary(known []*Error) []metav1.Condition {
 	return []metav1.Condition{first, True(reconciling, "Progressing", first.Message)}
 }
 
-// markPaused sets the condition Paused in place of Reconciling, and returns its message.
+// markPaused sets the Paused condition and removes the Reconciling condition. It returns the message of the Paused
+// condition.
 func (w *Writer) markPaused() string {
 	conditions, _, _ := w.obj.StatusFields()
 	message := fmt.Sprintf("the annotation %s/paused stops all changes: remove it to go on", w.Domain)
@@ -96,7 +109,8 @@ func (w *Writer) markPaused() string {
 	return message
 }
 
-// set sets one condition for the current generation.
+// set sets a condition with the resource's current generation as its observedGeneration, and appends the warnings for
+// that condition to its message.
 func (w *Writer) set(c metav1.Condition) { w.setWithWarnings(c, w.warnings[c.Type]) }
 
 func (w *Writer) setWithWarnings(c metav1.Condition, warnings []warning.Warning) {
@@ -107,7 +121,7 @@ func (w *Writer) setWithWarnings(c metav1.Condition, warnings []warning.Warning)
 	slices.SortFunc(*conditions, func(a, b metav1.Condition) int { return cmp.Compare(rank(a.Type), rank(b.Type)) })
 }
 
-// rank sorts conditions by type, with Ready first.
+// rank returns the sort key of a condition type. Ready comes first, and the other types follow alphabetically.
 func rank(conditionType string) string {
 	if conditionType == ready {
 		return ""

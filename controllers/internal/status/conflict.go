@@ -6,9 +6,9 @@ import "time"
 // does not watch.
 const PollInterval = 15 * time.Second
 
-// Conflict returns a stalled Error about a Kubernetes object that belongs to another owner and is in the way. The caches
-// hold mostly the operator's own objects, so no event reports that such an object was deleted or corrected. The resource
-// is therefore polled for as long as its reconcile returns this error.
+// Conflict returns a stalled Error for a Kubernetes object that blocks the reconcile because it belongs to another
+// owner. The operator's caches mostly contain its own objects, so no watch event arrives when the conflicting object is
+// deleted or fixed. The error therefore requeues the resource every [PollInterval].
 //
 // Use [Stalled] for a conflict on a terdut-server, which must not be queried this often.
 func Conflict(condition, reason, format string, args ...any) *Error {

@@ -2,7 +2,7 @@ package status
 
 import "fmt"
 
-// Count returns a number with the words that fit it, such as "1 pod is" or "2 pods are".
+// Count formats a number followed by the singular or plural text, such as "1 pod is" or "2 pods are".
 func Count[N int | int32 | int64](number N, singular, plural string) string {
 	if number == 1 {
 		return "1 " + singular

@@ -13,8 +13,11 @@ import (
 
 var definitionKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
 
-// DefinitionDeleted reports whether the object is being deleted along with its CRD. Nobody has asked to delete its data then.
-// The caller reads the object live afterwards, which fails if the CRD is gone altogether.
+// DefinitionDeleted reports whether the resource is being deleted while its CRD is being deleted. In that case the user
+// has not asked to delete this particular resource, so its data must be kept.
+//
+// The result may be false if the CRD is already gone. The caller must therefore read the resource from the API server
+// afterwards, which fails in that case.
 func (w *Writer) DefinitionDeleted(ctx context.Context) (bool, error) {
 	if !w.Deleting() {
 		return false, nil
@@ -33,7 +36,8 @@ func (w *Writer) DefinitionDeleted(ctx context.Context) (bool, error) {
 	definition := &metav1.PartialObjectMetadata{}
 	definition.SetGroupVersionKind(definitionKind)
 	switch err = w.Live.Get(ctx, client.ObjectKey{Name: mapping.Resource.GroupResource().String()}, definition); {
-	case apierrors.IsForbidden(err): // the role of an earlier release
+	// The operator may still have the ClusterRole of an earlier version, which does not allow it to read CRDs.
+	case apierrors.IsForbidden(err):
 		return w.refusesCreate(ctx, kind)
 	case client.IgnoreNotFound(err) != nil:
 		return false, fmt.Errorf("read the CRD of %s: %w", kind.Kind, err)
@@ -41,8 +45,9 @@ func (w *Writer) DefinitionDeleted(ctx context.Context) (bool, error) {
 	return definition.DeletionTimestamp != nil, nil
 }
 
-// refusesCreate reports whether discovery lacks the verb create for a kind, as it does while the CRD is being deleted.
-// Discovery needs no rights, but may lag a moment behind the CRD, so it is the second choice.
+// refusesCreate reports whether API discovery no longer lists the create verb for a kind, which is the case while its
+// CRD is being deleted. Discovery needs no RBAC permissions, but can briefly lag behind the CRD. It is therefore only
+// used if the operator cannot read the CRD.
 func (w *Writer) refusesCreate(ctx context.Context, kind schema.GroupVersionKind) (bool, error) {
 	served := &metav1.APIResourceList{}
 	err := w.Discovery.Get().AbsPath("/apis", kind.Group, kind.Version).Do(ctx).Into(served)

@@ -14,25 +14,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
-// Error ends a reconcile before its goal and says so in a condition. Every other error
-// is logged and retried with backoff, and reaches the status only if it lasts.
+// Error is an expected problem that prevents a reconcile from reaching the desired state. It is reported to the user in
+// a status condition. Errors of any other type are logged and retried with backoff, and only appear in the status if
+// they persist.
 type Error struct {
-	// Condition is the type of the condition that is not True because of this error.
+	// Condition is the type of the status condition that reports this error.
 	Condition string
-	// Unknown makes its status Unknown in place of False.
+	// Unknown sets the status of the condition to Unknown instead of False.
 	Unknown bool
-	// Reason is a CamelCase state.
+	// Reason is the CamelCase reason of the condition.
 	Reason string
-	// Message says what is wrong, on which object, and what to do next. It contains no
-	// secret, and stays the same from one attempt to the next.
+	// Message explains what is wrong, which object is affected, and what to do next. It must not contain secrets, and
+	// must not change from one retry to the next.
 	Message string
-	// Stalled is true if nothing changes until a person acts.
+	// Stalled is true if the problem cannot be resolved without manual intervention.
 	Stalled bool
-	// Outage is true if the server as a whole does not answer. An object that was Ready
-	// stays Ready then: the outage is in the conditions of the server.
+	// Outage is true if the whole terdut-server is unavailable. A resource that was Ready stays Ready during an outage,
+	// because the outage is reported in the conditions of the TerdutServer instead.
 	Outage bool
-	// After is when to try again. If it is 0, an error with a cause is retried with
-	// backoff, and everything else at the next resync: what it waits for is watched.
+	// After is the delay before the next reconcile. If it is zero, an error that has a cause and is not stalled is
+	// retried with backoff. Any other error is retried at the next resync, or earlier if a watch event arrives.
 	After time.Duration
 
 	cause error
@@ -46,42 +47,46 @@ func (e *Error) Error() string {
 	return e.Reason + ": " + e.Message
 }
 
-// Unwrap returns the cause, or nil.
+// Unwrap returns the cause that was set with [Error.Because], if any.
 func (e *Error) Unwrap() error { return e.cause }
 
-// Because sets the cause, for errors.Is and for the log, and returns e.
+// Because sets the underlying cause of the error and returns e. The cause is logged and can be matched with errors.Is,
+// but is not shown in the condition.
 func (e *Error) Because(cause error) *Error {
 	e.cause = cause
 	return e
 }
 
-// AtFirst adds NormalAtFirst to the message, and returns e. Its Event is then a Warning only for an object that was Ready.
+// AtFirst marks the error as expected while a resource is starting up, by appending [NormalAtFirst] to its message. The
+// error is then recorded as a Normal Event, unless the resource was already Ready. It returns e.
 func (e *Error) AtFirst() *Error {
 	e.Message += NormalAtFirst
 	return e
 }
 
-// IsNamespaceTerminating reports whether the API server has refused an object because its namespace is being deleted.
+// IsNamespaceTerminating reports whether the API server rejected a request because the namespace is being deleted.
 func IsNamespaceTerminating(err error) bool {
 	return apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause)
 }
 
-// Waiting is an Error about something that is not there yet.
+// Waiting returns an Error for a problem that may resolve by itself, such as a dependency that does not exist or is not
+// ready yet.
 func Waiting(condition, reason, format string, args ...any) *Error {
 	return &Error{Condition: condition, Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
-// Stalled is an Error that only a person can solve.
+// Stalled returns an Error for a problem that needs manual intervention.
 func Stalled(condition, reason, format string, args ...any) *Error {
 	return &Error{Condition: condition, Reason: reason, Message: fmt.Sprintf(format, args...), Stalled: true}
 }
 
-// Unknown is an Error about something that could not be observed.
+// Unknown returns an Error that sets its condition to Unknown, for a state that the operator could not determine.
 func Unknown(condition, reason, format string, args ...any) *Error {
 	return &Error{Condition: condition, Reason: reason, Message: fmt.Sprintf(format, args...), Unknown: true}
 }
 
-// Unreadable returns an Error if a value of an object cannot be read, or nil. Its message begins with the effect.
+// Unreadable returns a stalled Error if the resource contains a value that could not be decoded, and nil otherwise.
+// effect describes the consequence for the user, and becomes the beginning of the message.
 func Unreadable(o metav1.Object, effect string) error {
 	if err := decode.Check(o); err != nil {
 		return Stalled(ready, "Invalid", "%s, because %v", effect, err)
@@ -89,15 +94,17 @@ func Unreadable(o metav1.Object, effect string) error {
 	return nil
 }
 
-// Refused turns the refusal of an object by the API server (quota, admission, invalid
-// field) into an Error with its text. Other errors are returned as they are.
+// Refused converts an error with which the API server rejected an object into an Error for the given condition. Such
+// rejections come from quotas, admission control or validation, and the message includes the API server's explanation.
+// what names the rejected object. Any other error is returned unchanged.
 func Refused(err error, condition, what string) error {
 	var known *Error
 	switch {
 	case err == nil || errors.As(err, &known):
 		return err
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err),
-		strings.Contains(err.Error(), "failed to create typed patch object"): // two items of a list with one key: status 500
+		// Server-side apply reports two list items with the same key as an internal error (HTTP 500) with this text.
+		strings.Contains(err.Error(), "failed to create typed patch object"):
 		refusal := Waiting(condition, "ApplyFailed", "the API server refuses %s: %s", what, Shorten(err.Error())).Because(err)
 		if IsQuota(err.Error()) {
 			refusal.Reason = "QuotaExceeded"
@@ -107,10 +114,11 @@ func Refused(err error, condition, what string) error {
 	return err
 }
 
-// found returns the Errors in err, which may be joined or wrapped, and what is left.
+// found splits err, which may be wrapped or joined, into the errors of type [Error] and the remaining errors.
 func found(err error) (known []*Error, other error) {
 	var one *Error
-	if joined, ok := err.(interface{ Unwrap() []error }); ok { // errors.Join
+	// If err was created by errors.Join, examine each of the joined errors.
+	if joined, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, inner := range joined.Unwrap() {
 			more, rest := found(inner)
 			known, other = append(known, more...), errors.Join(other, rest)
@@ -123,24 +131,25 @@ func found(err error) (known []*Error, other error) {
 	return nil, err
 }
 
-// IsStalled reports whether err has an Error that only a person can solve.
+// IsStalled reports whether err contains an [Error] that needs manual intervention.
 func IsStalled(err error) bool {
 	known, _ := found(err)
 	return slices.ContainsFunc(known, func(e *Error) bool { return e.Stalled })
 }
 
-// HasReason reports whether err has an Error with one of the reasons.
+// HasReason reports whether err contains an [Error] with one of the given reasons.
 func HasReason(err error, reasons ...string) bool {
 	known, _ := found(err)
 	return slices.ContainsFunc(known, func(e *Error) bool { return slices.Contains(reasons, e.Reason) })
 }
 
-// True is a condition that is as it should be.
+// True returns a condition with the status True.
 func True(conditionType, reason, message string) metav1.Condition {
 	return metav1.Condition{Type: conditionType, Status: metav1.ConditionTrue, Reason: reason, Message: message}
 }
 
-// False is a condition that is not True, and does not keep the object from being Ready.
+// False returns a condition with the status False. Unlike an [Error], such a condition does not prevent the resource
+// from being Ready.
 func False(conditionType, reason, message string) metav1.Condition {
 	return metav1.Condition{Type: conditionType, Status: metav1.ConditionFalse, Reason: reason, Message: message}
 }
@@ -153,8 +162,8 @@ func (e *Error) condition() metav1.Condition {
 	return c
 }
 
-// On returns err as a problem of the object itself, in the condition that is given. Errors
-// of other types are returned as they are.
+// On returns a copy of the [Error] in err that is reported in the given condition. It also clears the Outage flag, so
+// that the error counts as a problem of the resource itself. If err contains no Error, it is returned unchanged.
 func On(err error, condition string) error {
 	var known *Error
 	if !errors.As(err, &known) {
@@ -165,8 +174,8 @@ func On(err error, condition string) error {
 	return &own
 }
 
-// RetryAfter returns err, to be tried again after d instead of with backoff. Errors of other
-// types, and those that have a time already, are returned as they are.
+// RetryAfter sets the retry delay of the [Error] in err to d, so that it is retried after that delay instead of with
+// backoff. It changes nothing if err contains no Error or if the delay is already set. It returns err.
 func RetryAfter(err error, d time.Duration) error {
 	var known *Error
 	if errors.As(err, &known) && known.After == 0 {

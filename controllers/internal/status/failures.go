@@ -6,21 +6,25 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// lastingAfter is how long reconciles may fail with unexplained errors before the status says so.
+// lastingAfter is how long the reconciles of a resource must keep failing with unexpected errors before the error is
+// shown in the resource's status.
 const lastingAfter = 10 * time.Second
 
-// failure describes an unbroken series of reconciles of one object that have ended with an unexplained error.
+// failure tracks consecutive reconciles of one resource that have failed with an unexpected error, meaning an error
+// that is not of type [Error].
 type failure struct {
-	// since is the time of the first error, or of the last change of text.
+	// since is the time of the first error, or the time at which the text field was last updated.
 	since time.Time
-	// text is the error that is reported, or "" while the series is too short.
+	// text is the error message to show in the status. It is empty until the failures have lasted for lastingAfter.
 	text string
 }
 
-// lastingFailure records the unexplained error of this reconcile, which may be nil. It returns the text of the error once all
-// reconciles have failed for a while, and "" until then.
+// lastingFailure tracks the unexpected errors of a resource across reconciles. It returns the error message to show in
+// the status once every reconcile has failed for the duration lastingAfter, and an empty string until then. A nil
+// error, or one caused by a terminating namespace, resets the tracking.
 //
-// The text changes at most once in lastingAfter: it may contain a port or an ID, and each new status starts a reconcile.
+// The returned message changes at most once per lastingAfter. Error messages can contain a port or an ID that differs
+// on each attempt, and every status update triggers another reconcile.
 func (r *Reporter) lastingFailure(object types.UID, err error) string {
 	if err == nil || IsNamespaceTerminating(err) {
 		r.failures.Delete(object)

@@ -9,21 +9,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 )
 
-// Suffixes of a domain's finalizers. The original steward added the second, which a migrated Application still has.
+// Suffixes that are appended to an API domain to form a finalizer name. The operator only adds finalizerSuffix. The
+// original steward operator used originalSuffix, so Applications that were migrated from it still have that finalizer.
 const (
 	finalizerSuffix = "/cleanup"
 	originalSuffix  = "/finalizer"
 )
 
-// HasFinalizer reports whether the object has our finalizer.
+// HasFinalizer reports whether the resource has the operator's finalizer.
 func (w *Writer) HasFinalizer() bool { return HasFinalizer(w.obj, w.Domain) }
 
-// HasFinalizer reports whether an object has a finalizer of a domain.
+// HasFinalizer reports whether an object has the operator's finalizer for the given API domain, under either its
+// current or its legacy name.
 func HasFinalizer(obj client.Object, domain string) bool {
 	return controllerutil.ContainsFinalizer(obj, domain+finalizerSuffix) || controllerutil.ContainsFinalizer(obj, domain+originalSuffix)
 }
 
-// RemoveFinalizers removes the finalizers of a domain from an object in memory, and reports whether it had any.
+// RemoveFinalizers removes the operator's finalizers for the given API domain from an object, and reports whether it
+// removed any. It only changes the object in memory.
 func RemoveFinalizers(obj client.Object, domain string) bool {
 	hadOriginal := controllerutil.RemoveFinalizer(obj, domain+originalSuffix)
 	return controllerutil.RemoveFinalizer(obj, domain+finalizerSuffix) || hadOriginal
@@ -33,8 +36,8 @@ func addFinalizer(obj client.Object, domain string) bool {
 	return controllerutil.AddFinalizer(obj, domain+finalizerSuffix)
 }
 
-// AddFinalizer adds our finalizer if it is missing. It is called before the first write
-// that needs a clean-up.
+// AddFinalizer adds the operator's finalizer to the resource if it is missing. Call it before creating anything that
+// must be cleaned up when the resource is deleted.
 func (w *Writer) AddFinalizer(ctx context.Context) error {
 	wasMissing := !w.HasFinalizer()
 	if err := w.finalizer(ctx, addFinalizer); err != nil {
@@ -44,14 +47,16 @@ func (w *Writer) AddFinalizer(ctx context.Context) error {
 	return nil
 }
 
-// AddedFinalizer reports whether this reconcile has added the finalizer.
+// AddedFinalizer reports whether the finalizer was added during this reconcile.
 func (w *Writer) AddedFinalizer() bool { return w.addedFinalizer }
 
-// RemoveFinalizer removes our finalizer: the clean-up is done.
+// RemoveFinalizer removes the operator's finalizer from the resource. Call it when the cleanup is complete.
 func (w *Writer) RemoveFinalizer(ctx context.Context) error {
 	return w.finalizer(ctx, RemoveFinalizers)
 }
 
+// finalizer patches the finalizers of the resource with optimistic locking, if change modifies them. Unsaved changes to
+// the status are kept in memory. It returns ErrStale if the resource no longer exists.
 func (w *Writer) finalizer(ctx context.Context, change func(client.Object, string) bool) error {
 	after := clone(w.saved)
 	if !change(after, w.Domain) {

@@ -6,28 +6,29 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Findings are the results of a reconcile whose parts do not hold back each other.
+// Findings collects the conditions and errors of a reconcile whose steps are independent, so that a failed step does
+// not prevent the others from running.
 type Findings struct {
-	// Conditions do not keep the object from being Ready, whatever their status.
+	// Conditions are informational: they never prevent the resource from being Ready, even if they are False.
 	Conditions []metav1.Condition
-	// Err joins the errors that do.
+	// Err joins all errors that prevent the resource from being Ready.
 	Err error
 }
 
-// SetCondition adds a condition.
+// SetCondition appends a condition to the findings.
 func (f *Findings) SetCondition(c metav1.Condition) { f.Conditions = append(f.Conditions, c) }
 
-// Add adds an error, which may be nil.
+// Add adds an error to the findings. A nil error is ignored.
 func (f *Findings) Add(err error) { f.Err = errors.Join(f.Err, err) }
 
-// Report adds the error of a step, or its condition if the error is nil.
+// Report records the result of one step. It adds err if the step failed, and the condition c if err is nil.
 func (f *Findings) Report(err error, c metav1.Condition) {
 	if f.Add(err); err == nil {
 		f.SetCondition(c)
 	}
 }
 
-// Merge adds the results of another part.
+// Merge adds the conditions and errors of other to f.
 func (f *Findings) Merge(other Findings) {
 	f.Conditions = append(f.Conditions, other.Conditions...)
 	f.Add(other.Err)

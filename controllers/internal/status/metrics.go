@@ -10,11 +10,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Metrics exports the conditions of all objects. It reads the cache at each scrape, so that the
-// series of an object go with it.
+// Metrics is a Prometheus collector that exports the status conditions of all the operator's custom resources. It lists
+// the resources from the cache on every scrape, so the series of a deleted resource disappear automatically.
 type Metrics struct {
+	// Client reads the resources from the cache.
 	Client client.Reader
-	// Kinds have an empty list for each kind.
+	// Kinds maps the name of each exported kind to an empty list of that kind.
 	Kinds map[string]client.ObjectList
 }
 
@@ -32,9 +33,12 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	for kind, empty := range m.Kinds {
 		list, ok := empty.DeepCopyObject().(client.ObjectList)
 		if !ok || m.Client.List(ctx, list, client.UnsafeDisableDeepCopy) != nil {
-			continue // the cache is being filled; an invalid metric would hide all others
+			// The cache may not have synced yet. Skip this kind, because reporting an invalid metric would make the
+			// whole scrape fail.
+			continue
 		}
-		_ = meta.EachListItem(list, func(item runtime.Object) error { // the function returns no error
+		// The error is ignored because the callback never returns one.
+		_ = meta.EachListItem(list, func(item runtime.Object) error {
 			if object, ok := item.(Object); ok {
 				conditions, _, _ := object.StatusFields()
 				for _, c := range *conditions {

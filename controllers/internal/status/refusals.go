@@ -2,7 +2,8 @@ package status
 
 import "time"
 
-// refusal is a request for an object that a server has refused.
+// refusal records that a terdut-server rejected a request that the operator made for a resource, so that the request is
+// not repeated immediately.
 type refusal struct {
 	err        error
 	condition  string
@@ -10,14 +11,16 @@ type refusal struct {
 	until      time.Time
 }
 
-// RememberRefusal keeps the error of a refused request for one resync. Each write of the status starts a reconcile, which
-// must not send the request again. The refusal is only in memory, because the next process may send another request.
+// RememberRefusal stores the error with which a terdut-server rejected a request, for one resync interval. Reporting
+// the error in the status triggers another reconcile, which must not repeat the request. The error is only kept in
+// memory, because a restarted operator may send a different request.
 func (w *Writer) RememberRefusal(condition string, err error) {
 	w.refusals.Store(w.obj.GetUID(), refusal{err, condition, w.obj.GetGeneration(), w.Now().Add(w.Resync)})
 }
 
-// Refusal returns the remembered error for a condition, or nil if the request is due again: after a resync or a restart, and when
-// the spec or the annotation reconcile changes.
+// Refusal returns the error that [Writer.RememberRefusal] stored for the given condition, and schedules a reconcile for
+// when that error expires. It returns nil if the request may be sent again. That is the case after one resync interval,
+// after an operator restart, and when the spec or the `reconcile` annotation changes.
 func (w *Writer) Refusal(condition string) error {
 	stored, _ := w.refusals.Load(w.obj.GetUID())
 	refused, found := stored.(refusal)

@@ -1,6 +1,12 @@
-// Package status is the way out of every reconcile: it turns what was found, or the
-// [Error] that ended it, into conditions, Events and the time of the next reconcile, and
-// writes the status only when it differs.
+// Package status reports the result of a reconcile. It turns the findings and errors of the reconcile into status
+// conditions, Events and the time of the next reconcile, in the same way for every kind.
+//
+// Start reading at [Writer.Finish]. A controller obtains a [Writer] from [Reporter.For] and ends the reconcile with
+// Finish. Problems that users should see are returned as an [Error], which names the condition that reports it. The
+// code calls these errors "known". All other errors are unexpected, and are retried with backoff.
+//
+// The status is only written when it has changed, and every write triggers another reconcile. Conditions and their
+// messages must therefore stay the same for as long as the state of the resource does.
 package status
 
 import (
@@ -27,7 +33,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Conditions that all kinds share.
+// The condition types that all of the operator's custom resources share.
 const (
 	ready       = "Ready"
 	reconciling = "Reconciling"
@@ -37,82 +43,97 @@ const (
 )
 
 const (
-	// stuckAfter is how long a deletion may fail before its reason is DeletionStuck.
+	// stuckAfter is how long the deletion of a resource may be blocked before its Degraded condition reports the reason
+	// DeletionStuck.
 	stuckAfter = 30 * time.Minute
-	// outageRetry is the time between two attempts while a server does not answer. Its
-	// return is watched, too.
+	// outageRetry is the interval between retries while a terdut-server is unavailable. A watch also triggers a
+	// reconcile when the server recovers.
 	outageRetry = 30 * time.Second
-	// conflictRetry gives the cache time to show the latest version.
+	// conflictRetry is the delay before a reconcile is retried after a conflict. It gives the cache time to catch up
+	// with the API server.
 	conflictRetry = 100 * time.Millisecond
-	// lateSaveTimeout is the time for writing the status of a reconcile that has timed out.
+	// lateSaveTimeout is the extra time allowed for writing the status after a reconcile has exceeded its deadline.
 	lateSaveTimeout = 10 * time.Second
 )
 
-// postponed is the logged outcome of a reconcile that is repeated shortly, because of a stale cache or a rate limit.
+// postponed is the outcome that is logged for a reconcile that will be repeated shortly because of a stale cache or a
+// rate limit.
 const postponed = "Postponed"
 
-// Later ends a reconcile that must wait for its turn, and changes nothing.
+// Later is an error that postpones a reconcile, for example because of a rate limit. [Writer.Finish] requeues the
+// resource after the given duration and leaves its status unchanged.
 type Later time.Duration
 
 // Error implements error.
 func (l Later) Error() string { return fmt.Sprintf("try again in %s", time.Duration(l)) }
 
-// ErrStale ends a reconcile whose object is outdated: it was changed, deleted, replaced or paused meanwhile.
+// ErrStale means that the reconcile is working with outdated data, for example because its resource was changed,
+// deleted, replaced or paused after it was read. The reconcile is retried after a short delay.
 const ErrStale = Later(conflictRetry)
 
-// Object is a custom resource with the status fields that all kinds have.
+// Object is a custom resource that exposes the status fields shared by all of the operator's kinds.
 type Object interface {
 	client.Object
 	StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string)
 }
 
-// Reporter makes the Writers of the controllers. All exported fields are required.
+// Reporter holds the clients and settings that a controller needs to report the status of its resources. It creates a
+// [Writer] for each reconcile. All exported fields are required.
 type Reporter struct {
-	Client   client.Client
-	Live     client.Reader
+	// Client writes the status and the finalizers.
+	Client client.Client
+	// Live reads directly from the API server, bypassing the cache.
+	Live client.Reader
+	// Recorder records Events.
 	Recorder events.EventRecorder
-	// Resync is the time between two reconciles of a settled object.
+	// Resync is the interval between periodic reconciles of a resource that is up to date.
 	Resync time.Duration
-	// Domain is the prefix of the finalizer and of the annotations paused and reconcile.
+	// Domain is the prefix of the finalizer name and of the `paused` and `reconcile` annotations.
 	Domain string
-	Now    func() time.Time
-	// Namespaced is true if the operator has no ClusterRole. It then asks Discovery about its CRDs.
+	// Now returns the current time.
+	Now func() time.Time
+	// Namespaced is true if the operator has no ClusterRole. It cannot read CRDs in that case, so it uses API discovery
+	// to detect that a CRD is being deleted.
 	Namespaced bool
-	Discovery  rest.Interface
+	// Discovery is a client for the API server's discovery endpoints.
+	Discovery rest.Interface
 
-	// failures has a failure for the UID of each object whose last reconcile has ended with an unexplained error.
+	// failures tracks the resources whose last reconcile failed with an unexpected error. It maps the UID of a resource
+	// to a failure value.
 	failures sync.Map
-	// refusals has a refusal for the UID of each object whose request a server has lately refused.
+	// refusals stores the requests that a terdut-server has recently rejected. It maps the UID of a resource to a
+	// refusal value.
 	refusals sync.Map
 }
 
-// Writer writes to one custom resource during one reconcile: its status, its finalizer
-// and its Events. The status is changed in place.
+// Writer updates the status and the finalizer of one custom resource during one reconcile, and records Events for it.
+// It modifies the status of the caller's object in place.
 type Writer struct {
 	*Reporter
 	obj Object
-	// saved is the object as the API server has it, as far as we know.
+	// saved is a copy of the resource as it was last read from or written to the API server.
 	saved Object
 	next  time.Duration
-	// wasReady is true if the object was Ready with this spec when the reconcile began.
+	// wasReady is true if the resource was Ready at its current generation when the reconcile began.
 	wasReady bool
-	// addedFinalizer is true once this reconcile has added the finalizer.
+	// addedFinalizer is true if the finalizer was added during this reconcile.
 	addedFinalizer bool
-	// outOfSync is true once the reconcile has seen that something is missing or differs.
+	// outOfSync is true if this reconcile has found that the actual state differs from the desired state.
 	outOfSync bool
-	// stillForced is true if what the annotation reconcile asks for has to be tried again.
+	// stillForced is true if the work requested through the `reconcile` annotation is unfinished, so that the request
+	// must not be marked as handled yet.
 	stillForced bool
-	// dependents has the conditions that cannot be observed while another one fails, by its type.
+	// dependents maps a condition type to the conditions that cannot be checked while that condition has an error.
 	dependents map[string][]string
-	// success is the condition Ready of a reconcile without errors.
+	// success is the Ready condition to set if the reconcile finishes without errors.
 	success metav1.Condition
-	// reduced is the condition Degraded, or nil.
+	// reduced is the Degraded condition to set. It is nil if the resource is not degraded.
 	reduced *metav1.Condition
-	// warnings has the warnings that are shown, by condition.
+	// warnings maps a condition type to the warnings that are appended to its message.
 	warnings map[string][]warning.Warning
 }
 
-// For returns the Writer for an object that was just read.
+// For returns a Writer for one reconcile of obj. Call it right after reading obj, before modifying it.
 func (r *Reporter) For(obj Object) *Writer {
 	w := &Writer{Reporter: r, obj: obj, saved: clone(obj), success: True(ready, ready, "everything is as the spec asks")}
 	conditions, _, _ := obj.StatusFields()
@@ -128,38 +149,47 @@ func clone(obj Object) Object {
 	return out
 }
 
-// Paused reports whether all changes stop: by the annotation paused, or because a value of the object cannot be read.
+// Paused reports whether the operator must not make any changes for the resource. That is the case if the `paused`
+// annotation is set, or if the resource contains a value that could not be decoded.
 func (w *Writer) Paused() bool { return w.PauseRequested() || decode.Check(w.obj) != nil }
 
-// PauseRequested reports whether the object has the annotation paused.
+// PauseRequested reports whether the resource's `paused` annotation is set to "true".
 func (w *Writer) PauseRequested() bool { return w.obj.GetAnnotations()[w.Domain+"/paused"] == "true" }
 
-// Forced reports whether the annotation reconcile asks to read everything anew.
+// Forced reports whether a user has requested a full reconcile by changing the `reconcile` annotation. Such a reconcile
+// should read the current state instead of relying on cached results.
 func (w *Writer) Forced() bool { return Forced(w.obj, w.Domain) }
 
-// Forced reports whether the annotation reconcile of a domain has a request that the status does not answer yet.
-// A missing annotation is no request.
+// Forced reports whether a user has requested a full reconcile that has not been handled yet. That is the case if the
+// `reconcile` annotation of the given API domain differs from the value recorded in the status. A missing or empty
+// annotation is not a request.
 func Forced(obj Object, domain string) bool {
 	_, _, reconciled := obj.StatusFields()
 	request := token(obj, domain)
 	return request != "" && request != *reconciled
 }
 
-// KeepForced leaves the annotation reconcile unanswered, so that the next reconcile is forced too.
+// KeepForced prevents the request in the `reconcile` annotation from being marked as handled, so that [Writer.Forced]
+// is still true in the next reconcile.
 func (w *Writer) KeepForced() { w.stillForced = true }
 
-// token is the value of the annotation reconcile as the status records it.
+// token returns the value of the `reconcile` annotation in the form in which it is stored in the status, truncated to
+// 256 bytes.
 func token(obj Object, domain string) string {
 	value := obj.GetAnnotations()[domain+"/reconcile"]
-	return strings.ToValidUTF8(value[:min(len(value), 256)], "") // half a character would never equal its stored copy
+	// Truncation can split a multi-byte character. Remove the invalid bytes, or the value would never equal its copy in
+	// the status.
+	return strings.ToValidUTF8(value[:min(len(value), 256)], "")
 }
 
-// Deleting reports whether the object is being deleted.
+// Deleting reports whether the resource is being deleted.
 func (w *Writer) Deleting() bool { return !w.obj.GetDeletionTimestamp().IsZero() }
 
-// Refresh reads the object live, in place, before something is done for it. Changes of
-// the status that were not saved are lost. An object that was deleted or paused meanwhile
-// is an error, for which Finish begins again.
+// Refresh reads the resource from the API server and updates it in place, which discards unsaved changes to its status.
+// Call it before acting on a resource that came from the cache.
+//
+// It returns ErrStale, which makes [Writer.Finish] retry the reconcile, if the resource was deleted, replaced or paused
+// in the meantime. A pause is ignored if the resource was already being deleted.
 func (w *Writer) Refresh(ctx context.Context) error {
 	uid, deleting := w.obj.GetUID(), w.Deleting()
 	err := w.Live.Get(ctx, client.ObjectKeyFromObject(w.obj), w.obj)
@@ -175,8 +205,8 @@ func (w *Writer) Refresh(ctx context.Context) error {
 	return nil
 }
 
-// RefreshSameSpec is Refresh for a reconcile that has followed the references of the spec already.
-// It returns ErrStale if the spec has changed.
+// RefreshSameSpec is like [Writer.Refresh], but also returns ErrStale if the spec has changed. Use it if the reconcile
+// has already resolved the references in the old spec.
 func (w *Writer) RefreshSameSpec(ctx context.Context) error {
 	generation := w.obj.GetGeneration()
 	if err := w.Refresh(ctx); err != nil {
@@ -188,8 +218,8 @@ func (w *Writer) RefreshSameSpec(ctx context.Context) error {
 	return nil
 }
 
-// CheckFresh returns ErrStale if the object has changed or gone since it was read. It is called before
-// a step that an outdated cache must not cause.
+// CheckFresh returns ErrStale if the resource has been changed or deleted since it was read. Call it before an action
+// that must not be based on a stale cache.
 func (w *Writer) CheckFresh(ctx context.Context) error {
 	live := clone(w.saved)
 	switch err := w.Live.Get(ctx, client.ObjectKeyFromObject(live), live); {
@@ -201,24 +231,27 @@ func (w *Writer) CheckFresh(ctx context.Context) error {
 	return nil
 }
 
-// IsApplied reports whether the current generation was applied before.
+// IsApplied reports whether the current spec has already been applied, meaning that status.observedGeneration equals
+// the resource's generation.
 func (w *Writer) IsApplied() bool {
 	_, observed, _ := w.obj.StatusFields()
 	return *observed == w.obj.GetGeneration()
 }
 
-// WasEverApplied reports whether any generation was applied.
+// WasEverApplied reports whether any generation of the resource's spec has been applied successfully.
 func (w *Writer) WasEverApplied() bool {
 	_, observed, _ := w.obj.StatusFields()
 	return *observed > 0
 }
 
-// Save writes the status if it differs from what the API server has.
+// Save writes the status if the resource has changed in memory since it was last read or saved. It returns ErrStale if
+// the resource no longer exists.
 func (w *Writer) Save(ctx context.Context) error {
 	if equality.Semantic.DeepEqual(w.obj, w.saved) {
 		return nil
 	}
-	w.obj.SetManagedFields(nil) // the API server would decode them, and then ignore them
+	// Omit managedFields from the request, because the API server would spend time decoding them and then ignore them.
+	w.obj.SetManagedFields(nil)
 	err := w.Client.Status().Update(ctx, w.obj)
 	switch {
 	case apierrors.IsNotFound(err):
@@ -230,7 +263,9 @@ func (w *Writer) Save(ctx context.Context) error {
 	return nil
 }
 
-// SaveConditions sets conditions and writes the status, for a reconciler that does not own Ready.
+// SaveConditions sets the given conditions, writes the status, and records Events for the relevant changes. Unlike
+// [Writer.Finish], it does not compute the Ready condition, so it suits a reconciler that only manages some of a
+// resource's conditions.
 func (w *Writer) SaveConditions(ctx context.Context, conditions ...metav1.Condition) error {
 	for _, c := range conditions {
 		w.set(c)
@@ -246,37 +281,43 @@ func (w *Writer) SaveConditions(ctx context.Context, conditions ...metav1.Condit
 	return nil
 }
 
-// RequeueAfter asks for another reconcile after d at the latest.
+// RequeueAfter schedules another reconcile after at most d. The shortest requested delay is used, with a minimum of one
+// second.
 func (w *Writer) RequeueAfter(d time.Duration) {
 	if d = max(d, time.Second); w.next == 0 || d < w.next {
 		w.next = d
 	}
 }
 
-// Applied records that the current generation was applied. Finish does so for a nil error.
+// Applied sets status.observedGeneration to the current generation of the resource. [Writer.Finish] does this
+// automatically if the reconcile returns no error.
 func (w *Writer) Applied() {
 	_, observed, _ := w.obj.StatusFields()
 	*observed = w.obj.GetGeneration()
 }
 
-// OutOfSync records that something is missing or differs, so that the object does not stay
-// Ready if an outage interrupts the repair.
+// OutOfSync records that the actual state differs from the desired state. Normally a resource stays Ready during a
+// terdut-server outage. After this call, an outage that interrupts the repair makes the resource not ready.
 func (w *Writer) OutOfSync() { w.outOfSync = true }
 
-// Requires declares that some conditions can be observed only while another one holds. If that fails,
-// and they are not reported again, they become Unknown with its reason.
+// Requires declares that the dependent conditions can only be checked while the given condition is met. If that
+// condition has an error, each dependent condition that is in the status and was not reported in this reconcile becomes
+// Unknown, with the reason of that error. A second call replaces the first.
 func (w *Writer) Requires(condition string, dependents ...string) {
 	w.dependents = map[string][]string{condition: dependents}
 }
 
-// Stopped records that nothing runs, and that this was asked for. Without errors, Ready is True
-// with this reason: to kstatus, any other status is a change that has not ended.
+// Stopped records that the resource's workloads were stopped on purpose. If the reconcile has no errors, the Ready
+// condition is True with the given reason and message. Ready must be True because kstatus treats any other status as a
+// change that is still in progress.
 func (w *Writer) Stopped(reason, message string) { w.success = True(ready, reason, message) }
 
-// Degraded records that something serves with less than it should have. That does not affect Ready.
+// Degraded sets the Degraded condition, to report that the resource is working with reduced capacity or functionality.
+// It does not affect the Ready condition.
 func (w *Writer) Degraded(reason, message string) { w.reduced = new(True(degraded, reason, message)) }
 
-// Pause reports that nothing is done for a paused object, and why.
+// Pause ends the reconcile of a paused resource. It reports in the status why no changes are made: either the `paused`
+// annotation is set, or the resource contains a value that could not be decoded.
 func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
 	if err := Unreadable(w.obj, "changes are not applied"); err != nil && !w.PauseRequested() {
 		w.KeepForced()
@@ -289,9 +330,18 @@ func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
 	return w.end(ctx, nil, nil)
 }
 
-// Finish ends a reconcile. Errors become conditions, and Ready the first of them; the
-// conditions that are given are those that are as they should be. What was not looked at
-// stays as it was.
+// Finish ends a reconcile. It updates the conditions, writes the status, records Events, and returns the result for
+// controller-runtime.
+//
+// Each [Error] in err sets its own condition, and the first one also determines the Ready condition. good contains the
+// conditions of the checks that did not fail. Conditions that the reconcile did not report keep their previous values,
+// except as declared with [Writer.Requires].
+//
+// The status is not written in these cases:
+//
+//   - err is a [Later], which only requeues the resource.
+//   - The resource is being deleted, and the cleanup has succeeded.
+//   - The resource is Ready, and stays Ready during a terdut-server outage.
 func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition) (ctrl.Result, error) {
 	var later Later
 	if errors.As(err, &later) {
@@ -299,7 +349,9 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 		return ctrl.Result{RequeueAfter: time.Duration(later)}, nil
 	}
 	known, other := w.explain(err)
-	if err == nil && w.Deleting() { // it is gone, or waits for another finalizer
+	// The cleanup is complete. The resource is either gone or waiting for another controller's finalizer, so there is
+	// no status to report.
+	if err == nil && w.Deleting() {
 		w.refusals.Delete(w.obj.GetUID())
 		return ctrl.Result{}, nil
 	}
@@ -322,8 +374,12 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	return w.end(ctx, known, other)
 }
 
-// explain returns the Errors in err, and what is left. What is left becomes an Error too if it lasts, and comes first, because
-// it is often the cause of the others. A deletion that does not end always says why.
+// explain splits err into the errors of type [Error], which are shown in the status, and the remaining unexpected
+// errors.
+//
+// If unexpected errors persist across reconciles, explain adds an Error for them too. That Error comes first, because
+// it is often the cause of the others. During a deletion, any unexpected error except a conflict is converted
+// immediately, so that the status always shows why the deletion is blocked.
 func (w *Writer) explain(err error) (known []*Error, other error) {
 	known, other = found(err)
 	lasting := w.lastingFailure(w.obj.GetUID(), other)
@@ -338,14 +394,16 @@ func (w *Writer) explain(err error) (known []*Error, other error) {
 	return known, other
 }
 
-// outlasts reports whether the errors are an outage during which the object stays Ready: it
-// was so with this spec.
+// outlasts reports whether the resource should stay Ready despite the errors. That is the case if the first error is a
+// terdut-server outage and the resource is Ready at its current generation. It does not apply if the resource is being
+// deleted or is known to be out of sync.
 func (w *Writer) outlasts(known []*Error) bool {
 	conditions, _, _ := w.obj.StatusFields()
 	return len(known) > 0 && known[0].Outage && !w.outOfSync && !w.Deleting() && w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
 }
 
-// end writes the status, records what is new as Events, and returns the next reconcile.
+// end writes the status, records Events for the conditions that have changed, and returns the result that schedules the
+// next reconcile.
 func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Result, error) {
 	before, _, _ := w.saved.StatusFields()
 	after, _, _ := w.obj.StatusFields()
@@ -357,7 +415,9 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 		reported = slices.DeleteFunc(slices.Clone(reported), isExpectedOfNewObject)
 	}
 	news := changes(*before, reported)
-	if errors.Is(ctx.Err(), context.DeadlineExceeded) { // slow webhooks can use up the time of every reconcile
+	// Write the status even if the reconcile has timed out. Slow admission webhooks can make every reconcile exceed its
+	// deadline, and the status would then never be updated.
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(context.WithoutCancel(ctx), lateSaveTimeout)
 		defer cancel()
@@ -381,7 +441,8 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	case errors.Is(other, ErrStale), apierrors.IsConflict(other):
 		logging.SetOutcome(ctx, postponed)
 		return ctrl.Result{RequeueAfter: conflictRetry}, nil
-	case IsNamespaceTerminating(other): // no failure: the object is about to be deleted too
+	// This is not a failure: the namespace is being deleted, so the resource will soon be deleted too.
+	case IsNamespaceTerminating(other):
 		w.RequeueAfter(outageRetry)
 	case other != nil:
 		return ctrl.Result{}, other
@@ -390,7 +451,7 @@ func (w *Writer) end(ctx context.Context, known []*Error, other error) (ctrl.Res
 	return ctrl.Result{RequeueAfter: w.next}, nil
 }
 
-// jitter changes d by up to a tenth.
+// jitter randomly lengthens or shortens d by up to 10%.
 func jitter(d time.Duration) time.Duration {
 	return d - d/10 + rand.N(d/5+1) //nolint:gosec // spreads reconciles
 }
