@@ -16,59 +16,74 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Random stands for random letters and digits in the values of a Secret. It is replaced when the Secret is created.
+// Random is the placeholder for a generated password or key in the values of a rendered Secret. The operator replaces
+// it with random letters and digits when it creates the Secret.
 const Random = "<password>"
 
-// Child is an object that an Application should have.
+// Child is a Kubernetes object that the operator should create for an Application, together with instructions on when
+// and how to write it.
 type Child struct {
 	kinds.Ref
+	// Object is the desired state of the Kubernetes object.
 	Object runtime.ApplyConfiguration
-	// Fallback is applied instead where the installed definition of its kind lacks a field of Object. It is nil for most.
+	// Fallback is applied instead of Object if the installed CRD lacks a field that Object sets. It is nil for most
+	// children.
 	Fallback runtime.ApplyConfiguration
-	// Condition is the part of the Application that it belongs to. It is "" for a requested Backup, which status.backup
-	// reports.
+	// Condition is the type of the Application's status condition that reports on this child. It is empty for an
+	// on-demand Backup, which is reported in status.backup instead.
 	Condition string
+	// Lifecycle determines how the object is updated and deleted.
 	Lifecycle Lifecycle
-	// Needs are the children that it names or selects. It is applied only if they exist and are ours.
+	// Needs lists the other children that this child refers to by name or by selector. This child is applied only if
+	// all of them exist and belong to the Application.
 	Needs []kinds.Ref
-	// After are the children that must also be up to date, such as the files of new pods.
+	// After lists the other children that must be up to date before this child is applied. Unlike for Needs, it is not
+	// enough that they exist. An example is the ConfigMap with the files that new pods mount.
 	After []kinds.Ref
-	// SkipApply is why it must not be applied now, or nil. What exists stays as it is.
+	// SkipApply, if not nil, is the reason why the child must not be applied in this reconcile. An existing object is
+	// neither updated from Object nor pruned.
 	SkipApply *status.Error
-	// NotReady is why it is rendered from an earlier revision, if the cause is its own. It is applied all the same.
+	// NotReady, if not nil, is a problem that is reported for the child but does not prevent it from being applied. For
+	// example, a Deployment is rendered from an earlier revision because its new pods need a Secret that is missing.
 	NotReady *status.Error
-	// Obsolete is true if what exists cannot be changed into it, and is deleted first.
+	// Obsolete is true if the existing object cannot be updated to the desired state, so that it must be deleted and
+	// recreated.
 	Obsolete bool
-	// Stop is why it should start no pods, or "". That holds also while SkipApply is set.
+	// Stop is the reason why the child must not start pods, or empty if it may. The stop takes effect even while
+	// SkipApply is set.
 	Stop Stop
-	// Undone is true if the apply also removes what kubectl rollout undo has brought back.
+	// Undone is true if a user has run "kubectl rollout undo" on the Deployment. Applying the child then also removes
+	// the fields that this command restored.
 	Undone bool
-	// RandomLength is the length of the value that replaces [Random] in a Secret.
+	// RandomLength is the length of the generated value that replaces [Random] in a Secret.
 	RandomLength int
-	// RandomFormat is the alphabet of that value, or "" for capital letters and digits.
+	// RandomFormat selects the alphabet of the generated value that replaces [Random]. The default is capital letters
+	// and digits.
 	RandomFormat v1alpha1.KeyFormat
-	// Cause says why a write gives a process new pods, such as "release of revision 2". It may be "".
+	// Cause optionally explains why writing the child replaces the pods of a process, for example "release of revision
+	// 2". It is included in the Event about the write.
 	Cause string
-	// Warnings say where it differs from what the author of the spec may expect.
+	// Warnings describe where the rendered object differs from what the author of the Application may expect.
 	Warnings []warning.Warning
 }
 
-// Stop is the cause of a stop. A switch of databases stops its processes itself: see [spec.IsStoppedForSwitch].
+// Stop is the reason why a child must not start pods. There is no value for a database cutover, because package cutover
+// stops the processes itself. See [spec.IsStoppedForSwitch].
 type Stop string
 
 const (
-	// StopRequested is a suspension of the Application, or replicas: 0.
+	// StopRequested means that the user has suspended the Application or set replicas to 0.
 	StopRequested Stop = "requested"
-	// StopForVolume keeps pods from mounting a claim before it is prepared.
+	// StopForVolume prevents pods from mounting a PersistentVolumeClaim before the claim has been prepared.
 	StopForVolume Stop = "volume"
-	// StopNewRuns is a suspended job. Its current run goes on.
+	// StopNewRuns means that a scheduled job is suspended. A run that is already in progress continues.
 	StopNewRuns Stop = "new runs"
 )
 
-// EndsPods reports whether the running pods end too.
+// EndsPods reports whether the stop also terminates the running pods, in addition to preventing new ones.
 func (s Stop) EndsPods() bool { return s != "" && s != StopNewRuns }
 
-// StopIf returns the cause if it applies, or "".
+// StopIf returns cause if applies is true, and the empty Stop otherwise.
 func StopIf(applies bool, cause Stop) Stop {
 	if applies {
 		return cause
@@ -76,31 +91,35 @@ func StopIf(applies bool, cause Stop) Stop {
 	return ""
 }
 
-// Lifecycle says how a child is written and deleted.
+// Lifecycle determines how the operator updates and deletes a child.
 type Lifecycle int
 
 const (
-	// Owned children are kept as rendered, and pruned.
+	// Owned children are kept in sync with their rendered state, and are pruned when they are no longer rendered.
 	Owned Lifecycle = iota
-	// Retained children hold data. Repairs on them stay, and only package retention deletes them.
+	// Retained children store data. The operator preserves manual changes to them, because these may be repairs. Only
+	// package retention deletes them.
 	Retained
-	// Once children are created and never changed.
+	// Once children are created if they are missing, but never updated.
 	Once
 )
 
-// IsDisposable reports whether a child has neither pods nor data.
+// IsDisposable reports whether a child can be deleted without losing data or stopping a process. This is true for
+// [Owned] children other than Deployments and CronJobs.
 func IsDisposable(c Child) bool {
 	return c.Lifecycle == Owned && c.Kind != kinds.Deployment && c.Kind != kinds.CronJob
 }
 
-// Custom returns a child of a kind that another operator defines.
+// Custom returns a child for a custom resource of another operator, such as a CloudNativePG Cluster.
 func Custom(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta, objectSpec any, needs ...kinds.Ref) Child {
 	metadata.Namespace = app.Namespace
 	metadata.Name = ref.Name
 	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, objectSpec), Needs: needs}
 }
 
-// OneShot returns a custom resource that acts once, and is recreated when its subject changes. annotations may be nil.
+// OneShot returns a child for a custom resource that its controller acts on only once, such as a Backup. subject
+// identifies the target of that action, for example the UID of a database. If subject is not empty and the existing
+// resource was created for a different subject, the resource is deleted and recreated. annotations may be nil.
 func OneShot[Status any](
 	app *v1alpha1.Application, subject string, annotations map[string]string,
 	existing *kinds.Object[struct{}, Status], ref kinds.Ref, objectSpec any, needs ...kinds.Ref,
@@ -111,11 +130,12 @@ func OneShot[Status any](
 	return c
 }
 
-// beforeLeapDay is a time from which every possible date comes within the five years that cron searches.
+// beforeLeapDay is the start time for checking whether a schedule ever matches. The cron library searches five years
+// ahead, and the five years after this time contain every possible date, including February 29.
 var beforeLeapDay = time.Date(2000, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// CheckSchedule sets SkipApply if a schedule cannot be parsed. A schedule that matches no date, such as February 30, only
-// gets a warning: it is also the usual way to write "never".
+// CheckSchedule validates a cron schedule, and sets SkipApply if it cannot be parsed. A schedule that never matches,
+// such as February 30, only causes a warning, because that is also the usual way to write "never".
 func (c *Child) CheckSchedule(field, schedule string) {
 	switch parsed, err := cron.ParseStandard(schedule); {
 	case err != nil:

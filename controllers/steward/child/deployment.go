@@ -18,7 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Deployment returns a Deployment without a number of pods.
+// Deployment returns the apply configuration of a Deployment. It leaves spec.replicas unset.
 func Deployment(
 	app *v1alpha1.Application, name, label string, recreate bool, template *PodTemplate, annotations map[string]string,
 ) *appsv1ac.DeploymentApplyConfiguration {
@@ -32,7 +32,8 @@ func Deployment(
 		WithSpec(deploymentSpec)
 }
 
-// DeploymentStrategy returns Recreate, or a rolling update that stops no pod before its successor is ready.
+// DeploymentStrategy returns the Recreate strategy if recreate is true. Otherwise it returns a rolling update that
+// terminates an old pod only after its replacement is ready.
 func DeploymentStrategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfiguration {
 	if recreate {
 		return appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)
@@ -43,8 +44,12 @@ func DeploymentStrategy(recreate bool) *appsv1ac.DeploymentStrategyApplyConfigur
 	return appsv1ac.DeploymentStrategy().WithType(appsv1.RollingUpdateDeploymentStrategyType).WithRollingUpdate(rolling)
 }
 
-// ChooseTemplate returns the pod template with the defaults that apply, and the annotations of its Deployment. A
-// Deployment keeps its older defaults until its pods restart anyway.
+// ChooseTemplate builds the pod template of a Deployment with the appropriate set of defaults. It also returns the
+// annotations to set on the Deployment.
+//
+// A new Deployment uses the latest defaults. An existing Deployment keeps its older defaults, so that an operator
+// upgrade does not restart its pods. It moves to the latest defaults when another change restarts the pods anyway, or
+// when the user requests this with the take-defaults annotation.
 func ChooseTemplate(
 	app *v1alpha1.Application, existing live.Pods, build func(defaults.Set) *PodTemplate,
 ) (*PodTemplate, map[string]string) {
@@ -57,10 +62,11 @@ func ChooseTemplate(
 		return WithHash(build(defaults.Latest), existing.Hash), nil
 	}
 	template := build(has)
-	content, _ := json.Marshal(template) // an apply configuration has nothing that fails
+	content, _ := json.Marshal(template) // an apply configuration always marshals
 	hash := spec.Digest(append(content, existing.Hash...))
 	recorded := existing.Deployment.Annotations[defaults.AnnotationTemplateHash]
-	// The first reconcile after an upgrade has no record, and can compare only the values of Secrets.
+	// In the first reconcile after an operator upgrade, the Deployment has no template hash yet. The only change that
+	// can be detected then is a change of the Secret values.
 	secretsHash := existing.Hash
 	if has.HashesWholeSecrets() {
 		secretsHash = existing.Hash02
@@ -72,7 +78,8 @@ func ChooseTemplate(
 	return WithHash(build(defaults.Latest), existing.Hash), nil
 }
 
-// WithHash annotates a template with the hash of the values that its pods read, unless the hash is "".
+// WithHash annotates a pod template with the hash of the Secret and ConfigMap values that its pods read, so that
+// changing a value restarts the pods. It does nothing if hash is empty.
 func WithHash(template *PodTemplate, hash string) *PodTemplate {
 	if hash == "" {
 		return template
@@ -80,7 +87,7 @@ func WithHash(template *PodTemplate, hash string) *PodTemplate {
 	return template.WithAnnotations(map[string]string{v1alpha1.AnnotationSecretsHash: hash})
 }
 
-// Service returns a Service for the pods of a child, with the child's name.
+// Service returns a Service that selects the pods of the child target and has the same name as target.
 func Service(
 	app *v1alpha1.Application, target kinds.Ref, label string, podLabels map[string]string,
 	ports ...*corev1ac.ServicePortApplyConfiguration,
@@ -93,12 +100,12 @@ func Service(
 	}
 }
 
-// ServicePort returns a named port of a Service.
+// ServicePort returns a named port for a Service.
 func ServicePort(name string, number int32, target intstr.IntOrString) *corev1ac.ServicePortApplyConfiguration {
 	return corev1ac.ServicePort().WithName(name).WithPort(number).WithTargetPort(target)
 }
 
-// DisruptionBudget returns a budget that lets one pod of a child be evicted at a time.
+// DisruptionBudget returns a PodDisruptionBudget that allows the pods of the child target to be evicted one at a time.
 func DisruptionBudget(app *v1alpha1.Application, target kinds.Ref, podLabels map[string]string) Child {
 	budget := policyv1ac.PodDisruptionBudgetSpec().
 		WithMaxUnavailable(intstr.FromInt32(1)).

@@ -1,3 +1,14 @@
-// Package child describes an object that an Application should have, and what has become of it. It also builds the pieces
-// that parts share: labels, pod templates, Deployments, Services and NetworkPolicies.
+// Package child describes the children of an Application: the Kubernetes objects that the operator creates for it. The
+// packages under parts render each object as a [Child], which also specifies when and how the object may be written.
+// Package application writes the children and stores each outcome in a [Result]. Start reading at child.go and
+// results.go.
+//
+// The other files provide the building blocks that the parts share: labels, pod templates, Deployments, Services and
+// NetworkPolicies. The package does not use a client.
+//
+// Keep two rules in mind when you change this package or its callers:
+//   - A child that is not rendered is pruned. To leave an existing object unchanged, render its child with SkipApply
+//     set.
+//   - An operator upgrade must not restart pods. A change to the pod template of a Deployment therefore needs a
+//     property in package defaults. See [ChooseTemplate].
 package child

@@ -8,8 +8,9 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 )
 
-// ClientResources returns the resources of each container in a pod that runs small programs of PostgreSQL, such as psql.
-// Requests and limits are both set, because a quota may ask for both.
+// ClientResources returns the resources for each container of a pod that runs PostgreSQL client tools, such as psql.
+// The values are adjusted to the given LimitRange rules. Both requests and limits are set, because a ResourceQuota may
+// require both.
 func ClientResources(rules []corev1.LimitRangeItem, containers int64) *corev1ac.ResourceRequirementsApplyConfiguration {
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("64Mi")}
 	resources := corev1.ResourceRequirements{Requests: requests, Limits: requests.DeepCopy()}
@@ -17,21 +18,23 @@ func ClientResources(rules []corev1.LimitRangeItem, containers int64) *corev1ac.
 	return corev1ac.ResourceRequirements().WithRequests(resources.Requests).WithLimits(resources.Limits)
 }
 
-// FitLimitRanges changes CPU and memory as little as the rules of LimitRanges require. All containers of the pod get the same
+// FitLimitRanges adjusts the CPU and memory values in resources, in place and as little as possible, so that they
+// satisfy the given LimitRange rules. containers is the number of containers in the pod, which must all use these same
 // resources.
 func FitLimitRanges(resources corev1.ResourceRequirements, rules []corev1.LimitRangeItem, containers int64) {
 	fitResource(resources, corev1.ResourceCPU, rules, containers)
 	fitResource(resources, corev1.ResourceMemory, rules, containers)
 }
 
-// fitResource changes the request and the limit of one resource as little as the rules require.
+// fitResource adjusts the request and the limit of one resource as little as possible to satisfy the LimitRange rules.
 func fitResource(resources corev1.ResourceRequirements, name corev1.ResourceName, rules []corev1.LimitRangeItem, containers int64) {
 	request := resources.Requests[name]
 	limit, hasLimit := resources.Limits[name]
 	var defaultLimits []resource.Quantity
 	for _, rule := range rules {
 		sharers := int64(1)
-		if rule.Type == corev1.LimitTypePod { // it bounds the sum
+		// A rule of type Pod limits the sum over all containers.
+		if rule.Type == corev1.LimitTypePod {
 			sharers = containers
 		}
 		if minimum, found := rule.Min[name]; found {
@@ -47,7 +50,8 @@ func fitResource(resources corev1.ResourceRequirements, name corev1.ResourceName
 		}
 	}
 
-	// Admission may take the default of any LimitRange, so the request has to suit all of them.
+	// If the container has no limit, admission may use the default limit of any LimitRange in the namespace. The
+	// request must therefore be compatible with each of these defaults.
 	possibleLimits := defaultLimits
 	if hasLimit {
 		resources.Limits[name] = limit
@@ -66,7 +70,7 @@ func fitResource(resources corev1.ResourceRequirements, name corev1.ResourceName
 	resources.Requests[name] = request
 }
 
-// share returns the part of a bound that falls to each of some containers.
+// share divides a pod's minimum or maximum evenly among its containers, and returns the amount for one container.
 func share(name corev1.ResourceName, bound resource.Quantity, containers int64, round func(float64) float64) resource.Quantity {
 	if containers == 1 {
 		return bound
@@ -74,7 +78,7 @@ func share(name corev1.ResourceName, bound resource.Quantity, containers int64, 
 	return divide(name, bound, *resource.NewQuantity(containers, resource.DecimalSI), round)
 }
 
-// divide returns limit / ratio, rounded to a millicore or a MiB.
+// divide returns limit / ratio, rounded to whole millicores for CPU and to whole MiB for memory.
 func divide(name corev1.ResourceName, limit, ratio resource.Quantity, round func(float64) float64) resource.Quantity {
 	const mebibyte = 1 << 20
 	if name == corev1.ResourceCPU {

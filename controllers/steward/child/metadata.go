@@ -11,10 +11,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Labels returns the labels of a child that belongs to the Application as a whole.
+// Labels returns the labels for an object that belongs to the Application as a whole, and not to a particular process.
 func Labels(app *v1alpha1.Application) map[string]string { return LabelsOf(app, app.Name) }
 
-// LabelsOf returns the labels of a Deployment and of the objects around it.
+// LabelsOf returns the labels for a Deployment and for its related objects, such as its Service.
 func LabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
 	labels := podLabelsOf(app, deployment)
 	labels[v1alpha1.LabelTeam] = apply.LabelValue(app.Spec.Team)
@@ -23,8 +23,8 @@ func LabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
 	return labels
 }
 
-// podLabelsOf returns the labels of the pods of a Deployment. They leave out team, owner and tier,
-// whose change must restart nothing.
+// podLabelsOf returns the labels for the pods of a Deployment. It omits the team, owner and tier labels, so that
+// changing these fields does not restart the pods.
 func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string {
 	return map[string]string{
 		spec.LabelName:                 app.Name,
@@ -34,21 +34,23 @@ func podLabelsOf(app *v1alpha1.Application, deployment string) map[string]string
 	}
 }
 
-// DataLabels returns the labels of what outlives the Application. They leave out the instance, by which Argo CD prunes.
+// DataLabels returns the labels for objects that outlive the Application, such as its database. It omits the
+// app.kubernetes.io/instance label, because Argo CD uses that label to find objects to prune.
 func DataLabels(app *v1alpha1.Application) map[string]string {
 	labels := Labels(app)
 	delete(labels, spec.LabelInstance)
 	return labels
 }
 
-// DataMeta returns the labels and annotations of an object with data.
+// DataMeta returns the labels and annotations for an object that stores data, such as a database or a
+// PersistentVolumeClaim. The annotations record the object's deletion policy and its set of defaults.
 func DataMeta(app *v1alpha1.Application, s spec.DataService, existing metav1.ObjectMeta, d defaults.Set) metav1.ObjectMeta {
 	annotations := d.Annotations()
 	annotations[v1alpha1.AnnotationDeletionPolicy] = string(s.Policy(existing.Annotations))
 	return metav1.ObjectMeta{Labels: DataLabels(app), Annotations: annotations}
 }
 
-// ClusterAsOwner returns an owner reference to the Cluster of the database.
+// ClusterAsOwner returns an owner reference to the Application's CloudNativePG Cluster.
 func ClusterAsOwner(app *v1alpha1.Application, uid types.UID) metav1.OwnerReference {
 	return metav1.OwnerReference{
 		APIVersion: kinds.Cluster.GroupVersion().String(),

@@ -21,18 +21,20 @@ import (
 )
 
 const (
-	// ProfileRestricted is the security profile that meets the restricted Pod Security Standard.
+	// ProfileRestricted is the security profile that satisfies the restricted Pod Security Standard.
 	ProfileRestricted = "Restricted"
-	// VolumeGroup owns the files of a volume, unless the spec has runAsUser. Containers get it as a further group.
+	// VolumeGroup is the ID of the group that owns the files on an Application's volume, unless the workload sets
+	// runAsUser. It is used as the pod's fsGroup, so containers run with it as a supplementary group.
 	VolumeGroup = 1000
-	// ProbeSeconds is the period of probes.
+	// ProbeSeconds is the default period of container probes, in seconds.
 	ProbeSeconds = 5
 )
 
 // PodTemplate is the apply configuration of a pod template.
 type PodTemplate = corev1ac.PodTemplateSpecApplyConfiguration
 
-// Pod returns the template that the pods of all components begin with.
+// Pod returns the base pod template, with one container and the common security settings. Callers extend it for a
+// process, a cache or one of the operator's own Jobs.
 func Pod(
 	app *v1alpha1.Application, snap *live.Snapshot, deployment string,
 	container *corev1ac.ContainerApplyConfiguration, profile string, d defaults.Set,
@@ -47,14 +49,18 @@ func Pod(
 	}
 	pod := corev1ac.PodSpec().
 		WithAutomountServiceAccountToken(false).
-		WithEnableServiceLinks(false). // a Service named redis would set REDIS_PORT to a URL
+		// With service links, a Service named "redis" would set REDIS_PORT to a URL.
+		WithEnableServiceLinks(false).
 		WithSecurityContext(security).
 		WithContainers(container)
 	return corev1ac.PodTemplateSpec().WithLabels(podLabelsOf(app, deployment)).WithAnnotations(d.Annotations()).WithSpec(pod)
 }
 
-// AttachVolume adds the claim to a pod. Pinned pods stay together, because only one node can attach it.
-// A single pod has the affinity too. It waits for its predecessor, which not all storage would make it do.
+// AttachVolume adds the Application's PersistentVolumeClaim to a pod template. Set pinned if only one node can attach
+// the volume. All pods that use the volume are then scheduled on the same node, through a required pod affinity.
+//
+// The affinity is set even if there is only one pod. It prevents a replacement pod from starting on another node while
+// the old pod still exists, which not every storage driver would prevent.
 func AttachVolume(app *v1alpha1.Application, template *PodTemplate, pinned bool) {
 	claim := spec.Volume(app).Name
 	AddClaim(template, claim, cmp.Or(app.Spec.Workload.RunAsUser, VolumeGroup))
@@ -69,19 +75,21 @@ func AttachVolume(app *v1alpha1.Application, template *PodTemplate, pinned bool)
 	}
 }
 
-// AddClaim adds a claim to the volumes of a pod, writable for a group.
+// AddClaim adds a PersistentVolumeClaim to the volumes of a pod, and sets fsGroup so that the given group can write to
+// it.
 func AddClaim(template *PodTemplate, claim string, group int64) {
 	source := corev1ac.PersistentVolumeClaimVolumeSource().WithClaimName(claim)
 	template.Spec.WithVolumes(corev1ac.Volume().WithName(spec.DataVolume).WithPersistentVolumeClaim(source))
 	template.Spec.SecurityContext.WithFSGroup(group).WithFSGroupChangePolicy(corev1.FSGroupChangeOnRootMismatch)
 }
 
-// ContainerPort returns a named TCP port of a container.
+// ContainerPort returns a named TCP port for a container.
 func ContainerPort(name string, number int32) *corev1ac.ContainerPortApplyConfiguration {
 	return corev1ac.ContainerPort().WithName(name).WithContainerPort(number).WithProtocol(corev1.ProtocolTCP)
 }
 
-// Requirements returns the resources of the container. It always has requests, which autoscalers need.
+// Requirements returns the wanted resources of a container with defaults filled in. The result always contains CPU and
+// memory requests, because autoscalers need them.
 func Requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.ResourceRequirementsApplyConfiguration {
 	requests := corev1.ResourceList{
 		corev1.ResourceCPU:    resource.MustParse("100m"),
@@ -91,7 +99,8 @@ func Requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.
 		requests[corev1.ResourceMemory] = limit
 	}
 	maps.Copy(requests, wanted.Requests)
-	for name, limit := range wanted.Limits { // a request above its limit is refused
+	// The API server rejects a request that exceeds its limit.
+	for name, limit := range wanted.Limits {
 		if request, found := requests[name]; found && request.Cmp(limit) > 0 {
 			requests[name] = limit
 		}
@@ -103,7 +112,8 @@ func Requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.
 	return out
 }
 
-// FixedResources returns resources with this memory as request and limit, and a small CPU request.
+// FixedResources returns resources that use the given amount of memory as both request and limit, with a small CPU
+// request.
 func FixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfiguration {
 	return corev1ac.ResourceRequirements().
 		WithRequests(corev1.ResourceList{
@@ -113,7 +123,8 @@ func FixedResources(memory string) *corev1ac.ResourceRequirementsApplyConfigurat
 		WithLimits(corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)})
 }
 
-// LocalReferences returns each reference once: server-side apply refuses duplicates.
+// LocalReferences converts object references to apply configurations. It drops duplicates, because server-side apply
+// rejects them.
 func LocalReferences(all []corev1.LocalObjectReference) (out []*corev1ac.LocalObjectReferenceApplyConfiguration) {
 	for i, ref := range all {
 		if !slices.Contains(all[:i], ref) {
@@ -123,31 +134,32 @@ func LocalReferences(all []corev1.LocalObjectReference) (out []*corev1ac.LocalOb
 	return out
 }
 
-// SecretEnv returns a variable that has the value of a key of a Secret.
+// SecretEnv returns an environment variable that reads its value from a key of a Secret.
 func SecretEnv(name, secret, key string) *corev1ac.EnvVarApplyConfiguration {
 	selector := corev1ac.SecretKeySelector().WithName(secret).WithKey(key)
 	return corev1ac.EnvVar().WithName(name).WithValueFrom(corev1ac.EnvVarSource().WithSecretKeyRef(selector))
 }
 
-// LiteralEnv returns a variable with exactly this value.
+// LiteralEnv returns an environment variable whose value is escaped, so that the container receives it unchanged.
 func LiteralEnv(name, value string) *corev1ac.EnvVarApplyConfiguration {
 	return corev1ac.EnvVar().WithName(name).WithValue(Unexpanded(value))
 }
 
-// Unexpanded escapes a text for the kubelet, which would replace $(NAME) and $$ in it.
+// Unexpanded escapes the dollar signs in text. The kubelet would otherwise expand $(NAME) and reduce $$ to $.
 func Unexpanded(text string) string { return strings.ReplaceAll(text, "$", "$$") }
 
-// TCPProbe returns a probe that connects to a named port.
+// TCPProbe returns a probe that opens a TCP connection to a named port.
 func TCPProbe(port string) *corev1ac.ProbeApplyConfiguration {
 	return ConnectProbe(intstr.FromString(port))
 }
 
-// ConnectProbe returns a probe that connects to a port, given by name or number.
+// ConnectProbe returns a probe that opens a TCP connection to a port, given by name or number.
 func ConnectProbe(port intstr.IntOrString) *corev1ac.ProbeApplyConfiguration {
 	return corev1ac.Probe().WithPeriodSeconds(ProbeSeconds).WithTCPSocket(corev1ac.TCPSocketAction().WithPort(port))
 }
 
-// IgnoreEvictions returns the policy by which an evicted pod is no failed attempt.
+// IgnoreEvictions returns a pod failure policy under which an evicted pod does not count toward the Job's backoff
+// limit.
 func IgnoreEvictions() *batchv1ac.PodFailurePolicyApplyConfiguration {
 	evicted := batchv1ac.PodFailurePolicyOnPodConditionsPattern().
 		WithType(corev1.DisruptionTarget).

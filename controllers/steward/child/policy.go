@@ -15,18 +15,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// annotationClients is on the policy of a data service. It has the Clients of [live.Network], separated by commas.
+// annotationClients is set on the NetworkPolicy of a database, cache or queue. Its value is the comma-separated list of
+// the other Applications that the policy allows to connect. See Clients in [live.Network].
 const annotationClients = v1alpha1.Domain + "/clients"
 
 type (
-	// IngressRule is a rule of a NetworkPolicy.
+	// IngressRule is an ingress rule of a NetworkPolicy.
 	IngressRule = networkingv1ac.NetworkPolicyIngressRuleApplyConfiguration
-	// PolicyPeer selects the pods that a rule admits.
+	// PolicyPeer selects the pods from which an ingress rule allows traffic.
 	PolicyPeer = networkingv1ac.NetworkPolicyPeerApplyConfiguration
 	policy     = networkingv1ac.NetworkPolicyApplyConfiguration
 )
 
-// NetworkPolicy returns a NetworkPolicy by which pods admit only what the rules say. It leaves out rules that are nil.
+// NetworkPolicy returns a NetworkPolicy that restricts incoming traffic to the given rules. It applies to the pods with
+// the labels in members. Rules that are nil are skipped.
 func NetworkPolicy(
 	app *v1alpha1.Application, snap *live.Snapshot, name, label string, members map[string]string, rules ...*IngressRule,
 ) *policy {
@@ -45,18 +47,20 @@ func NetworkPolicy(
 	return object
 }
 
-// ClientsOf returns the other Applications that an existing policy admits as users of its service.
+// ClientsOf returns the names of the other Applications that an existing NetworkPolicy allows to connect to its
+// database, cache or queue.
 func ClientsOf(policy metav1.Object) []string {
 	return strings.FieldsFunc(policy.GetAnnotations()[annotationClients], func(c rune) bool { return c == ',' })
 }
 
-// AdmitAll returns a rule that admits peers to all ports. There must be at least one.
+// AdmitAll returns an ingress rule that allows traffic from peers to all ports. The caller must pass at least one peer,
+// because a rule without peers allows traffic from everywhere.
 func AdmitAll(peers ...*PolicyPeer) *IngressRule {
 	return networkingv1ac.NetworkPolicyIngressRule().WithFrom(peers...)
 }
 
-// Admit returns a rule that admits peers to TCP ports. It returns nil if either list is empty, which a policy would
-// read as "all".
+// Admit returns an ingress rule that allows traffic from peers to the given TCP ports. It returns nil if either list is
+// empty, because an empty list in a NetworkPolicy means "all".
 func Admit(peers []*PolicyPeer, ports ...intstr.IntOrString) *IngressRule {
 	if len(peers) == 0 || len(ports) == 0 {
 		return nil
@@ -68,7 +72,7 @@ func Admit(peers []*PolicyPeer, ports ...intstr.IntOrString) *IngressRule {
 	return rule
 }
 
-// PortNumbers converts numbers to the ports that [Admit] takes.
+// PortNumbers converts port numbers to the type that [Admit] accepts.
 func PortNumbers(ports ...int32) (all []intstr.IntOrString) {
 	for _, port := range ports {
 		all = append(all, intstr.FromInt32(port))
@@ -76,17 +80,19 @@ func PortNumbers(ports ...int32) (all []intstr.IntOrString) {
 	return all
 }
 
-// PodPeer returns the pods with some labels in the namespace of the policy.
+// PodPeer returns a peer that selects the pods with the given labels in the NetworkPolicy's own namespace.
 func PodPeer(podLabels map[string]string) *PolicyPeer {
 	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))
 }
 
-// InNamespace selects a namespace by the one label that nobody can choose.
+// InNamespace returns a selector for the namespace with the given name. It uses the kubernetes.io/metadata.name label,
+// which the API server sets and users cannot change.
 func InNamespace(name string) *metav1ac.LabelSelectorApplyConfiguration {
 	return metav1ac.LabelSelector().WithMatchLabels(map[string]string{corev1.LabelMetadataName: name})
 }
 
-// ProcessesOf returns the pods of migration, workers and jobs of Applications in the namespace of the policy.
+// ProcessesOf returns a peer that selects the pods of the migrations, workers and scheduled jobs of the named
+// Applications, in the NetworkPolicy's own namespace. It does not select the pods of their main workloads.
 func ProcessesOf(apps ...string) *PolicyPeer {
 	among := metav1ac.LabelSelectorRequirement().
 		WithKey(v1alpha1.LabelProcessOf).
@@ -95,7 +101,8 @@ func ProcessesOf(apps ...string) *PolicyPeer {
 	return networkingv1ac.NetworkPolicyPeer().WithPodSelector(metav1ac.LabelSelector().WithMatchExpressions(among))
 }
 
-// PodsOfApplications returns the pods of all processes of Applications in the namespace of the policy, of any revision.
+// PodsOfApplications returns peers that select the pods of all processes of the named Applications, whichever revision
+// they run. The Applications must be in the NetworkPolicy's own namespace.
 func PodsOfApplications(apps ...string) (peers []*PolicyPeer) {
 	if len(apps) == 0 {
 		return nil
@@ -106,7 +113,8 @@ func PodsOfApplications(apps ...string) (peers []*PolicyPeer) {
 	return append(peers, ProcessesOf(apps...))
 }
 
-// SitePeers returns the pods that the site has named for a role.
+// SitePeers returns peers that select the pods that the operator's site settings list for a role, such as the gateway
+// or Prometheus.
 func SitePeers(snap *live.Snapshot, role site.Role) (peers []*PolicyPeer) {
 	for _, p := range snap.Site.Peers[role] {
 		peers = append(peers, PodPeer(p.Labels).WithNamespaceSelector(InNamespace(p.Namespace)))

@@ -11,16 +11,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// TmpVolumePrefix begins the name of each volume that [SetReadOnlyRoot] adds.
+// TmpVolumePrefix is the name prefix of the volumes that [SetReadOnlyRoot] adds.
 const TmpVolumePrefix = "tmp-"
 
 const tmpPath = "/tmp"
 
-// TmpVolume returns the name of the volume with the /tmp of a container. The container's own name may be too long for it.
+// TmpVolume returns the name of the volume that is mounted at /tmp in a container. It uses a hash of the container's
+// name, because the name itself could make the volume name too long.
 func TmpVolume(container string) string { return TmpVolumePrefix + spec.Digest([]byte(container)) }
 
-// SetReadOnlyRoot sets readOnlyRootFilesystem of a container, unless readOnly is nil. A read-only container gets its own
-// /tmp if nothing is mounted there, so call this after adding all other mounts.
+// SetReadOnlyRoot sets readOnlyRootFilesystem on a container, unless readOnly is nil. If the container becomes
+// read-only and has no mount at /tmp, an emptyDir volume is mounted there. Call this function after adding all other
+// mounts.
 func SetReadOnlyRoot(pod *corev1ac.PodSpecApplyConfiguration, container *corev1ac.ContainerApplyConfiguration, readOnly *bool) {
 	if readOnly == nil {
 		return
@@ -38,7 +40,8 @@ func SetReadOnlyRoot(pod *corev1ac.PodSpecApplyConfiguration, container *corev1a
 	container.WithVolumeMounts(corev1ac.VolumeMount().WithName(name).WithMountPath(tmpPath))
 }
 
-// InheritReadOnlyRoot makes the containers of one of the operator's own pods read-only if the workload is.
+// InheritReadOnlyRoot makes the root file system of each container in pod read-only if the Application's workload has
+// that setting. It is meant for the helper pods that the operator runs for an Application.
 func InheritReadOnlyRoot(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfiguration) {
 	if !HasReadOnlyRoot(app) {
 		return

@@ -12,21 +12,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Result is what has become of a child.
+// Result is the outcome of writing a child during one reconcile.
 type Result struct {
 	Child
-	// Err is why it is not as rendered, or nil.
+	// Err is the reason why the object in the cluster does not match the desired state. It is nil on success.
 	Err error
-	// Ours is true if it exists and belongs to the Application.
+	// Ours is true if the object exists and belongs to the Application.
 	Ours bool
-	// Conflict is true if the child, or a child that it depends on, exists and is not this Application's.
+	// Conflict is true if the name of the child, or of a child that it depends on, is taken by an object that does not
+	// belong to this Application.
 	Conflict bool
 }
 
-// Results are the results of all children, in the order in which they were written.
+// Results holds the results of all children of an Application, in the order in which the children were written.
 type Results []Result
 
-// Find returns the result of a child, or nil if it was not rendered.
+// Find returns the result for a child. It returns nil if the child was not rendered.
 func (rs Results) Find(ref kinds.Ref) *Result {
 	if i := slices.IndexFunc(rs, func(r Result) bool { return r.Ref == ref }); i >= 0 {
 		return &rs[i]
@@ -34,7 +35,7 @@ func (rs Results) Find(ref kinds.Ref) *Result {
 	return nil
 }
 
-// Of returns the children of a part that have a kind.
+// Of returns the children of the given kind that are reported under the given status condition.
 func (rs Results) Of(condition string, kind *kinds.Kind) (refs []kinds.Ref) {
 	for i := range rs {
 		if rs[i].Condition == condition && rs[i].Kind == kind {
@@ -44,15 +45,17 @@ func (rs Results) Of(condition string, kind *kinds.Kind) (refs []kinds.Ref) {
 	return refs
 }
 
-// Stale reports whether the Application or a child has changed since it was read.
+// Stale reports whether any write failed because the Application or a child changed after it was read.
 func (rs Results) Stale() bool {
 	return slices.ContainsFunc(rs, func(r Result) bool { return IsStale(r.Err) })
 }
 
-// IsStale reports whether an error means that an object has changed since it was read.
+// IsStale reports whether err means that an object changed after it was read.
 func IsStale(err error) bool { return apierrors.IsConflict(err) || errors.Is(err, status.ErrStale) }
 
-// CheckNeeds returns the result of a child before it is written: with an error if it has to wait.
+// CheckNeeds returns the initial result for a child that is about to be written. The result contains an error if the
+// child must not be written yet, either because SkipApply is set or because a dependency in Needs or After is not
+// satisfied. rs must already contain the results of these dependencies.
 func (rs Results) CheckNeeds(c Child) Result {
 	out := Result{Child: c}
 	for _, ref := range slices.Concat(c.Needs, c.After) {
@@ -69,7 +72,7 @@ func (rs Results) CheckNeeds(c Child) Result {
 	return out
 }
 
-// WithNotReady returns the result with the child's NotReady as its error, unless it already has an error.
+// WithNotReady returns the result with Err set to the child's NotReady problem. An existing error takes precedence.
 func (res Result) WithNotReady() Result {
 	if res.Err == nil && res.NotReady != nil {
 		res.Err = res.NotReady
@@ -77,7 +80,7 @@ func (res Result) WithNotReady() Result {
 	return res
 }
 
-// Warnings returns the warnings of the children, by condition.
+// Warnings returns the warnings of all children, grouped by the status condition that reports them.
 func (rs Results) Warnings() map[string][]warning.Warning {
 	warnings := map[string][]warning.Warning{}
 	for i := range rs {

@@ -14,7 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// SetScheduling sets the fields that choose the nodes of a process.
+// SetScheduling sets the fields that control where the pods of a process are scheduled: the node selector, the
+// tolerations and the priority class. For a Deployment, it also adds the rules that spread the pods.
 func SetScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfiguration, p spec.Process, d defaults.Set) {
 	SetPlacement(pod, site.Placement{NodeSelector: p.Workload.NodeSelector, Tolerations: p.Workload.Tolerations})
 	if p.Workload.PriorityClassName != "" {
@@ -29,9 +30,11 @@ func SetScheduling(app *v1alpha1.Application, pod *corev1ac.PodSpecApplyConfigur
 		WithWhenUnsatisfiable(corev1.ScheduleAnyway).
 		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(spec.Selector(p.Label)))
 	if d.SpreadsPods() && !spec.IsPinned(&app.Spec) {
-		// Only pods of one template count, or the old ones of a rollout would push the new ones together.
+		// Count only the pods of the same ReplicaSet. Otherwise the old pods would be counted during a rollout, and the
+		// new pods could end up together on a few nodes.
 		overNodes.WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
-		// Zones are no second constraint: on nodes without a zone, the scheduler would ignore both.
+		// Spread over zones with an anti-affinity instead of a second spread constraint. With two constraints, the
+		// scheduler would ignore both on nodes that have no zone label.
 		overZones := ApartBy(corev1.LabelTopologyZone, spec.Selector(p.Label)).
 			WithMatchLabelKeys(appsv1.DefaultDeploymentUniqueLabelKey)
 		pod.WithAffinity(corev1ac.Affinity().WithPodAntiAffinity(PreferApart(overZones)))
@@ -47,14 +50,15 @@ func SetPlacement(pod *corev1ac.PodSpecApplyConfiguration, placement site.Placem
 	}
 }
 
-// ApartBy returns an affinity term for the pods with podLabels, whose topology key is nodeLabel.
+// ApartBy returns a pod affinity term that matches the pods with podLabels and uses nodeLabel as its topology key.
 func ApartBy(nodeLabel string, podLabels map[string]string) *corev1ac.PodAffinityTermApplyConfiguration {
 	return corev1ac.PodAffinityTerm().
 		WithTopologyKey(nodeLabel).
 		WithLabelSelector(metav1ac.LabelSelector().WithMatchLabels(podLabels))
 }
 
-// PreferApart returns an anti-affinity that never keeps a pod from being scheduled.
+// PreferApart returns a preferred pod anti-affinity for term. Unlike a required anti-affinity, it never makes a pod
+// unschedulable.
 func PreferApart(term *corev1ac.PodAffinityTermApplyConfiguration) *corev1ac.PodAntiAffinityApplyConfiguration {
 	return corev1ac.PodAntiAffinity().WithPreferredDuringSchedulingIgnoredDuringExecution(
 		corev1ac.WeightedPodAffinityTerm().WithWeight(100).WithPodAffinityTerm(term))

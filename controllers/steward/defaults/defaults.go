@@ -12,32 +12,34 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// AnnotationTemplateHash is on Deployments with older defaults. It shows whether the rendered pod
-// template has changed; the live one does not, because the API server and admission add to it.
+// AnnotationTemplateHash stores a hash of the rendered pod template on Deployments that still use an older set of
+// defaults. The operator compares this hash to detect a change of the template. It cannot compare with the live
+// template, because the API server and admission webhooks add fields to it.
 const AnnotationTemplateHash = v1alpha1.Domain + "/template-hash"
 
-// Set numbers the sets of defaults whose change restarts pods. A child carries the number that
-// it was rendered with, and gets the latest one with the next change that restarts it anyway.
+// Set is a numbered version of the defaults that restart pods when they change. An object records the number that it
+// was rendered with, and moves to the latest set with the next change that restarts its pods anyway.
 type Set int
 
 const (
-	// release02 are the defaults of release 0.2, which wrote no number.
+	// release02 is the set of operator version 0.2, which did not record a number on its objects.
 	release02 Set = iota + 1
-	// Release03 are the defaults of release 0.3.
+	// Release03 is the set of defaults introduced in operator version 0.3.
 	Release03
-	// Release04 are the defaults of release 0.4.
+	// Release04 is the set of defaults introduced in operator version 0.4.
 	Release04
 
-	// Latest are the defaults of new children.
+	// Latest is the set of defaults for newly created objects.
 	Latest = Release04
-	// ForClaims is the number on every claim: no later default concerns a claim.
+	// ForClaims is the set recorded on every PersistentVolumeClaim. Later sets do not change anything about claims.
 	ForClaims = Release03
 )
 
-// byRelease has the values of the annotation take-defaults.
+// byRelease maps the valid values of the take-defaults annotation, which are operator versions, to their sets.
 var byRelease = map[string]Set{"0.3": Release03, "0.4": Release04}
 
-// Of returns the set that the annotations of a child record. A number from a later release counts as [Latest].
+// Of returns the set of defaults recorded in an object's annotations. An object without a valid number has the oldest
+// set. A number written by a newer operator version is treated as [Latest].
 func Of(annotations map[string]string) Set {
 	number, err := strconv.Atoi(annotations[v1alpha1.AnnotationDefaults])
 	if err != nil {
@@ -46,7 +48,8 @@ func Of(annotations map[string]string) Set {
 	return min(Set(number), Latest)
 }
 
-// Annotations returns a new map that records the number.
+// Annotations returns a new map with the annotation that records the set on an object. The map is empty for the oldest
+// set.
 func (d Set) Annotations() map[string]string {
 	if d == release02 {
 		return map[string]string{}
@@ -54,12 +57,13 @@ func (d Set) Annotations() map[string]string {
 	return map[string]string{v1alpha1.AnnotationDefaults: strconv.Itoa(int(d))}
 }
 
-// NewerRequested reports whether the annotation take-defaults asks for later defaults than a child has.
+// NewerRequested reports whether the Application's take-defaults annotation requests a newer set of defaults than the
+// given one.
 func NewerRequested(app *v1alpha1.Application, has Set) bool {
 	return byRelease[app.Annotations[v1alpha1.AnnotationTakeDefaults]] > has
 }
 
-// Warnings returns a warning if the annotation take-defaults names no release.
+// Warnings returns a warning if the take-defaults annotation is not an operator version that introduced new defaults.
 func Warnings(app *v1alpha1.Application) []warning.Warning {
 	release, found := app.Annotations[v1alpha1.AnnotationTakeDefaults]
 	if !found || byRelease[release] != 0 {
@@ -69,9 +73,12 @@ func Warnings(app *v1alpha1.Application) []warning.Warning {
 		v1alpha1.AnnotationTakeDefaults)}
 }
 
-// ForData returns the defaults of a database or queue, which restarts when its resources change.
+// ForData returns the set of defaults for a database or queue. It returns [Latest] if the object is new, if the user
+// has requested newer defaults, or if its CPU or memory changes, which restarts it anyway. Otherwise the object keeps
+// its current set.
 func ForData(app *v1alpha1.Application, existing metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) Set {
-	// Without a record of what was rendered, a difference may be a repair, which stays.
+	// If the object lacks the annotation with the last rendered spec, previous comes from its live spec. A difference
+	// may then be a manual repair, which the operator preserves, so it does not count as a resize.
 	resized := existing.Annotations[apply.RenderedAnnotation] != "" && !equality.Semantic.DeepEqual(previous, desired)
 	if existing.Name == "" || resized || NewerRequested(app, Of(existing.Annotations)) {
 		return Latest

@@ -1,3 +1,5 @@
-// Package defaults numbers the sets of defaults whose change restarts pods, and says what each set changes. An upgrade of
-// the operator restarts nothing, because a child keeps its set until something else restarts it.
+// Package defaults versions the defaults that restart pods when they change, so that an operator upgrade does not
+// restart anything. Each version is a numbered [Set], and each method in properties.go reports whether a set includes a
+// particular default. An object records its set in an annotation, and keeps that set until another change restarts its
+// pods anyway.
 package defaults

@@ -1,55 +1,68 @@
 package defaults
 
-// HashesWholeSecrets reports whether the hash in a pod template covers whole Secrets, and not only the keys in use.
+// HashesWholeSecrets reports whether the hash annotation of a pod template covers entire Secrets, instead of only the
+// keys that the pods use.
 func (d Set) HashesWholeSecrets() bool { return d == release02 }
 
-// RestrictsPods reports whether pods meet the restricted profile in a namespace that enforces it.
+// RestrictsPods reports whether pods automatically use the restricted security profile in a namespace that enforces it.
 func (d Set) RestrictsPods() bool { return d >= Release03 }
 
-// HasPreStop reports whether pods with ports go on serving for a moment when they terminate.
+// HasPreStop reports whether pods with ports have a preStop hook, which keeps them serving for a few seconds after
+// termination begins.
 func (d Set) HasPreStop() bool { return d >= Release03 }
 
-// RequestsMemoryLimit reports whether the default memory request is the limit.
+// RequestsMemoryLimit reports whether a container's memory request defaults to its memory limit.
 func (d Set) RequestsMemoryLimit() bool { return d >= Release03 }
 
-// ExtendsCredentials reports whether a variable may extend the credential of its name, as in REDIS_URL=$(REDIS_URL)/1.
+// ExtendsCredentials reports whether a variable in env may refer to the injected credential of the same name, as in
+// REDIS_URL=$(REDIS_URL)/1.
 func (d Set) ExtendsCredentials() bool { return d >= Release03 }
 
-// ComposesQueueURL reports whether AMQP_URL is composed from its parts, in a form that all clients read alike.
+// ComposesQueueURL reports whether AMQP_URL is built from the user, password, host and port instead of copied from the
+// queue's Secret. All AMQP clients interpret the composed URL in the same way.
 func (d Set) ComposesQueueURL() bool { return d >= Release03 }
 
-// TunesDatabase reports whether a database sets shared_buffers, and updates its primary by a switchover.
+// TunesDatabase reports whether the operator sets shared_buffers on a database, and has CloudNativePG update the
+// primary with a switchover.
 func (d Set) TunesDatabase() bool { return d >= Release03 }
 
-// HasQueueBudget reports whether a queue with several instances has a disruption budget.
+// HasQueueBudget reports whether a queue with several instances has a PodDisruptionBudget.
 func (d Set) HasQueueBudget() bool { return d >= Release03 }
 
-// LeavesLostNode reports whether a cache without storage leaves a lost node early.
+// LeavesLostNode reports whether the pod of a cache without storage has short tolerations for node failures, so that it
+// is replaced soon after its node is lost.
 func (d Set) LeavesLostNode() bool { return d >= Release04 }
 
-// RequiresFilledSecret reports whether pods require the Application's Secret once it has values.
+// RequiresFilledSecret reports whether the Secret named after the Application becomes a required envFrom source,
+// instead of an optional one, once it contains values.
 func (d Set) RequiresFilledSecret() bool { return d >= Release04 }
 
-// HasSentinelVariables reports whether pods get the address of the Sentinels of a highly available cache.
+// HasSentinelVariables reports whether pods receive environment variables with the Redis Sentinel address of a highly
+// available cache.
 func (d Set) HasSentinelVariables() bool { return d >= Release04 }
 
-// RecordsKeySources reports whether the sources of generated keys are recorded on the data too.
+// RecordsKeySources reports whether the annotation that records where each generated key came from is set on the
+// objects that store data, in addition to the Deployment.
 func (d Set) RecordsKeySources() bool { return d >= Release04 }
 
-// PullsMovingTags reports whether an image with a tag that moves has an explicit pull policy.
+// PullsMovingTags reports whether imagePullPolicy is explicitly set to Always for an image that has the tag "latest" or
+// no tag.
 func (d Set) PullsMovingTags() bool { return d >= Release04 }
 
-// SpreadsPods reports whether processes, databases and queues are spread over nodes and zones.
+// SpreadsPods reports whether the pods of processes, databases and queues are spread over nodes and zones.
 func (d Set) SpreadsPods() bool { return d >= Release04 }
 
-// SetsAffinityAndLocale reports whether we, and not CloudNativePG, have chosen these two for a database.
+// SetsAffinityAndLocale reports whether the operator sets the affinity and the locale of a database, instead of leaving
+// them to CloudNativePG's defaults.
 func (d Set) SetsAffinityAndLocale() bool { return d >= Release04 }
 
-// HasShortShutdown reports whether a database that stops waits only briefly for open connections.
+// HasShortShutdown reports whether a database that is shutting down waits only briefly for open connections to close.
 func (d Set) HasShortShutdown() bool { return d >= Release04 }
 
-// HasDurableFailover reports whether a database with standbys acknowledges no commit that a failover could lose.
+// HasDurableFailover reports whether a database with standbys is configured so that a failover cannot lose an
+// acknowledged commit.
 func (d Set) HasDurableFailover() bool { return d >= Release04 }
 
-// WaitsForPolicies reports whether jobs wait for NetworkPolicies even without spec.network.
+// WaitsForPolicies reports whether the pods of Jobs wait until NetworkPolicies allow their connections, even if the
+// Application does not set spec.network.
 func (d Set) WaitsForPolicies() bool { return d >= Release04 }

@@ -9,35 +9,41 @@ const (
 	prometheusOperator = "the Prometheus operator"
 )
 
-// Kind is a kind of object that an Application has or reads, with all that the reconciler needs to know of it.
+// Kind describes a kind of Kubernetes object that the operator creates or reads for an Application.
 type Kind struct {
 	schema.GroupVersionKind
-	// Provider is what has to be installed for it, or "" for a kind of Kubernetes.
+	// Provider names the software that must be installed for the kind to exist, such as CloudNativePG. It is empty for
+	// built-in kinds.
 	Provider string
-	Form     Form
-	// Unfiltered is true if the cache also has the objects without our label. For a kind with a Provider it always does.
+	// Form determines how much of each object is read and cached.
+	Form Form
+	// Unfiltered is true if the informer cache also contains the objects of this kind that lack the operator's label.
+	// Kinds with a Provider are always cached unfiltered, regardless of this field.
 	Unfiltered bool
-	// NewRight is true if the role of an earlier release has no rights for it. It is watched only once it may be listed.
+	// NewRight is true if the RBAC role of an earlier operator version lacks permissions for this kind. The operator
+	// starts watching the kind only after it has checked that it may list it.
 	NewRight bool
-	// HoldsData is true if its objects have no owner reference, and are left to package retention.
+	// HoldsData is true if objects of this kind store data. They have no owner reference, and package retention is
+	// responsible for deleting them.
 	HoldsData bool
-	// RestartsOn are the fields for which its controller restarts pods.
+	// RestartsOn lists the fields whose change causes the kind's controller to restart pods.
 	RestartsOn []string
 }
 
-// Form says what is read and cached of the objects of a kind.
+// Form determines how the objects of a kind are read and cached.
 type Form int
 
 const (
-	// Metadata is enough to find drift.
+	// Metadata means that only the object's metadata is read, which is enough to detect drift.
 	Metadata Form = iota
-	// Typed is the whole object as a type of Kubernetes.
+	// Typed means that the whole object is read into its Kubernetes Go type.
 	Typed
-	// Unstructured is the whole object, which is decoded into a [Object].
+	// Unstructured means that the whole object is read as unstructured data, and then decoded into an [Object].
 	Unstructured
 )
 
-// The table of kinds.
+// These are all the kinds that the operator uses for an Application. The kinds declared with child are also added to
+// [Children].
 var (
 	Deployment       = child("apps/v1", "Deployment", Kind{Form: Typed, RestartsOn: []string{"spec.template"}})
 	Service          = child("v1", "Service", Kind{Form: Typed})
@@ -93,19 +99,20 @@ var (
 	ImageCatalog = kind("postgresql.cnpg.io/v1", "ClusterImageCatalog", Kind{Provider: cloudNativePG})
 )
 
-// Children are the kinds of all children but Secrets, Backups and revisions. They are watched from the start.
+// Children lists the kinds that the operator creates for an Application, except for Secrets, Backups and
+// ControllerRevisions. The operator watches these kinds from startup if they are available.
 var Children []*Kind
 
-// Routes are the kinds that a route can have.
+// Routes lists the kinds that can implement an Application's spec.route.
 var Routes = []*Kind{HTTPRoute, Ingress}
 
-// kind completes a row of the table with its API version and name.
+// kind returns row with its API version and kind name filled in.
 func kind(apiVersion, name string, row Kind) *Kind {
 	row.GroupVersionKind = schema.FromAPIVersionAndKind(apiVersion, name)
 	return &row
 }
 
-// child completes a row of the table, and adds it to [Children].
+// child returns row with its API version and kind name filled in, and adds it to [Children].
 func child(apiVersion, name string, row Kind) *Kind {
 	Children = append(Children, kind(apiVersion, name, row))
 	return Children[len(Children)-1]

@@ -17,11 +17,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// stepInterval is the time between two steps of an adoption that waits for nobody.
+// stepInterval is the requeue delay between two steps of an adoption when nothing blocks it.
 const stepInterval = 2 * time.Second
 
-// Adopt takes the next of two steps that bring a running Deployment and its Service under the Application. The Service
-// comes last, when our Deployment exists: an owned Service beside a foreign Deployment would be pruned.
+// Adopt performs the next step of taking over an existing Deployment and Service, if the Application has the adopt
+// annotation. The first step deletes the old Deployment and leaves its pods running. The second step takes ownership of
+// the Service. It must wait until the operator's own Deployment exists, because the operator prunes its Service while
+// the Deployment belongs to another owner.
 func Adopt(
 	ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier,
 	app *v1alpha1.Application, snap *live.Snapshot, done child.Results,
@@ -31,7 +33,9 @@ func Adopt(
 	}
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
 	switch {
-	case err != nil, obstacle != nil: // the children report an obstacle
+	// An obstacle is not returned here, because it is already reported as the name conflict of the Deployment or
+	// Service.
+	case err != nil, obstacle != nil:
 		return err
 	case old.Deployment != nil && old.Deployment.DeletionTimestamp == nil:
 		err = orphanPods(ctx, w, old.Deployment)
@@ -41,7 +45,8 @@ func Adopt(
 	return status.Refused(err, v1alpha1.ConditionWorkloadReady, "the adoption")
 }
 
-// orphanPods deletes the version of a Deployment that was checked, and leaves its ReplicaSets running.
+// orphanPods deletes the old Deployment but leaves its ReplicaSets and pods running. The deletion fails if the
+// Deployment has changed since it was checked for obstacles.
 func orphanPods(ctx context.Context, w *status.Writer, old *appsv1.Deployment) error {
 	if err := w.CheckFresh(ctx); err != nil {
 		return err
@@ -54,7 +59,8 @@ func orphanPods(ctx context.Context, w *status.Writer, old *appsv1.Deployment) e
 	return nil
 }
 
-// ownService makes the Application the controller of the version of a Service that was checked.
+// ownService makes the Application the controller of the existing Service, and then applies the rendered Service. It
+// fails if the Service has changed since it was checked for obstacles.
 func ownService(
 	ctx context.Context, w *status.Writer, applier *apply.Applier, app *v1alpha1.Application, done child.Results,
 	old *corev1.Service,
@@ -69,7 +75,8 @@ func ownService(
 	}
 	w.Event(v1alpha1.EventAdopted, "adopted Service %s", old.Name)
 	w.RequeueAfter(stepInterval)
-	// The next reconcile would apply it too, but would report the fields of the previous tool as drift.
+	// Apply the Service now. The next reconcile would apply it too, but would report the fields set by the previous
+	// tool as drift.
 	rendered := done.Find(kinds.Service.Named(old.Name))
 	if rendered == nil {
 		return nil

@@ -1,4 +1,5 @@
-// Package adoption brings a running Deployment and its Service under an Application, without an outage.
+// Package adoption lets an Application take over an existing Deployment and Service of the same name without downtime.
+// Users request this with the adopt annotation. obstacles.go explains how it works and checks whether it is safe.
 package adoption
 
 // +kubebuilder:rbac:groups=apps,resources=deployments,verbs=get;delete

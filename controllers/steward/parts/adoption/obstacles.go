@@ -23,23 +23,29 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A selector cannot change, so a Deployment is adopted by deleting it without its ReplicaSet. The user has given the
-// ReplicaSet the label that our Deployment selects, which finds it and replaces its pods as in any rollout. The label
-// on the pods and in the selector of the Service is also the consent of somebody who may change these objects.
+// A Deployment's selector is immutable, so the operator cannot adopt a Deployment in place. Instead, the user first
+// adds the label that the operator's Deployment selects to the old pod template. The operator then deletes the old
+// Deployment and orphans its ReplicaSets. The new Deployment finds the labeled ReplicaSet and replaces its pods in a
+// normal rollout.
+//
+// The label on the pods and in the Service's selector also proves that a user who may modify these objects has agreed
+// to the adoption.
 
-// Marks by which Argo CD and Flux find what they revert and prune.
+// Argo CD and Flux use this annotation and this label to track the objects that they revert and prune.
 const (
 	annotationArgoCD = "argocd.argoproj.io/tracking-id"
 	labelFlux        = "kustomize.toolkit.fluxcd.io/name"
 )
 
-// adoptee has the Deployment and the Service of another owner that have the name of the Application. Each may be nil.
+// adoptee holds the Deployment and the Service that have the Application's name but do not belong to it yet. Either may
+// be nil.
 type adoptee struct {
 	Deployment *appsv1.Deployment
 	Service    *corev1.Service
 }
 
-// cannotAdopt returns why an adoption could interrupt the service, or nil.
+// cannotAdopt returns a problem if adopting the old objects now could interrupt the service. It returns nil if the
+// adoption is safe.
 func cannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old adoptee) *status.Error {
 	if old.Deployment != nil {
 		if obstacle := cmp.Or(otherManager(old.Deployment.ObjectMeta), deploymentObstacle(app, old.Deployment)); obstacle != "" {
@@ -54,7 +60,9 @@ func cannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old adoptee) *s
 	switch {
 	case old.Deployment == nil, old.Deployment.DeletionTimestamp != nil:
 		return nil
-	case !pods.RolledOut(old.Deployment): // else pods without the label would stay for good
+	// Wait for the rollout to finish. Otherwise old pods without the operator's label would be orphaned and never
+	// replaced.
+	case !pods.RolledOut(old.Deployment):
 		return spec.Progressing("the rollout of %s to end, before it is adopted", kinds.Deployment.Named(app.Name))
 	}
 	return guard.CannotStart(app, snap, spec.WorkloadOf(app))
@@ -64,7 +72,8 @@ func notAdopted(ref kinds.Ref, obstacle string) *status.Error {
 	return status.Conflict("", v1alpha1.ReasonNameConflict, "%s is not adopted, because %s", ref, obstacle)
 }
 
-// otherManager says who would fight for an object or delete it, or returns "".
+// otherManager returns a message if a controller, Helm, Argo CD or Flux manages an object, and so would revert or
+// delete it after the adoption. Otherwise it returns "".
 func otherManager(metadata metav1.ObjectMeta) string {
 	o := &metav1.PartialObjectMetadata{ObjectMeta: metadata}
 	const release = "%s manages it: release it there, and then remove %s"
@@ -81,7 +90,8 @@ func otherManager(metadata metav1.ObjectMeta) string {
 	return ""
 }
 
-// deploymentObstacle says why our Deployment cannot take over the old pods, or returns "".
+// deploymentObstacle explains why the operator's Deployment cannot take over the pods of the old Deployment. It returns
+// "" if it can.
 func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) string {
 	switch replicas := ptr.Deref(old.Spec.Replicas, 1); {
 	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != app.Name:
@@ -93,7 +103,8 @@ func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) strin
 	return ""
 }
 
-// serviceObstacle says why the Service would not reach both old and new pods, or returns "".
+// serviceObstacle explains why the existing Service would not reach both the old and the new pods during the adoption.
+// It returns "" if it would.
 func serviceObstacle(app *v1alpha1.Application, old adoptee) string {
 	for _, port := range old.Service.Spec.Ports {
 		if obstacle := portObstacle(app, port, old.Deployment); obstacle != "" {
@@ -106,8 +117,9 @@ func serviceObstacle(app *v1alpha1.Application, old adoptee) string {
 	return ""
 }
 
-// portObstacle says why a port of the Service would not reach both old and new pods, or returns "". A port with a number
-// of the spec becomes ours. Any other stays as it is, beside ours.
+// portObstacle explains why a port of the existing Service would not reach both the old and the new pods. It returns ""
+// if it would. The operator takes over a Service port if its number appears in the spec, and leaves any other port
+// unchanged.
 func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv1.Deployment) string {
 	ours := app.Spec.Workload.AllPorts()
 	target := slices.IndexFunc(ours, func(p v1alpha1.Port) bool {
@@ -142,12 +154,13 @@ func hasContainerPort(d *appsv1.Deployment, name string) bool {
 	})
 }
 
-// isRequested reports whether the annotation adopt is in force.
+// isRequested reports whether the Application has a workload and requests an adoption with the adopt annotation.
 func isRequested(app *v1alpha1.Application) bool {
 	return app.Spec.Workload != nil && app.Annotations[v1alpha1.AnnotationAdopt] == "true"
 }
 
-// workloadNeeds returns the children without which the workload gets no Deployment.
+// workloadNeeds returns the objects that must exist and belong to the Application before the operator can create the
+// workload's Deployment.
 func workloadNeeds(app *v1alpha1.Application, snap *live.Snapshot) []kinds.Ref {
 	workload := process.Child(app, snap, spec.WorkloadOf(app), nil)
 	return slices.Concat(workload.Needs, workload.After)

@@ -13,14 +13,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// readAdoptee returns what is left to adopt, and the obstacle to adopting it, or nil.
+// readAdoptee returns the Deployment and the Service that still have to be adopted. obstacle is the problem that
+// prevents their adoption, or nil if there is none.
 func readAdoptee(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 ) (old adoptee, obstacle *status.Error, err error) {
 	if ref := kinds.Deployment.Named(app.Name); snap.Foreign.Has(ref) {
 		old.Deployment, _ = snap.Objects[ref].(*appsv1.Deployment)
 	}
-	if old.Deployment == nil && len(app.Spec.Workload.AllPorts()) == 0 { // a Service of that name is not in the way
+	// A workload without ports has no Service, so an existing Service with its name does not conflict.
+	if old.Deployment == nil && len(app.Spec.Workload.AllPorts()) == 0 {
 		return old, nil, nil
 	}
 	service, err := foreignObject(ctx, reader, app, kinds.Service.Named(app.Name))
@@ -41,7 +43,8 @@ func readAdoptee(
 	return old, nil, nil
 }
 
-// foreignObject returns an object if it exists and is not ours, or nil.
+// foreignObject returns the referenced object if it exists and does not belong to the Application. Otherwise it returns
+// nil.
 func foreignObject(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, ref kinds.Ref,
 ) (client.Object, error) {

@@ -9,7 +9,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// NameConflict returns the problem of a child whose name is taken.
+// NameConflict returns the problem to report when the name of a child is taken by an object that does not belong to the
+// Application. If that object is being adopted, the problem describes the progress of the adoption.
 func NameConflict(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref,
 ) error {
@@ -23,7 +24,7 @@ func NameConflict(
 	return status.Conflict("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner: %s", ref, advice)
 }
 
-// progress returns the problem of a Deployment or Service that is not adopted yet.
+// progress returns the problem to report while the adoption of a Deployment or Service is blocked or in progress.
 func progress(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	old, obstacle, err := readAdoptee(ctx, reader, app, snap)
 	switch {

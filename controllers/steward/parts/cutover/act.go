@@ -17,7 +17,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Advance takes the next step of a cutover: it stops the processes, or removes the annotation of a stop that is over.
+// Advance performs the next write of a database cutover. It stops the processes once the cutover can begin. It removes
+// the old-database annotation if the cutover was canceled or postponed, or if it is complete and no console or other
+// foreign pod still uses the old database.
 func Advance(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if facts.hasForeignPods() {
 		w.RequeueAfter(status.PollInterval)
@@ -32,7 +34,8 @@ func Advance(ctx context.Context, w *status.Writer, app *v1alpha1.Application, s
 	return nil
 }
 
-// stop stops the processes that have the old database, and then ends the runs of their jobs. Their next apply starts them again.
+// stop scales down the Deployments and suspends the CronJobs that use the old database, and then deletes the Jobs that
+// those CronJobs have scheduled. The processes start again the next time they are applied.
 func stop(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if !facts.marked {
 		err := apply.Patch(ctx, w.Client, snap.OwnedDeployment(app.Name).DeepCopy(), func(d *appsv1.Deployment) {
@@ -54,12 +57,15 @@ func stop(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap
 		}
 	}
 	var errs error
-	for _, run := range facts.runs { // a CronJob that is not suspended yet would start the run that it has missed
+	// Delete the Jobs last. A CronJob that is not yet suspended would start a missed run as soon as its active Job is
+	// gone.
+	for _, run := range facts.runs {
 		errs = errors.Join(errs, apply.Delete(ctx, w.Client, run, apply.Background))
 	}
 	return errs
 }
 
+// unmark removes the old-database annotation from the workload's Deployment.
 func unmark(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	workload := snap.OwnedDeployment(app.Name)
 	if workload == nil || workload.Annotations[spec.AnnotationOldDatabase] == "" {
@@ -68,8 +74,9 @@ func unmark(ctx context.Context, w *status.Writer, app *v1alpha1.Application, sn
 	return apply.Patch(ctx, w.Client, workload.DeepCopy(), func(d *appsv1.Deployment) { delete(d.Annotations, spec.AnnotationOldDatabase) })
 }
 
-// WakeForRollback ends the hibernation of the Application's former database if a rollback returns to it. No part renders that
-// Cluster, so a suspension that began before the switch never ends for it.
+// WakeForRollback ends the hibernation of the Application's former CloudNativePG Cluster if a rollback returns to that
+// database. The Cluster can still be hibernated if the Application was suspended before the cutover. Resuming the
+// Application does not wake it, because the operator no longer renders that Cluster.
 func WakeForRollback(
 	ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice,
 ) error {
@@ -82,7 +89,8 @@ func WakeForRollback(
 	return ignoreStale(apply.Patch(ctx, w.Client, cluster, func(o client.Object) { live.Annotate(o, cnpg.AnnotationHibernation, "off") }))
 }
 
-// ignoreStale drops the error for a child that has changed since it was read, because the event of that change follows.
+// ignoreStale returns nil if err means that the object changed after it was read. The watch event for that change
+// triggers another reconcile.
 func ignoreStale(err error) error {
 	if child.IsStale(err) {
 		return nil

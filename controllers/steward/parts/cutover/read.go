@@ -22,43 +22,56 @@ import (
 )
 
 const (
-	// pollInterval is short, because pods are not watched and the service is down.
+	// pollInterval is how often a cutover is checked while the processes are stopped. Polling is needed because pods
+	// are not watched, and the interval is short because the service is down.
 	pollInterval = 3 * time.Second
-	// terminationTimeout is how long a deleted pod is awaited after its grace period. On a lost node, it stays for good.
+	// terminationTimeout is how long a cutover keeps waiting for a deleted pod after its grace period has expired. A
+	// pod on a lost node would otherwise block the cutover forever.
 	terminationTimeout = time.Minute
-	// annotationManual is on a Job that kubectl has created from a CronJob.
+	// annotationManual is set by kubectl on a Job that a user creates from a CronJob.
 	annotationManual = "cronjob.kubernetes.io/instantiate"
 )
 
-// Facts says how far a cutover is, and what the service lacks afterwards.
+// Facts describes the progress of a database cutover, and whether the new database lacks backups or alerts.
 type Facts struct {
-	// usesRetained is true if the secretRef names a database that no Application manages any more.
+	// usesRetained is true if spec.database.secretRef refers to a database that the operator created, but that no
+	// Application manages any more.
 	usesRetained bool
-	// losesBackups is true if the move leads from a database with backups to one of ours without.
+	// losesBackups is true if the old database has backups and the new one does not. It is only set if the operator
+	// created the new database.
 	losesBackups bool
 
-	// move is the cutover that is due, or that a waiting revision will bring. After the cutover, it has only from.
+	// move is the cutover that is due now, or that will be due once a waiting revision can start. After the cutover,
+	// only its from field is set, for as long as the workload has the old-database annotation.
 	move move
-	// unready is the Cluster of the new database while it does not serve. Nothing is stopped until it does.
+	// unready is the CloudNativePG Cluster of the new database if it is not ready yet, and nil otherwise. The processes
+	// are not stopped until it is ready.
 	unready *cnpg.Cluster
-	// marked is true if the workload's annotation says that the stop has begun.
+	// marked is true if the cutover has begun to stop the processes, according to the old-database annotation, and the
+	// workload's pod template still refers to that database.
 	marked bool
-	// interrupted is true if the stop has begun, or no Deployment runs anyway. The service then waits for nobody's pod.
+	// interrupted is true if the service is already down, because the cutover has begun to stop it or because all
+	// Deployments are scaled to zero. The cutover then no longer waits for consoles and other foreign pods.
 	interrupted bool
 
-	// running are the processes with the old database that have not stopped.
+	// running lists the Deployments and CronJobs that have not stopped yet and do not have the revision that was chosen
+	// to run.
 	running []kinds.Ref
-	// runs are the unfinished Jobs that CronJobs have started with the old database.
+	// runs lists the unfinished Jobs that were scheduled by a CronJob and use the old database.
 	runs []*batchv1.Job
-	// pod is a pod with the old database that ends when the processes are stopped, or "".
+	// pod is the name of a pod that uses the old database and will terminate when the processes are stopped. It is
+	// empty if there is none.
 	pod string
-	// foreignJobs are the other Jobs that have a pod with the old database, such as consoles.
+	// foreignJobs names the Jobs that have a pod on the old database but are not deleted by the cutover, such as
+	// consoles and manually created Jobs.
 	foreignJobs []string
-	// foreignPod is a pod with the old database that belongs to no Job and no process, or "".
+	// foreignPod is the name of a pod that uses the old database and belongs to neither a Job nor one of the
+	// Application's Deployments. It is empty if there is none.
 	foreignPod string
 }
 
-// Read fills in the facts. It sends requests only around a cutover.
+// Read fills in facts. It sends requests to the API server only while a cutover is pending or in progress, and
+// afterwards until the old-database annotation has been removed.
 func Read(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts,
 ) error {
@@ -93,7 +106,9 @@ func Read(
 	return readPods(ctx, reader, app, snap, facts)
 }
 
-// readTarget notes if the new database is a Cluster that does not serve. Its Secret exists long before a restore has ended.
+// readTarget sets facts.unready if the new database is a CloudNativePG Cluster that is hibernated or not ready for
+// writes. The existence of the database's Secret does not prove readiness, because the Secret is created long before a
+// restore finishes.
 func readTarget(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, facts *Facts) error {
 	provider := spec.Provider(facts.move.to)
 	if provider == "" || app.Spec.Suspended {
@@ -110,7 +125,8 @@ func readTarget(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 	return nil
 }
 
-// readRuns lists the runs of the CronJobs. Their status does not name a run that started as they were being suspended.
+// readRuns finds the unfinished Jobs that the Application's CronJobs have scheduled on the old database. It lists Jobs
+// from the API server, because a CronJob's status can omit a Job that started just as the CronJob was suspended.
 func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	for _, ref := range snap.ExistingProcesses(app) {
 		cronJob := snap.PodsOf(app, ref).CronJob
@@ -133,7 +149,8 @@ func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 	return nil
 }
 
-// readPods sorts the pods with the old database into those that the stop ends, and the others.
+// readPods finds the Application's pods that still use the old database. It separates the pods that will terminate when
+// the processes are stopped from foreign pods, such as consoles, that will keep running.
 func readPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))
 	if err != nil {
@@ -167,13 +184,15 @@ func readPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 	return nil
 }
 
-// hasEnded reports whether the program of a pod has ended, or should have been killed long ago. An injected container may run on.
+// hasEnded reports whether a pod can be assumed to no longer use the database. This is the case if its main container
+// has exited, even if an injected sidecar is still running, or if its deletion is overdue by more than
+// terminationTimeout.
 func hasEnded(pod *corev1.Pod, now time.Time) bool {
 	isOverdue := pod.DeletionTimestamp != nil && now.Sub(pod.DeletionTimestamp.Time) > terminationTimeout
 	return pods.HasEnded(pod) || isOverdue || live.ExitBesideSidecar(pod) != nil
 }
 
-// isOfDeployment reports whether a pod belongs to the workload or to a worker.
+// isOfDeployment reports whether a pod belongs to the Deployment of the workload or of a worker.
 func isOfDeployment(app *v1alpha1.Application, snap *live.Snapshot, pod *corev1.Pod) bool {
 	label := pod.Labels[v1alpha1.LabelApplication]
 	return slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool {

@@ -14,15 +14,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// provided is what stands behind the Secret of a database. Both fields are nil for a database that is not the operator's.
+// provided describes the database that a credentials Secret belongs to. Both fields are nil if the operator did not
+// create that database.
 type provided struct {
 	cluster *cnpg.Cluster
-	// owner is the Application that manages the database, or nil.
+	// owner is the Application that manages the database. It is nil if no Application does.
 	owner *v1alpha1.Application
 }
 
-// readProtection notes, from the cache, if the database of the secretRef has no Application, and if the move leaves backups
-// behind.
+// readProtection sets facts.usesRetained and facts.losesBackups, which cause warnings about a database without alerts
+// or backups. It reads only from the cache.
 func readProtection(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, facts *Facts) error {
 	if database := spec.Database(app); !database.Managed {
 		referenced, err := readProvided(ctx, reader, app, database.Secret)
@@ -44,6 +45,8 @@ func readProtection(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 	return err
 }
 
+// readProvided looks up the CloudNativePG Cluster and the Application that a database Secret belongs to, based on the
+// Secret's name.
 func readProvided(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, secret string) (provided, error) {
 	var found provided
 	name := spec.Provider(secret)

@@ -21,18 +21,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// maxNamedJobs is the number of Jobs that a message names.
+// maxNamedJobs is the maximum number of Jobs that a message lists.
 const maxNamedJobs = 5
 
-// move is a switch of databases. The zero value is none.
+// move describes a cutover from one database to another. The zero value means that there is no cutover.
 type move struct {
-	// from and to are the Secrets of the database that the workload has, and of the database that it gets.
+	// from and to are the names of the Secrets of the old and the new database.
 	from, to string
-	// due is true if the chosen revision brings the move, and false if a revision that still waits does.
+	// due is true if the revision that was chosen to run uses the new database. It is false if the new database belongs
+	// to a revision that is still waiting to start.
 	due bool
 }
 
-// nextMove returns the switch that the chosen revision brings, or else the switch that the wanted revision waits with.
+// nextMove returns the cutover that is needed to run the chosen revision. If there is none, it returns the cutover that
+// will be needed once the spec's revision can start, with due set to false. It returns the zero value if neither
+// changes the database.
 func nextMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) move {
 	existing := snap.Workload.Deployment
 	if app.Spec.Workload == nil || existing == nil {
@@ -53,7 +56,8 @@ func nextMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 	return move{}
 }
 
-// chosenDatabase returns the Secret of the database that the workload has in the chosen revision, or "".
+// chosenDatabase returns the name of the database Secret that the workload uses in the revision that was chosen to run.
+// It returns "" if there is none or it is unknown.
 func chosenDatabase(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) string {
 	switch workload := choice.RunningProcesses(app, snap)[0]; {
 	case workload.Earlier != nil:
@@ -66,8 +70,12 @@ func chosenDatabase(app *v1alpha1.Application, snap *live.Snapshot, choice *roll
 	}
 }
 
-// Hold keeps stopped processes from starting on the old database, and all processes from getting the new database until none
-// of their pods has the old one.
+// Hold modifies the rendered children of the processes to make a database cutover safe:
+//   - A stopped process is not started again on the old database. See [StaysStopped].
+//   - No process is updated to the new database until all processes have stopped and their pods have terminated.
+//   - Workers and scheduled jobs are updated only after the workload.
+//
+// Hold also adds the warnings about the cutover to the workload.
 func Hold(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 	facts *Facts, children []child.Child,
@@ -92,8 +100,9 @@ func Hold(
 	}
 }
 
-// StaysStopped reports whether a process has no pods, and would start them on a database that the spec has left. Only a
-// rollback may do that. A deleted process counts as stopped, because it may have been.
+// StaysStopped reports whether a stopped process must remain stopped because it is held at an earlier revision whose
+// database the spec no longer uses. Only a rollback may start pods on that database. A process whose Deployment or
+// CronJob was deleted counts as stopped, because it may have been stopped before the deletion.
 func StaysStopped(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	if p.Earlier == nil || choice.IsRolledBack() {
 		return false
@@ -110,17 +119,20 @@ func StaysStopped(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	return inSpec.HasLeftDatabase(spec.RecordedDatabaseSecret(&p.Earlier.Process))
 }
 
-// obstacle returns what a move that is due waits for, or nil.
+// obstacle returns the reason why the processes cannot be updated to the new database yet. It returns nil if they can.
+// The cutover m must be due.
 func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.Error) {
 	switch {
-	case facts.move != m: // the choice has changed since the facts were read
+	// The chosen revision changed after the facts were read, so they describe a different cutover.
+	case facts.move != m:
 		problem = spec.Progressing("the change to the database of Secret %s", m.to)
 	case facts.unready != nil:
 		problem = spec.Progressing("Cluster %s to be ready, before the pods move to it", facts.unready.Name)
 		if provider := spec.Provider(m.to); provider != app.Name && facts.unready.Annotations[cnpg.AnnotationHibernation] == "on" {
 			problem.Message += ". It is hibernated: resume Application " + provider
 		}
-		if !facts.marked { // the service is still up, and this wait can last for hours
+		// Poll slowly, because the service is still up and this wait can last for hours.
+		if !facts.marked {
 			problem.After = status.PollInterval
 			return problem
 		}
@@ -134,7 +146,9 @@ func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.
 		problem = spec.Progressing("pod %s to end, which has the database of Secret %s", facts.pod, m.from)
 	case len(facts.runs) > 0:
 		problem = spec.Progressing("Job %s to be deleted, which has the database of Secret %s", facts.runs[0].Name, m.from)
-	case !facts.marked: // the annotation keeps a pod that stays behind in the status
+	// Wait until the old-database annotation is set. Without it, the status could not report a pod that remains on the
+	// old database after the cutover.
+	case !facts.marked:
 		problem = spec.Progressing("the change to the database of Secret %s", m.to)
 	default:
 		return nil
@@ -143,7 +157,8 @@ func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.
 	return problem
 }
 
-// warnings returns what a move does, and names the pods that hold it up or that stay on the old database.
+// warnings returns a warning that announces a due cutover. It also warns about consoles and other foreign pods that
+// delay the cutover or remain connected to the old database.
 func warnings(app *v1alpha1.Application, m move, facts *Facts) (all []warning.Warning) {
 	if m.due {
 		all = append(all, warning.Pending("the database changes from Secret %s to Secret %s: "+
@@ -161,7 +176,8 @@ func warnings(app *v1alpha1.Application, m move, facts *Facts) (all []warning.Wa
 	return all
 }
 
-// protectionWarnings returns what the database lacks that the service moves to, or has moved to.
+// protectionWarnings returns warnings if the database that the Application is moving to has no backups, or if the
+// database in its secretRef has no urgent alerts because no Application manages it.
 func protectionWarnings(app *v1alpha1.Application, facts *Facts) (all []warning.Warning) {
 	if facts.losesBackups {
 		all = append(all, warning.Data("the database of Secret %s has no backups, unlike the database that the service leaves: "+
@@ -175,23 +191,28 @@ func protectionWarnings(app *v1alpha1.Application, facts *Facts) (all []warning.
 	return all
 }
 
+// hasForeignPods reports whether the old database is used by a pod that stopping the processes does not terminate, such
+// as a console.
 func (facts *Facts) hasForeignPods() bool {
 	return len(facts.foreignJobs) > 0 || facts.foreignPod != ""
 }
 
-// isBlocked reports whether the stop has to wait for a pod that it would not end.
+// isBlocked reports whether the cutover must wait for a console or another foreign pod before it stops the processes.
+// It never waits for these pods if the service is already down.
 func (facts *Facts) isBlocked() bool {
 	return facts.move.to != "" && !facts.interrupted && facts.hasForeignPods()
 }
 
-// blocker completes "waiting for".
+// blocker describes the Job or pod that delays the cutover, and how to remove it. The text is meant to follow the words
+// "waiting for".
 func (facts *Facts) blocker(app *v1alpha1.Application) string {
 	subject, remedy := facts.describeForeignPods(app)
 	return fmt.Sprintf("%s to end, which has the database of Secret %s. Nothing is stopped until then. To switch now: %s",
 		subject, facts.move.from, remedy)
 }
 
-// describeForeignPods names the first Job or pod that we do not end, and says how to end it and its like.
+// describeForeignPods returns two message fragments about the Jobs or pods that use the old database and that the
+// operator will not terminate. subject names the first of them, and remedy tells the user how to delete them.
 func (facts *Facts) describeForeignPods(app *v1alpha1.Application) (subject, remedy string) {
 	jobs := facts.foreignJobs[:min(len(facts.foreignJobs), maxNamedJobs)]
 	if len(jobs) == 0 {

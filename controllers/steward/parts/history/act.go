@@ -22,14 +22,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// maxRecordBytes is the size of the largest record. The API server stores little more.
+// maxRecordBytes is the maximum size of the data in a ControllerRevision. The API server cannot store objects that are
+// much larger.
 const maxRecordBytes = 1 << 20
 
-// ErrResultUnrecorded is the error of a write that has to succeed before any child changes: only the Job has that result.
+// ErrResultUnrecorded means that the result of an earlier revision's migration could not be written to its
+// ControllerRevision. The reconcile must stop before it changes any child, because the migration Job is the only other
+// place that has the result.
 var ErrResultUnrecorded = errors.New("record the result of an earlier migration, or delete its Job to go on without it")
 
-// Write writes the records before the children change. A refusal is a warning, and holds back nothing, unless the record has
-// the result of an overtaken migration. A missing right never holds back a release.
+// Write creates or updates the ControllerRevisions for records. Call it before any other child is changed.
+//
+// If the API server rejects a record as forbidden, invalid or too large, Write only sets a warning in the snapshot, and
+// the release continues. The exception is a record with Overtaken set, whose migration result would be lost. If that
+// write fails for any reason other than Forbidden, Write returns [ErrResultUnrecorded]. A missing permission therefore
+// never blocks a release.
 func Write(
 	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application,
 	snap *live.Snapshot, records []Record,
@@ -50,14 +57,17 @@ func Write(
 			errs = errors.Join(errs, err)
 		}
 	}
-	if errs != nil && snap.Retry { // the record may keep the failure, so the next reconcile makes the one attempt
+	// The ControllerRevision may still list the failure that the user wants to retry. Postpone the retry to the next
+	// reconcile, so that it results in exactly one attempt.
+	if errs != nil && snap.Retry {
 		w.KeepForced()
 		snap.Retry = false
 	}
 	return errors.Join(errs, adoptRecords(ctx, w, app, snap))
 }
 
-// createRecord creates a ControllerRevision. If it is too large or its name is taken, that is a warning and no error.
+// createRecord creates the ControllerRevision for a record. If the data is too large or another object has the name, it
+// sets a warning instead of returning an error.
 func createRecord(
 	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application,
 	snap *live.Snapshot, record *Record,
@@ -70,7 +80,8 @@ func createRecord(
 		warnNotRecorded(snap, "its processes take more than 1 MiB: move large values from env into files")
 		return nil
 	case !isNew(app, snap):
-		if err = w.CheckFresh(ctx); err != nil { // an old spec would get a new number
+		// An outdated Application from the cache would be recorded as a new revision.
+		if err = w.CheckFresh(ctx); err != nil {
 			return err
 		}
 	}
@@ -91,7 +102,8 @@ func createRecord(
 	return cmp.Or(readErr, err)
 }
 
-// adoptRecords gives restored records their owner.
+// adoptRecords adds the Application's owner reference to ControllerRevisions that lack it because they were restored
+// from a backup.
 func adoptRecords(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	for _, record := range snap.Revisions.History {
 		if object := snap.Children[rollout.RecordRef(app, record.Number)]; !metav1.IsControlledBy(object, app) {
@@ -103,7 +115,9 @@ func adoptRecords(ctx context.Context, w *status.Writer, app *v1alpha1.Applicati
 	return errs
 }
 
-// patchRecord changes the metadata of the version that was read. An apply would have to repeat the data.
+// patchRecord merges annotations into a ControllerRevision, and adds the owner reference if it is missing. It fails if
+// the object changed after it was read. It uses a patch because server-side apply would have to include the revision's
+// data again.
 func patchRecord(
 	ctx context.Context, w *status.Writer, app *v1alpha1.Application, object client.Object, annotations map[string]string,
 ) error {

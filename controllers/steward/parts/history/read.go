@@ -18,7 +18,8 @@ import (
 
 const noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
 
-// Read adds the records in the cache to the snapshot. A restored record has no owner, so records are found by their label.
+// Read adds the Application's cached ControllerRevisions to the snapshot. It finds them by label, because a
+// ControllerRevision that was restored from a backup has no owner reference.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	watched, err := reader.Watches.Ensure(ctx, kinds.Revision)
 	if !watched {
@@ -36,7 +37,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return nil
 }
 
-// addRecord adds a ControllerRevision to the snapshot, if it is a record of the Application.
+// addRecord adds a ControllerRevision to the snapshot if it belongs to the Application and its name matches its
+// revision number.
 func addRecord(app *v1alpha1.Application, snap *live.Snapshot, object *metav1.PartialObjectMetadata) {
 	object.SetGroupVersionKind(kinds.Revision.GroupVersionKind)
 	record := revision.RecordOf(object)
@@ -47,14 +49,15 @@ func addRecord(app *v1alpha1.Application, snap *live.Snapshot, object *metav1.Pa
 	}
 }
 
-// removeRecord removes a record from the snapshot.
+// removeRecord removes the ControllerRevision with the given revision number from the snapshot.
 func removeRecord(app *v1alpha1.Application, snap *live.Snapshot, number int64) {
 	snap.Revisions.History = slices.DeleteFunc(snap.Revisions.History, func(record revision.Record) bool { return record.Number == number })
 	snap.RemoveChild(rollout.RecordRef(app, number))
 }
 
-// ReadPending returns the records that have to be written. It reads records live if they decide what happens next:
-// the cache may lack what the last reconcile has recorded, such as a failure that must not be repeated.
+// ReadPending returns the ControllerRevisions that must be created or updated. If their current state affects what runs
+// next, it first reads them from the API server. The cache may lack what the previous reconcile wrote, such as the
+// failure of a migration that must not run again.
 func ReadPending(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 ) ([]Record, error) {
@@ -72,7 +75,8 @@ func ReadPending(
 	return Pending(app, snap, choice), nil
 }
 
-// Refresh replaces the records that may have changed since the cache saw them with what the API server has.
+// Refresh updates the snapshot by reading from the API server those ControllerRevisions that may be missing or outdated
+// in the cache.
 func Refresh(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if app.Spec.Workload == nil || !reader.Watches.Has(kinds.Revision) {
 		return nil
@@ -85,8 +89,9 @@ func Refresh(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 	return err
 }
 
-// needsFreshRecords reports whether an outdated record could change what runs. Marking the only revision as served
-// needs no read: the patch fails if the record is outdated.
+// needsFreshRecords reports whether the ControllerRevisions must be read from the API server, because an outdated cache
+// could change which revision or migration runs. No read is needed just to mark the only revision as having served,
+// because that patch fails if the cached object is outdated.
 func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, records []Record) bool {
 	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !choice.Migrated(app, snap) {
 		return true
@@ -96,12 +101,14 @@ func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 	})
 }
 
-// isNew reports whether nothing shows that the Application was reconciled before.
+// isNew reports whether the Application appears to be reconciled for the first time: it has no conditions, no
+// Deployment and no revisions.
 func isNew(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return len(app.Status.Conditions) == 0 && snap.Workload.Deployment == nil && len(snap.Revisions.History) == 0
 }
 
-// warnNotRecorded sets the warning that history and rollback do not work. Rollouts go on.
+// warnNotRecorded sets a warning that the current revision is not stored, so that a rollback cannot return to it. The
+// warning does not block rollouts.
 func warnNotRecorded(snap *live.Snapshot, why string) {
 	snap.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
 }

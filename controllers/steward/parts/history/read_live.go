@@ -15,8 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// refreshRecords reads the records again that the cache may lack, or have in an old version. It reads them by name,
-// because the API server answers a list by searching the whole namespace.
+// refreshRecords reads from the API server the ControllerRevisions that may be missing or outdated in the cache. It
+// gets each one by name, because a list request makes the API server scan the whole namespace.
 func refreshRecords(
 	ctx context.Context, api client.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice,
 ) error {
@@ -26,7 +26,7 @@ func refreshRecords(
 			return err
 		}
 	}
-	// Later revisions have the next numbers.
+	// Revision numbers are consecutive, so look for newer revisions until one is missing.
 	for last := numbers[len(numbers)-1]; snap.Revisions.History.Has(last); last++ {
 		if err := refreshRecord(ctx, api, app, snap, last+1); err != nil {
 			return err
@@ -35,8 +35,9 @@ func refreshRecords(
 	return nil
 }
 
-// decidingNumbers returns the revisions whose records may have been written since the cached history, in ascending order.
-// A record no longer changes once a later revision has served, unless a rollback returns to it.
+// decidingNumbers returns, in ascending order, the numbers of the revisions whose ControllerRevisions may have been
+// written since they were cached. It skips revisions older than the last one that served (had all its pods ready).
+// These no longer change, unless a rollback returns to them.
 func decidingNumbers(cached revision.History, choice *rollout.Choice) []int64 {
 	wanted := choice.Wanted.Number
 	numbers := sets.New(wanted, choice.Applied.Number, choice.RollbackTo)
@@ -53,7 +54,7 @@ func decidingNumbers(cached revision.History, choice *rollout.Choice) []int64 {
 	return sets.List(numbers.Delete(0))
 }
 
-// refreshRecord replaces a record in the snapshot with what the API server has.
+// refreshRecord reads one ControllerRevision from the API server, and updates or removes it in the snapshot.
 func refreshRecord(ctx context.Context, api client.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) error {
 	ref := rollout.RecordRef(app, number)
 	object := live.MetadataOf(kinds.Revision)

@@ -20,17 +20,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Record is a ControllerRevision that has to be written.
+// Record describes a ControllerRevision that must be created or updated.
 type Record struct {
 	revision.Record
+	// Labels are the labels for a new ControllerRevision.
 	Labels map[string]string
-	// Content is nil if the ControllerRevision exists, and only its facts change.
+	// Content is the data for a new ControllerRevision. It is nil if the object already exists and only its annotations
+	// change.
 	Content *revision.Content
-	// Overtaken is true if the record has the result of a migration whose Job this reconcile deletes or replaces.
+	// Overtaken is true if the record stores the result of a migration that finished after the spec had moved on to a
+	// newer revision. The current reconcile deletes or replaces that migration's Job.
 	Overtaken bool
 }
 
-// Pending returns the records that are missing, or whose facts have changed.
+// Pending returns the ControllerRevisions that are missing, or whose annotations are out of date.
 func Pending(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) (records []Record) {
 	if app.Spec.Workload == nil {
 		return nil
@@ -48,8 +51,11 @@ func Pending(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Cho
 	return records
 }
 
-// Kept returns the records that are not deleted. It drops a record that never served if a restored Deployment has its
-// number and another ID.
+// Kept returns the revisions whose ControllerRevisions must not be pruned.
+//
+// After a restore from a backup, the Deployment and a ControllerRevision can have the same revision number but
+// different revision IDs. Kept omits such a ControllerRevision, unless all pods of its revision have been ready at some
+// point.
 func Kept(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) revision.History {
 	if app.Spec.Workload == nil {
 		return nil
@@ -61,7 +67,8 @@ func Kept(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice
 	})
 }
 
-// overtakenRecord returns the record of a revision whose migration has ended after the spec moved on, or nil.
+// overtakenRecord returns the updated record of a revision whose migration finished after the spec had moved on to a
+// newer revision. It returns nil if there is no such revision.
 func overtakenRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
 	attempt := snap.Migration
 	if !attempt.Succeeded() && !attempt.Failed() {
@@ -77,7 +84,8 @@ func overtakenRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	return record
 }
 
-// setMigration records the result of a migration, if it is new.
+// setMigration stores the result of a migration in the record, if the result has changed. It also stores the earlier
+// revision in which the same migration first succeeded.
 func (record *Record) setMigration(history revision.History, result revision.Migration) {
 	if record.Migration != result {
 		record.Migration = result
@@ -85,8 +93,10 @@ func (record *Record) setMigration(history revision.History, result revision.Mig
 	}
 }
 
-// appliedRecord returns the record of the revision that the workload has in place of the wanted revision. A missing
-// record is inferred from the live objects. It returns nil if that is not possible.
+// appliedRecord returns the record of the revision that the workload's Deployment currently has, for use when the spec
+// describes a different revision. If the ControllerRevision is missing, the record is reconstructed from the live
+// Deployments and CronJobs. It returns nil if that is not possible, or if the existing ControllerRevision has a
+// different revision ID.
 func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
 	key := choice.Applied
 	history := snap.Revisions.History
@@ -107,7 +117,8 @@ func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 		}
 	}
 	markRolledOut(app, snap, choice, record)
-	// A revision that has served takes over again only in a rollback. Otherwise a stale cache shows its old objects.
+	// A revision that has served before can only become the serving revision again through a rollback. If it appears to
+	// serve without one, the cache is showing outdated objects.
 	mayTakeOver := !record.HasServed() || choice.RollbackTo == key.Number
 	if mayTakeOver && choice.Serves(app, snap, key) && history.LastServed().Number != key.Number {
 		markServed(snap, record)
@@ -115,8 +126,9 @@ func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 	return record
 }
 
-// wantedRecord returns the record of the wanted revision. It returns nil while the templates are not known, because
-// they depend on the keys of Secrets that are missing.
+// wantedRecord returns the record of the revision that the current spec describes. It returns nil if the revision is
+// not recorded yet and its workload cannot start. The pod templates are not final then, because they depend on the keys
+// of Secrets that may be missing.
 func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *Record {
 	key := choice.Wanted
 	history := snap.Revisions.History
@@ -143,10 +155,13 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	return record
 }
 
-// slowRollout is the age at which an unfinished rollout is recorded. When it is replaced, there is only one attempt to do so.
+// slowRollout is the age of a revision after which its unfinished rollout is noted in the ControllerRevision. Otherwise
+// the rollout would be noted only when another revision replaces it. That write is attempted only once, and if it
+// failed, a rollback could never select the revision.
 const slowRollout = 2 * time.Minute
 
-// setProgress records how far the rollout of the wanted revision has come.
+// setProgress updates the record of the spec's revision with the state of its rollout: since when it has lacked ready
+// pods, whether it has timed out, and whether all its pods are ready.
 func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
 	key := choice.Wanted
 	if !choice.LacksDeadline(app, snap) || snap.Retry && choice.HasTimedOut(app, snap, key) {
@@ -154,7 +169,7 @@ func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	} else if record.Unready.IsZero() {
 		record.Unready = snap.Now.UTC().Truncate(time.Second)
 	}
-	// A refused rollback leaves the wanted revision in place.
+	// If a rollback was rejected, the spec's revision keeps running, so it can still count as serving.
 	mayServe := choice.Held == nil || choice.Refusal != "" && choice.Migrated(app, snap)
 	switch {
 	case mayServe && choice.Serves(app, snap, key):
@@ -173,7 +188,8 @@ func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	}
 }
 
-// add adds a process to a new record.
+// add adds a Deployment or CronJob to the content of a new record. It removes the hash of Secret values from the pod
+// template, and notes which ConfigMap contains the files.
 func (record *Record) add(p revision.Process) {
 	template := p.Template()
 	delete(template.Annotations, v1alpha1.AnnotationSecretsHash)
@@ -185,7 +201,8 @@ func (record *Record) add(p revision.Process) {
 	record.Content.Processes = append(record.Content.Processes, p)
 }
 
-// recordedProcess returns a Deployment or CronJob of the spec, as a record stores it.
+// recordedProcess converts a workload, worker or scheduled job from the spec to the form that is stored in a
+// ControllerRevision.
 func recordedProcess(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) revision.Process {
 	if p.Kind == kinds.CronJob {
 		return revision.Process{Name: p.Name, CronJob: process.CronJobSpec(app, snap, p)}
@@ -203,7 +220,8 @@ func recordedProcess(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proc
 	}
 }
 
-// singletonDeployments returns the Deployments to which the spec gives one pod, which ends before the next one starts.
+// singletonDeployments returns the names of the Deployments that the spec runs as a single pod. These have at most one
+// replica and no autoscaler, and either use the Recreate strategy or mount a volume that only one node can attach.
 func singletonDeployments(app *v1alpha1.Application, snap *live.Snapshot) (names []string) {
 	for _, p := range spec.Processes(app) {
 		if p.Kind != kinds.Deployment || process.MayScale(app, snap, p) {
@@ -216,7 +234,8 @@ func singletonDeployments(app *v1alpha1.Application, snap *live.Snapshot) (names
 	return names
 }
 
-// setDataUIDs records the data that the wanted revision serves with.
+// setDataUIDs stores the UIDs of the Application's current CloudNativePG Cluster and PersistentVolumeClaim in the
+// record, to identify the data that the revision runs with.
 func setDataUIDs(app *v1alpha1.Application, snap *live.Snapshot, record *Record) {
 	if spec.Database(app).Managed {
 		record.Database = snap.ClusterOrEmpty().UID
@@ -226,7 +245,9 @@ func setDataUIDs(app *v1alpha1.Application, snap *live.Snapshot, record *Record)
 	}
 }
 
-// markRolledOut records that the workload has a revision that has never served, and on which data it runs.
+// markRolledOut notes in the record that its revision was applied to the workload's Deployment, although its pods have
+// never all been ready. It also notes which database and volume the revision uses. It does nothing for any other
+// revision.
 func markRolledOut(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
 	if record.HasServed() || record.Number != choice.Applied.Number || snap.Workload.Deployment == nil {
 		return
@@ -237,7 +258,7 @@ func markRolledOut(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 	record.Volume = cmp.Or(record.Volume, inferred.Volume)
 }
 
-// markServed records that a revision has taken over.
+// markServed marks the record as the most recent revision that had all its pods ready, and clears an earlier failure.
 func markServed(snap *live.Snapshot, record *Record) {
 	record.Turn = snap.Revisions.History.LastServed().Turn + 1
 	record.Failed = false

@@ -11,8 +11,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// End waits for a running migration of a deleted Application. It then deletes the Job,
-// which a retained database would keep.
+// End cleans up the migration of an Application that is being deleted. It returns an error as long as the migration is
+// running, and deletes the Job afterwards. Garbage collection would not delete the Job if the database is retained,
+// because the database is its second owner.
 func End(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if err := cmp.Or(reader.Load(ctx, app, snap, spec.MigrationJob(app), reader.API), readAttempt(ctx, reader, app, snap)); err != nil {
 		return err

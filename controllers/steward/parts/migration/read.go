@@ -22,8 +22,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read sets snap.Migration from the Job and the records, which must be in the snapshot, and from the Job's pods. It clears
-// snap.Retry if the Job is the attempt that was asked for.
+// Read fills in snap.Migration from the migration Job, its pods and the ControllerRevisions. The Job and the
+// ControllerRevisions must already be in the snapshot. Read clears snap.Retry if the Job was created for the user's
+// current retry request.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if err := readAttempt(ctx, reader, app, snap); err != nil {
 		return err
@@ -36,14 +37,16 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return err
 }
 
-// confirmSuccess reports whether the migration of a complete Job has run to its end. Kubernetes also completes a Job whose
-// pod was evicted or deleted, if that pod exits with 0. Once the result is recorded, no pod is read.
+// confirmSuccess reports whether the migration in a completed Job really ran to its end. Kubernetes also marks a Job as
+// complete if its pod was evicted or deleted and exited with code 0. The pods are read only until the result has been
+// recorded.
 func confirmSuccess(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (bool, error) {
 	job := snap.Migration.Job
 	if hasRecordedSuccess(snap, job) {
 		return true, nil
 	}
-	if snap.Revisions.History.LastMigration().Job == job.UID { // only a failure names its Job
+	// A ControllerRevision stores the UID of the Job only if the migration failed.
+	if snap.Revisions.History.LastMigration().Job == job.UID {
 		return false, nil
 	}
 	jobPods, err := listPods(ctx, reader, app, job)
@@ -53,13 +56,15 @@ func confirmSuccess(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 	if slices.ContainsFunc(jobPods, live.RanToCompletion) {
 		return true, nil
 	}
-	// The cache may lack a success that was recorded while the pod existed.
+	// The pod may be gone although an earlier reconcile saw it succeed. That result may not be in the cache yet, so
+	// read the ControllerRevisions from the API server.
 	err = history.Refresh(ctx, reader, app, snap)
 	return hasRecordedSuccess(snap, job), err
 }
 
-// hasRecordedSuccess reports whether the workload or a record has the success of a Job. Records before the Job's revision
-// do not count, because a revert runs their migration again.
+// hasRecordedSuccess reports whether the success of a migration Job is stored on the workload's Deployment or in a
+// ControllerRevision. Revisions older than the Job's revision are ignored, because reverting the spec to an older image
+// runs the same migration again.
 func hasRecordedSuccess(snap *live.Snapshot, job *batchv1.Job) bool {
 	success := revision.Migration{ID: job.Annotations[v1alpha1.AnnotationMigration], Result: revision.Succeeded}
 	if snap.LastMigration() == success {
@@ -71,7 +76,7 @@ func hasRecordedSuccess(snap *live.Snapshot, job *batchv1.Job) bool {
 	})
 }
 
-// readAttempt is [Read] without the check of a complete Job.
+// readAttempt fills in snap.Migration like [Read], but does not verify that a completed Job really succeeded.
 func readAttempt(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	attempt := &snap.Migration
 	attempt.Job, _ = snap.Owned(spec.MigrationJob(app)).(*batchv1.Job)
@@ -95,7 +100,9 @@ func readAttempt(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return err
 }
 
-// readFailedRevert finds out whether the failure of a revert's Job is tolerated. Once the workload says so, no pod is read.
+// readFailedRevert handles a failed migration Job that was created because the spec was reverted to an older image. The
+// failure is tolerated if the program itself exited with an error. The pods are read only until the workload's
+// Deployment records that result.
 func readFailedRevert(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	attempt := &snap.Migration
 	last := snap.LastMigration()
@@ -108,18 +115,20 @@ func readFailedRevert(ctx context.Context, reader *live.Reader, app *v1alpha1.Ap
 	return err
 }
 
-// hasTimedOut reports whether a Job has failed by its timeout.
+// hasTimedOut reports whether the migration Job failed because it exceeded its deadline.
 func hasTimedOut(attempt *live.Migration) bool {
 	failure := attempt.Condition(batchv1.JobFailed)
 	return failure != nil && failure.Reason == batchv1.JobReasonDeadlineExceeded
 }
 
-// hasTimedOutWithoutPod reports whether a Job has failed by its timeout, and has counted no pod.
+// hasTimedOutWithoutPod reports whether the migration Job exceeded its deadline without counting any pod as failed or
+// succeeded.
 func hasTimedOutWithoutPod(attempt *live.Migration) bool {
 	return hasTimedOut(attempt) && attempt.Job.Status.Failed+attempt.Job.Status.Succeeded == 0
 }
 
-// judgePods sets what the pods of a Job that has not ended say about the migration.
+// judgePods updates attempt from the pods of an unfinished migration Job. It detects a lost node, a pod that cannot
+// start or does not terminate, and a migration that has exited while an injected sidecar keeps running.
 func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
 	jobPods = slices.DeleteFunc(jobPods, func(p corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	if problem := pods.Problem(jobPods); problem != nil && problem.Reason == pods.NodeLost {
@@ -134,10 +143,13 @@ func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
 	}
 	attempt.Tolerated = attempt.IsRevert() && attempt.Failed() && slices.ContainsFunc(jobPods, live.ExitedWithError)
 	switch job := attempt.Job; {
-	case slices.ContainsFunc(jobPods, live.ContainerStarted): // only a sidecar can have a problem
+	// The migration's container has started, so any remaining problem concerns a sidecar.
+	case slices.ContainsFunc(jobPods, live.ContainerStarted):
 	case len(jobPods) > 0:
 		attempt.Stuck = live.WhyNotStarted(jobPods, now)
-	case isEnding(&job.Status): // a stuck Job may be deleted, and its failure would never be recorded
+	// The Job is about to finish. Do not report it as stuck: a stuck Job may be deleted, and its failure would then
+	// never be recorded.
+	case isEnding(&job.Status):
 	case ptr.Deref(job.Spec.Suspend, false):
 		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
 	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > live.PodTimeout:
@@ -147,13 +159,15 @@ func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
 	}
 }
 
-// isEnding reports whether a Job has a pod that was stopped or has ended. Its condition follows a moment later.
+// isEnding reports whether a Job has a pod that is terminating or has finished. Kubernetes sets the Job's Complete or
+// Failed condition shortly afterwards.
 func isEnding(job *batchv1.JobStatus) bool {
 	uncounted := ptr.Deref(job.UncountedTerminatedPods, batchv1.UncountedTerminatedPods{})
 	return ptr.Deref(job.Terminating, 0) > 0 || len(uncounted.Failed)+len(uncounted.Succeeded) > 0 || job.Failed+job.Succeeded > 0
 }
 
-// readOrphanedPod finds a pod whose Job was deleted while it ran. Only a migration that was not seen to end can have one.
+// readOrphanedPod looks for a migration pod that is still running although its Job was deleted. It skips the API
+// request if the operator has already seen the migration finish.
 func readOrphanedPod(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := rollout.Choose(app, snap)
 	reported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)

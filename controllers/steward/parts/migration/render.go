@@ -23,10 +23,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// recheckInterval is the time between two looks at a previous migration. Pods and restored Jobs are not watched.
+// recheckInterval is how often the operator checks whether a previous migration has finished. It has to poll, because
+// pods and Jobs that were restored from a backup are not watched.
 const recheckInterval = 15 * time.Second
 
-// Render returns the Job of the migration, until its final result is recorded. No migration runs during a rollback.
+// Render returns the migration Job. It returns nil if the spec has no migration, during a rollback, and once a result
+// that allows the release to continue has been recorded.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) []child.Child {
 	if app.Spec.Migration == nil || choice.RollbackTo != 0 || choice.RecordedResult(snap, rollout.MigrationID(app, snap)) != "" {
 		return nil
@@ -44,7 +46,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	if target := choice.RevertTarget(app, snap); target != 0 {
 		object.WithAnnotations(map[string]string{live.AnnotationRevert: strconv.FormatInt(target, 10)})
 	}
-	if spec.Database(app).Managed { // with a second owner, it outlives a foreground deletion of the Application
+	// Make the database a second owner, so that a foreground deletion of the Application does not delete a running Job.
+	if spec.Database(app).Managed {
 		owner := child.ClusterAsOwner(app, snap.ClusterOrEmpty().UID)
 		object.WithOwnerReferences(apply.As[metav1ac.OwnerReferenceApplyConfiguration](owner))
 	}
@@ -53,7 +56,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	job.Obsolete = isObsolete(app, snap, choice)
 	job.Warnings = process.Warnings(app, snap, p)
 	switch {
-	case attempt.Is(id) && !job.Obsolete: // it has started
+	// The Job for this migration already exists, so its preconditions no longer matter.
+	case attempt.Is(id) && !job.Obsolete:
 		job.Needs = nil
 		job.After = nil
 		job.SkipApply = nil
@@ -68,36 +72,44 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	case rollout.HasRecordedFailure(snap, id) && !rollout.AsksForAttempt(app, snap):
 		job.SkipApply = failureProblem(app, snap, choice, "has failed, and its Job is gone")
 		if obstacle := guard.CannotStart(app, snap, spec.WorkloadOf(app)); obstacle != nil && obstacle.Stalled {
-			job.SkipApply = obstacle // no retry works until that is mended
+			// Report this problem instead, because a retry cannot work until it is fixed.
+			job.SkipApply = obstacle
 		}
-	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)): // its pods may use the same database
+	// A Deployment of another owner has the workload's name, and its pods may use the same database.
+	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)):
 		job.SkipApply = spec.Progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
-	default: // until the workload can start, its revision has no record that could keep the result
+	// Also wait until the workload could start. Before that, the revision has no ControllerRevision in which to store
+	// the migration's result.
+	default:
 		job.SkipApply = cmp.Or(job.SkipApply, guard.CannotStart(app, snap, spec.WorkloadOf(app)), awaitData(app, snap))
 	}
 	return []child.Child{job}
 }
 
-// isObsolete reports whether the existing Job has to make way for another.
+// isObsolete reports whether the existing migration Job must be deleted so that a new one can be created. A running
+// migration is never obsolete.
 func isObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	switch attempt := snap.Migration; {
 	case attempt.Job == nil, attempt.Running():
 		return false
 	case !attempt.Is(rollout.MigrationID(app, snap)), attempt.NeverStarted:
 		return true
-	case attempt.Stuck != nil: // a later revision may have what it lacks, such as a pull secret
+	// The Job's pod cannot start. A newer revision may provide what is missing, such as an image pull secret.
+	case attempt.Stuck != nil:
 		return snap.Retry || app.Spec.Suspended || revision.KeyOf(attempt.Job.Annotations).ID != choice.Wanted.ID
 	default:
 		return attempt.Failed() && !attempt.Tolerated && rollout.AsksForAttempt(app, snap)
 	}
 }
 
-// KeepsJob reports whether the Job of the migration stays although it is not rendered. A finished Job stays for its
-// log. A Job whose injected container runs on is deleted, because it would end as failed.
+// KeepsJob reports whether the migration Job is exempt from pruning when it is no longer rendered. A running Job is
+// always kept. A finished Job is kept for its logs while its migration is still relevant. A Job whose migration
+// succeeded while an injected sidecar keeps running is not kept, because it would eventually be marked as failed.
 func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	attempt := snap.Migration
 	switch {
-	case attempt.Job == nil, attempt.Running(): // a Job that was not read is new
+	// If the Job is missing from the snapshot, it was created after the snapshot was read.
+	case attempt.Job == nil, attempt.Running():
 		return true
 	case app.Spec.Migration == nil:
 		return false
@@ -108,8 +120,9 @@ func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 	return attempt.Failed() && attempt.Is(rollout.MigrationID(app, snap)) && !choice.Migrated(app, snap)
 }
 
-// awaitData returns what a migration waits for, or nil. It has one attempt, so each data service
-// must have been observed ready with this spec.
+// awaitData returns a problem if the migration must wait for a database, cache, queue or volume, and nil otherwise. A
+// migration has only one attempt, so each of these services must have been reported as ready for the current generation
+// of the spec.
 func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, service := range spec.DataServices(app) {
 		isReported := service.Managed || meta.FindStatusCondition(app.Status.Conditions, service.Condition) != nil
@@ -126,8 +139,9 @@ func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	return awaitProviders(app, snap)
 }
 
-// awaitProviders returns the service of another Application that a migration waits for, or nil. It does not wait for that
-// Application as a whole, whose own migration may need a service of this one.
+// awaitProviders returns a problem if the migration uses a data service of another Application and that service is not
+// ready. Otherwise it returns nil. It does not wait for the other Application as a whole. That could deadlock, because
+// the other Application's migration may need a service of this one.
 func awaitProviders(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, provider := range snap.Providers {
 		for _, service := range spec.DataServices(provider) {

@@ -21,7 +21,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Status returns the message or the problem of the condition MigrationReady.
+// Status computes the MigrationReady condition. It returns a message if the migration allows the release to continue,
+// and the problem as an error otherwise.
 func Status(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, rep *report.Report,
@@ -60,7 +61,8 @@ func Status(
 	return "", failureProblem(app, snap, choice, why)
 }
 
-// revertWarning returns the warning for a revert whose migration has failed.
+// revertWarning returns the warning that the spec was reverted to an older image, and that the release continues
+// although the migration of that image failed.
 func revertWarning(app *v1alpha1.Application, snap *live.Snapshot) warning.Warning {
 	text := "the revert goes ahead although its migration has exited with an error, so the schema may not fit this version"
 	if snap.Migration.Tolerated {
@@ -69,11 +71,13 @@ func revertWarning(app *v1alpha1.Application, snap *live.Snapshot) warning.Warni
 	return warning.Hint("%s. %s", text, howToRepeat(app))
 }
 
-// howToRepeat returns a sentence on how to run a tolerated migration again. It leaves out the arguments, which may contain secrets.
+// howToRepeat returns advice on how to rerun a migration whose failure was tolerated. It omits the migration's
+// arguments, because they may contain secrets.
 func howToRepeat(app *v1alpha1.Application) string {
 	own := app.Spec.Migration
 	switch {
-	case own.Image != "", len(own.Env) > 0, len(own.Sidecars) > 0: // a one-off command has only what the workload has
+	// "kubectl terdut run" uses the workload's settings, so it cannot reproduce a migration that has its own.
+	case own.Image != "", len(own.Env) > 0, len(own.Sidecars) > 0:
 		return "To repeat it with its own image, env and sidecars, change spec.migration.timeout"
 	case len(own.Command) > 0:
 		return fmt.Sprintf("To repeat it, fill in its command and args: kubectl terdut run -n %s %s -- COMMAND", app.Namespace, app.Name)
@@ -81,7 +85,7 @@ func howToRepeat(app *v1alpha1.Application) string {
 	return fmt.Sprintf("To repeat it, fill in its args: kubectl terdut run -n %s %s --keep-entrypoint -- ARGS", app.Namespace, app.Name)
 }
 
-// stuckAdvice returns what to do about a migration that does not start.
+// stuckAdvice returns advice for the user about a migration whose pod cannot start.
 func stuckAdvice(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, stuck *status.Error) (string, error) {
 	if stuck.Reason != pods.Unschedulable || !spec.IsPinned(&app.Spec) {
 		return HowToRetry(app), nil
@@ -96,7 +100,8 @@ func stuckAdvice(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return HowToRetry(app), err
 }
 
-// Announce records an Event for the success of a migration that the status still has as running.
+// Announce records an Event when a migration has just succeeded, that is, while the MigrationReady condition still
+// reports it as in progress.
 func Announce(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) {
 	before := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady)
 	if before != nil && before.Reason == v1alpha1.ReasonMigrationInProgress && app.Spec.Migration != nil &&
@@ -105,7 +110,8 @@ func Announce(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, 
 	}
 }
 
-// runningProblem describes a migration that has not ended. It is polled, because pods are not watched.
+// runningProblem returns the problem to report for a migration that has not finished. The problem requests a requeue,
+// because pods are not watched.
 func runningProblem(app *v1alpha1.Application, snap *live.Snapshot) error {
 	var problem *status.Error
 	switch attempt := snap.Migration; {
@@ -126,7 +132,7 @@ func runningProblem(app *v1alpha1.Application, snap *live.Snapshot) error {
 	return status.RetryAfter(problem, status.PollInterval)
 }
 
-// whyFailed describes the end of a failed migration. It leaves out the output, which may contain secrets.
+// whyFailed describes how a migration failed. It omits the migration's output, which may contain secrets.
 func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	attempt := snap.Migration
 	if attempt.Unconfirmed {
@@ -144,13 +150,14 @@ func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	return pods.Failure(&last), nil
 }
 
-// failureProblem returns the problem of a failed migration. how continues the sentence, as in "has failed".
+// failureProblem returns the problem to report for a failed migration. how completes the sentence "the migration for
+// IMAGE ...", for example with "has failed".
 func failureProblem(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, how string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. This version is not rolled out. %s%s",
 		app.Spec.Workload.Image, how, HowToRetry(app), choice.HowToSkipMigration(app, snap))
 }
 
-// HowToRetry returns a sentence on how to run a migration again.
+// HowToRetry returns a sentence that tells the user how to run a migration again.
 func HowToRetry(app *v1alpha1.Application) string {
 	return "To try again, change the image or spec.migration, or run " + spec.RetryCommand(app)
 }

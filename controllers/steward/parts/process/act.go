@@ -20,8 +20,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// RequeueForAutoscalers schedules a reconcile for the time at which an autoscaler without metrics is due for its warning.
-// No event marks that time.
+// RequeueForAutoscalers schedules a reconcile for the time at which an autoscaler will have lacked its metrics long
+// enough to cause a warning. No watch event occurs at that time.
 func RequeueForAutoscalers(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
 	for _, ref := range snap.ExistingProcesses(app) {
 		fault := snap.PodsOf(app, ref).ScalingFault
@@ -34,8 +34,13 @@ func RequeueForAutoscalers(w *status.Writer, app *v1alpha1.Application, snap *li
 	}
 }
 
-// EndRuns ends the runs that only an injected container keeps going, replaces outdated runs, and asks for the next
-// look at the others.
+// EndRuns cleans up the Jobs of an Application's CronJobs that would not finish by themselves:
+//   - If the main container has succeeded but an injected sidecar keeps the pod running, it records the success and
+//     deletes the Job.
+//   - If the main container has failed in such a pod and the next run is due, it makes the Job fail.
+//   - If the Job cannot start and the CronJob's template has changed since, it replaces the Job.
+//
+// EndRuns also schedules a reconcile for each CronJob that must be checked again.
 func EndRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) (errs error) {
 	for _, existing := range snap.Processes {
 		run := existing.Run
@@ -59,8 +64,9 @@ func EndRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, s
 	return errs
 }
 
-// completeRun records the success of a run in the status of its CronJob, where the condition and the alert look for it.
-// It then deletes the Job, which Kubernetes would count as failed when its pod is stopped.
+// completeRun finishes a Job whose main container has succeeded while an injected sidecar keeps running. It first sets
+// lastSuccessfulTime in the CronJob's status, which the JobsReady condition and the failure alert read. It then deletes
+// the Job, because Kubernetes would count the Job as failed when its pod is stopped.
 func completeRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob, job *batchv1.Job) error {
 	recorded := cronJob.DeepCopy()
 	recorded.Status.LastSuccessfulTime = ptr.To(metav1.NewTime(w.Now()))
@@ -76,12 +82,14 @@ func completeRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob
 	return apply.Delete(ctx, w.Client, job, apply.Background)
 }
 
-// replaceRun deletes a Job that has never started. It first moves the last scheduled time to just before that run, so
-// that Kubernetes takes the run for missed and starts it again. Without the right to do so, the run is skipped.
+// replaceRun deletes a Job that never started, so that its CronJob creates a new one. It first moves the CronJob's
+// lastScheduleTime to just before the run, which makes Kubernetes treat the run as missed and start it again. If the
+// operator lacks permission to patch the status, the run is skipped.
 func replaceRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob, job *batchv1.Job) error {
 	if scheduled := cronJob.Status.LastScheduleTime; scheduled != nil {
 		missed := cronJob.DeepCopy()
-		missed.Status.LastScheduleTime.Time = scheduled.Round(time.Minute).Add(-time.Second) // the same if this is repeated
+		// Rounding to the minute gives the same result if this step is repeated.
+		missed.Status.LastScheduleTime.Time = scheduled.Round(time.Minute).Add(-time.Second)
 		err := apply.PatchStatusFrom(ctx, w.Client, cronJob, missed)
 		if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("schedule the run of CronJob %s again: %w", cronJob.Name, err)
@@ -95,7 +103,8 @@ func replaceRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob,
 	return nil
 }
 
-// failRun lets a Job time out now. Unlike a deleted Job, it stays as a failure for the alert.
+// failRun makes a Job fail immediately by setting its deadline to one second. The Job is not deleted, because the
+// failure alert must still see it.
 func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 	expired := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"activeDeadlineSeconds":1}}`))
 	//nolint:forbidigo // only the name of the Job is known, so there is no version to lock
@@ -105,7 +114,8 @@ func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 	return nil
 }
 
-// StopRuns deletes the running Jobs of stopped CronJobs. To suspend a CronJob only prevents new ones.
+// StopRuns deletes the active Jobs of the CronJobs whose pods must stop, for example because the Application is
+// suspended. Suspending a CronJob only prevents new Jobs.
 func StopRuns(ctx context.Context, w *status.Writer, snap *live.Snapshot, done child.Results) (errs error) {
 	for i := range done {
 		cronJob, isCronJob := snap.Owned(done[i].Ref).(*batchv1.CronJob)

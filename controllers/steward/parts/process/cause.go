@@ -19,7 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// releaseCause describes the release or rollback that gives a process a template. It returns "" if its revision stays.
+// releaseCause returns the text for the Event about a process moving to another revision, such as "release of revision
+// 2: image a -> b". It returns "" if the process already has the chosen revision.
 func releaseCause(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, template *child.PodTemplate,
 ) string {
@@ -35,7 +36,8 @@ func releaseCause(
 	if before := existing.Image(); before != "" && before != image {
 		image = before + " -> " + image
 	}
-	// The status forgets a rollback while the migration of the next revision runs.
+	// The status stops reporting a rollback while the migration of the next revision runs. In that case, detect the
+	// rollback from the history: a newer revision than the current one has been rolled out before.
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback
 	wasRolledBack := reported != nil && reported.To == has || slices.ContainsFunc(snap.Revisions.History.Before(choice.Run.Number),
 		func(record revision.Record) bool { return record.Number > has && record.WasRolledOut() })
@@ -48,8 +50,9 @@ func releaseCause(
 	return fmt.Sprintf("release of revision %d: image %s", choice.Run.Number, image)
 }
 
-// restartCause says why a template restarts the pods of a Deployment within its revision, or returns "". One hash covers
-// all values, so it names each source that may have changed.
+// restartCause explains why applying template restarts the pods of a Deployment although its revision stays the same.
+// It returns "" if neither the set of defaults nor a Secret or ConfigMap value is the cause. A single hash covers all
+// values, so the text lists every Secret and ConfigMap that may have changed.
 func restartCause(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, template *child.PodTemplate) string {
 	deployment := snap.PodsOf(app, p.Ref).Deployment
 	if deployment == nil {

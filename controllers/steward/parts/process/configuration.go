@@ -15,13 +15,14 @@ import (
 )
 
 const (
-	// annotationSealedSecrets lets a SealedSecret take over a Secret that it has not created.
+	// annotationSealedSecrets allows the Sealed Secrets controller to take over a Secret that it did not create.
 	annotationSealedSecrets = "sealedsecrets.bitnami.com/managed"
-	// defaultKeyLength is the number of characters of a generated key.
+	// defaultKeyLength is the default number of characters in a generated key.
 	defaultKeyLength = 64
 )
 
-// renderConfiguration returns the Secret, ServiceAccount and ConfigMap that the pods of all processes share.
+// renderConfiguration returns the ServiceAccount and the ConfigMap that the pods of all processes share. It also
+// returns their shared Secret if that has yet to be created.
 func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	workload := app.Spec.Workload
 	if workload == nil {
@@ -39,7 +40,8 @@ func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *
 	if !createsOwnSecret(app, snap) {
 		return []child.Child{{Ref: kinds.ServiceAccount.Named(app.Name), Object: account}, variables}
 	}
-	// External Secrets needs no annotation: it takes over any Secret without a controller.
+	// The External Secrets operator does not need an annotation, because it takes over any Secret that has no
+	// controller.
 	secret := corev1ac.Secret(app.Name, app.Namespace).WithLabels(child.DataLabels(app)).
 		WithAnnotations(map[string]string{annotationSealedSecrets: "true"})
 	return []child.Child{
@@ -49,21 +51,25 @@ func renderConfiguration(app *v1alpha1.Application, snap *live.Snapshot, facts *
 	}
 }
 
-// appVariables returns the variables that describe the Application to its processes.
+// appVariables returns the environment variables that give each process the name, team and tier of its Application.
 func appVariables(app *v1alpha1.Application) map[string]string {
 	return map[string]string{"APP_NAME": app.Name, "APP_TEAM": app.Spec.Team, "APP_TIER": string(app.Spec.Tier)}
 }
 
-// createsOwnSecret reports whether the Secret with the name of the Application is still to be created. That happens once,
-// so that people can delete it and create their own. The ServiceAccount comes after it, and so shows that it has existed.
+// createsOwnSecret reports whether the operator still has to create the empty Secret that is named after the
+// Application. The Secret is created only once, so that users can delete it and create their own. The ServiceAccount is
+// created after the Secret, so its presence in status.children proves that the Secret has existed.
 func createsOwnSecret(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	if guard.AwaitSavedSecret(app, snap, kinds.Secret.Named(app.Name)) != nil { // the child says what the pods wait for
+	// The Secret may still be restored from a backup. Render it, so that the status reports that the pods are waiting
+	// for it.
+	if guard.AwaitSavedSecret(app, snap, kinds.Secret.Named(app.Name)) != nil {
 		return true
 	}
 	if snap.Workload.Deployment != nil || slices.Contains(app.Status.Children, kinds.ServiceAccount.Named(app.Name).String()) {
 		return false
 	}
-	// An empty one would pass for the Secret that the pods wait for.
+	// If the workload requires this Secret, do not create an empty one. The pods would start with it instead of waiting
+	// for the user's Secret.
 	requiresIt := func(u spec.Use) bool { return u.Ref == kinds.Secret.Named(app.Name) && u.Key == "" && !u.Optional }
 	return !guard.OwnSecretWasFilled(app, snap) && !slices.ContainsFunc(spec.WorkloadOf(app).Uses(), requiresIt)
 }
@@ -73,7 +79,8 @@ func renderConfigMap(app *v1alpha1.Application, name string, data map[string]str
 	return child.Child{Ref: kinds.ConfigMap.Named(name), Object: object}
 }
 
-// renderKeys returns a Secret for each generated key. It has no owner, because retained data may be encrypted with it.
+// renderKeys returns a Secret for each key that the operator generates. These Secrets have no owner reference and
+// outlive the Application, because data that is retained after its deletion may be encrypted with the keys.
 func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []child.Child) {
 	for _, key := range guard.GeneratedKeys(app, snap) {
 		ref := spec.KeySecret(app, key)
@@ -91,7 +98,8 @@ func renderKeys(app *v1alpha1.Application, snap *live.Snapshot) (children []chil
 	return children
 }
 
-// keySources returns the Secrets of the keys for envFrom, so that env can refer to them.
+// keySources returns an envFrom source for the Secret of each generated key. Using envFrom allows any variable in env
+// to refer to a key.
 func keySources(app *v1alpha1.Application, snap *live.Snapshot) (sources []*corev1ac.EnvFromSourceApplyConfiguration) {
 	for _, key := range guard.GeneratedKeys(app, snap) {
 		secret := corev1ac.SecretEnvSource().WithName(spec.KeySecret(app, key).Name)

@@ -19,11 +19,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// annotationHeldSecretsOnly is [rollout.AnnotationHeldHash] without the values of ConfigMaps. It is left out if both are equal.
+// annotationHeldSecretsOnly is set on a Deployment that is held at an earlier revision. It stores the hash of the
+// Secret values that the pods read, whereas [rollout.AnnotationHeldHash] also covers ConfigMap values. It is omitted if
+// the two hashes are equal.
 const annotationHeldSecretsOnly = v1alpha1.Domain + "/held-secrets-only-hash"
 
-// renderMainDeployment returns the Deployment of the workload, with its Service, autoscaler and disruption budget. It
-// carries the annotations and warnings that concern the whole Application.
+// renderMainDeployment returns the workload's Deployment with its Service, autoscaler and PodDisruptionBudget. This
+// Deployment also carries the annotations and warnings that apply to the Application as a whole.
 func renderMainDeployment(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) []child.Child {
@@ -39,14 +41,15 @@ func renderMainDeployment(
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings,
 		revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app), ownConfigMapWarnings(app), renamedPathWarnings(app, snap))
-	if !spec.Database(app).Managed { // else the database has these
+	// With a managed database, the database part reports these warnings.
+	if !spec.Database(app).Managed {
 		deployment.Warnings = append(deployment.Warnings, defaults.Warnings(app)...)
 	}
 	return children
 }
 
-// renderDeployment returns the Deployment of the workload or of a worker, and then its Service, autoscaler and
-// disruption budget.
+// renderDeployment returns the Deployment of the workload or of a worker, followed by its Service, autoscaler and
+// PodDisruptionBudget, where these are needed.
 func renderDeployment(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, annotations map[string]string,
 ) []child.Child {
@@ -80,14 +83,16 @@ func renderDeployment(
 	)
 }
 
-// getsAnotherRevision reports whether a Deployment records a revision, and that is not the chosen one.
+// getsAnotherRevision reports whether an existing Deployment is about to move to another revision. It returns false if
+// the Deployment has no revision annotation.
 func getsAnotherRevision(existing *appsv1.Deployment, choice *rollout.Choice) bool {
 	has := revision.KeyOf(existing.Annotations).Number
 	return has != 0 && has != choice.Run.Number
 }
 
-// waitForLastPod returns a problem while a stopped or deleted Deployment has a pod that is ending, or nil. Kubernetes would
-// start the next pod beside it.
+// waitForLastPod returns a problem if a Deployment was stopped or deleted and one of its pods is still terminating.
+// Otherwise it returns nil. The Deployment must not start again yet, because Kubernetes would run the new pod alongside
+// the old one.
 func waitForLastPod(existing live.Pods, p spec.Process) *status.Error {
 	if existing.Draining == "" || existing.Deployment != nil && !existing.IsScaledToZero() {
 		return nil
@@ -97,7 +102,8 @@ func waitForLastPod(existing live.Pods, p spec.Process) *status.Error {
 	return problem
 }
 
-// WantedTemplate returns the template that the spec gives a Deployment, and the annotations that go with it.
+// WantedTemplate returns the pod template that the current spec describes for a Deployment, and the annotations to set
+// on that Deployment.
 func WantedTemplate(
 	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process,
 ) (*child.PodTemplate, map[string]string) {
@@ -105,9 +111,13 @@ func WantedTemplate(
 	return child.ChooseTemplate(app, snap.PodsOf(app, p.Ref), withDefaults)
 }
 
-// runningTemplate returns the template of a Deployment in the chosen revision, and the annotations that go with it.
-// The pods of a held Deployment restart only if a value changes, and not because its hash covers other values than the
-// spec's hash did.
+// runningTemplate returns the pod template of a Deployment in the revision that was chosen to run, and the annotations
+// to set on that Deployment.
+//
+// A Deployment that is held at an earlier revision must restart only if a value in a Secret or ConfigMap really
+// changes. The hash in its template cannot show that, because it may have been computed over a different set of values.
+// The current hash is therefore tracked in an annotation of the Deployment, and copied into the template only when it
+// changes.
 func runningTemplate(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process,
 ) (*child.PodTemplate, map[string]string) {
@@ -132,8 +142,9 @@ func runningTemplate(
 	return template, annotations
 }
 
-// heldValuesChanged reports whether a held Deployment restarts for a new value. A ConfigMap does not count while a
-// successor waits, because its new values may be meant for the successor alone.
+// heldValuesChanged reports whether a Deployment that is held at an earlier revision must restart because a Secret or
+// ConfigMap value has changed. ConfigMap changes are ignored while a newer revision is waiting to start, because the
+// new values may be meant only for that revision.
 func heldValuesChanged(choice *rollout.Choice, existing live.Pods) bool {
 	annotations := existing.Deployment.Annotations
 	before, wasHeld := annotations[rollout.AnnotationHeldHash]

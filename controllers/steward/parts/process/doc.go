@@ -1,5 +1,21 @@
-// Package process runs the workload, the workers and the scheduled jobs, with their configuration, Services and
-// autoscalers.
+// Package process renders an Application's processes and reports their status. A process is a program that the
+// Application runs: the workload and each worker have a Deployment, and each scheduled job has a CronJob. The package
+// also renders their Services, autoscalers and shared configuration. Package migration reuses the pod template for its
+// Job. One execution of a scheduled job is called a run.
+//
+// Start reading at render.go. deployment.go and jobs.go build the objects, pod.go builds their pod template, and
+// scaling.go determines the number of replicas.
+//
+// Package rollout chooses the revision to render. Normally this is the wanted revision, which the current spec
+// describes. While the wanted revision is held, for example during its migration or a rollback, the processes are
+// rendered from an earlier revision, which is found in the Earlier field of [spec.Process]. The Workload field is nil
+// for a process that exists only in that earlier revision.
+//
+// A change must preserve two invariants:
+//   - An operator upgrade does not restart pods. A new default in the pod template of a Deployment needs a property in
+//     package defaults.
+//   - A pod that runs alone with the Recreate strategy may be a scheduler, so no second pod may start alongside it.
+//     This also applies during a rollback, and while a revision with more replicas replaces that pod.
 package process
 
 // +kubebuilder:rbac:groups=apps,resources=deployments,verbs=get;list;watch;create;patch;delete

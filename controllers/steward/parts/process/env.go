@@ -17,7 +17,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// containerEnv returns the credentials, and after them the variables of the spec, which may refer to them.
+// containerEnv returns the environment variables of a container. The injected credentials come first, so that the
+// variables from the spec can refer to them.
 func containerEnv(
 	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set,
 ) (env []*corev1ac.EnvVarApplyConfiguration) {
@@ -36,7 +37,8 @@ func containerEnv(
 	return env
 }
 
-// credentialVariables returns the variables that a container gets from the Secret of a data service.
+// credentialVariables returns the environment variables that give a container the credentials of a database, cache or
+// queue. The values come from that service's Secret.
 func credentialVariables(
 	snap *live.Snapshot, p spec.Process, service spec.DataService, d defaults.Set,
 ) (env []*corev1ac.EnvVarApplyConfiguration) {
@@ -52,20 +54,23 @@ func credentialVariables(
 	if !isOwnQueue || usesTLS || len(env) < len(service.Variables) || !d.ComposesQueueURL() {
 		return env
 	}
-	// The URL in the Secret ends in a slash, which the Java client takes for the virtual host "".
+	// Build the URL from its components. The URL in the Secret ends in a slash, which the Java client interprets as the
+	// virtual host "".
 	url := fmt.Sprintf("amqp://$(%s):$(%s)@$(%s):$(%s)", names["username"], names["password"], names["host"], names["port"])
 	return append(env[1:], corev1ac.EnvVar().WithName(*env[0].Name).WithValue(url))
 }
 
-// sentinelVariables returns the variables that lead a client to the Sentinels of a highly available cache. They are not in
-// the Secret, which is never changed, and whose change would restart its readers.
+// sentinelVariables returns the environment variables that point a client to the Redis Sentinels of a highly available
+// cache. The values are not stored in the cache's Secret. The operator never updates that Secret, and an update would
+// restart every pod that reads it.
 func sentinelVariables(
 	p spec.Process, service spec.DataService, d defaults.Set,
 ) (env []*corev1ac.EnvVarApplyConfiguration) {
 	if service.Kind != kinds.RedisFailover || !service.Managed || !d.HasSentinelVariables() {
 		return nil
 	}
-	for _, v := range []corev1.EnvVar{ // the Redis operator chooses these values
+	// These values are fixed by the Redis operator.
+	for _, v := range []corev1.EnvVar{
 		{Name: "REDIS_SENTINEL_HOST", Value: "rfs-" + service.Name},
 		{Name: "REDIS_SENTINEL_PORT", Value: "26379"},
 		{Name: "REDIS_SENTINEL_MASTER", Value: "mymaster"},

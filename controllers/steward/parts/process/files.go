@@ -17,10 +17,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// FilesVolume is the name of the pod's volume that holds the files of the spec.
+// FilesVolume is the name of the pod volume that contains the configuration files defined in the spec.
 const FilesVolume = "files"
 
-// renderFiles returns the ConfigMap with the files of the spec.
+// renderFiles returns the ConfigMap that contains the files defined in the spec. It returns nil if there are none.
 func renderFiles(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) []child.Child {
@@ -34,14 +34,16 @@ func renderFiles(
 	}
 	files := renderConfigMap(app, filesRef(app, snap, running[0]).Name, data)
 	if files.Ref == spec.UnversionedFiles(app) && usesUnversionedFiles(app) {
-		// The old template keeps its files.
+		// The running pods read this same ConfigMap, so leave it unchanged until the new pod template can be applied.
 		files.SkipApply = cmp.Or(choice.Held, guard.CannotStart(app, snap, spec.WorkloadOf(app)))
 	}
 	return []child.Child{files}
 }
 
-// filesRef returns the ConfigMap with the files of the spec. Each content has its own, so that earlier revisions keep
-// theirs. The unversioned one stays while its content does, because another name would restart the pods.
+// filesRef returns the ConfigMap for the files defined in the spec. Its name normally ends in a hash of the content, so
+// that earlier revisions keep their own files. The legacy name without a hash is used in two cases:
+//   - The spec refers to that name in env or envFrom.
+//   - The Deployment already mounts it and the content is unchanged. A new name would restart the pods.
 func filesRef(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) kinds.Ref {
 	unversioned := spec.UnversionedFiles(app)
 	if usesUnversionedFiles(app) {
@@ -58,18 +60,20 @@ func filesRef(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) ki
 	return kinds.ConfigMap.Named(unversioned.Name + "-" + hash)
 }
 
-// usesUnversionedFiles reports whether env or envFrom names the unversioned ConfigMap. Only an Application with a
-// single process could rely on that name.
+// usesUnversionedFiles reports whether the workload's env or envFrom refers to the files ConfigMap by its legacy name,
+// "<app>-files". It returns false for an Application with more than one process, because only single-process
+// Applications ever had that name.
 func usesUnversionedFiles(app *v1alpha1.Application) bool {
 	workload := app.Spec.Workload
 	isFiles := func(use spec.Use) bool { return use.Ref == spec.UnversionedFiles(app) }
 	return !spec.HasProcesses(app) && slices.ContainsFunc(spec.DeclaredUses("", workload.Env, workload.EnvFrom), isFiles)
 }
 
-// pathKey returns a name for a path, which may have characters that a name cannot have.
+// pathKey returns a hash of a file path, for use as a ConfigMap key or in a volume name. The path itself may contain
+// characters that are not allowed there.
 func pathKey(path string) string { return spec.Digest([]byte(path)) }
 
-// mountFiles mounts secretFiles and files into the container of a process or sidecar.
+// mountFiles mounts the entries of the secretFiles and files fields into the container of a process or sidecar.
 func mountFiles(p spec.Process, pod *corev1ac.PodSpecApplyConfiguration, container *corev1ac.ContainerApplyConfiguration) {
 	workload := p.Workload
 	for _, path := range slices.Sorted(maps.Keys(workload.SecretFiles)) {
@@ -85,7 +89,7 @@ func mountFiles(p spec.Process, pod *corev1ac.PodSpecApplyConfiguration, contain
 	}
 }
 
-// addFilesVolume adds the ConfigMap with the files to a pod that mounts any.
+// addFilesVolume adds the files ConfigMap as a volume to a pod template, if any container of the process mounts a file.
 func addFilesVolume(app *v1alpha1.Application, snap *live.Snapshot, template *child.PodTemplate, p spec.Process) {
 	if !p.HasFiles() {
 		return

@@ -14,11 +14,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// annotationJobSuspended is on a CronJob that the field suspend of its job has suspended.
+// annotationJobSuspended marks a CronJob that is suspended because its entry in spec.jobs sets suspend, as opposed to a
+// suspension of the whole Application.
 const annotationJobSuspended = v1alpha1.Domain + "/job-suspended"
 
-// IsSuspendedJob reports whether a job should start no further runs. A suspended job that the spec has dropped stays
-// suspended while an earlier revision keeps its CronJob.
+// IsSuspendedJob reports whether a scheduled job is suspended by its own suspend field. A job may have been removed
+// from the spec while an earlier revision still has its CronJob. In that case, the job remains suspended if it was
+// suspended before.
 func IsSuspendedJob(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
 	if p.Job != nil {
 		return p.Job.Suspend
@@ -26,13 +28,14 @@ func IsSuspendedJob(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proce
 	return hasSuspendedJob(snap.PodsOf(app, p.Ref).CronJob)
 }
 
-// hasSuspendedJob reports whether a CronJob, which may be nil, was last applied for a suspended job.
+// hasSuspendedJob reports whether a CronJob was last applied for an entry of spec.jobs that sets suspend. cronJob may
+// be nil.
 func hasSuspendedJob(cronJob *batchv1.CronJob) bool {
 	return cronJob != nil && cronJob.Annotations[annotationJobSuspended] != ""
 }
 
-// CronJobSpec returns the spec of the CronJob of a job, as a revision records it: without suspension and wait
-// container.
+// CronJobSpec returns the CronJob spec for a scheduled job, in the form that is stored in a revision. It omits the
+// suspend field and the init container that [WithWaitContainer] adds.
 func CronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *batchv1ac.CronJobSpecApplyConfiguration {
 	return batchv1ac.CronJobSpec().
 		WithSchedule(spec.SundayAsZero(spec.ExpandSchedule(p.Job.Schedule))).
@@ -43,7 +46,8 @@ func CronJobSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process)
 			WithSpec(JobSpec(app, snap, p, p.Job.Timeout)))
 }
 
-// JobSpec returns the spec of one run of a process. Only a pod that was evicted is replaced, after it has ended.
+// JobSpec returns the Job spec for one run of a scheduled job or of the migration. A failed pod is not retried. An
+// evicted pod is replaced, but only after it has terminated.
 func JobSpec(
 	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, timeout v1alpha1.Timeout,
 ) *batchv1ac.JobSpecApplyConfiguration {

@@ -11,14 +11,17 @@ import (
 // minReadySeconds is how long a new pod must stay ready before it replaces an old pod.
 const minReadySeconds int32 = 10
 
-// setMinReady keeps a pod that crashes soon after its start from ending a rollout. It also gives a route the time to leave
-// a port that only the old pods have. A value that others have set stays. existing may be nil.
+// setMinReady sets minReadySeconds on a Deployment, so that a pod that crashes soon after it starts cannot complete a
+// rollout. The delay also gives the route time to move away from a port that only the old pods serve. A value that
+// another field manager has set is preserved. existing may be nil.
 func setMinReady(existing *appsv1.Deployment, choice *rollout.Choice, wanted *appsv1ac.DeploymentSpecApplyConfiguration) {
 	if existing != nil && existing.Spec.MinReadySeconds == 0 && !getsAnotherRevision(existing, choice) {
-		return // an upgrade of the operator changes no Deployment
+		// Add the field only together with a new revision, so that an operator upgrade does not modify the Deployment.
+		return
 	}
 	seconds := minReadySeconds
-	if deadline := wanted.ProgressDeadlineSeconds; deadline != nil { // Kubernetes requires the deadline to be longer
+	// Kubernetes requires progressDeadlineSeconds to be greater than minReadySeconds.
+	if deadline := wanted.ProgressDeadlineSeconds; deadline != nil {
 		seconds = min(seconds, *deadline/2)
 	}
 	differs := existing != nil && existing.Spec.MinReadySeconds != seconds

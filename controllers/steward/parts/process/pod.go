@@ -19,10 +19,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// drainSeconds is how long a terminating pod goes on serving, while proxies learn that it is no endpoint any more.
+// drainSeconds is how long a terminating pod keeps serving requests, so that proxies have time to remove it from their
+// endpoints.
 const drainSeconds = 5
 
-// podTemplate returns the pod template of a process, with the defaults of a release.
+// podTemplate returns the pod template of a process, rendered with the given set of defaults.
 func podTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set) *child.PodTemplate {
 	workload := p.Workload
 	template := child.Pod(app, snap, p.Label, mainContainer(app, snap, p, d), workload.SecurityProfile, d).
@@ -61,7 +62,7 @@ func podTemplate(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process,
 	return template
 }
 
-// baseContainer returns what the main container and a sidecar have in common.
+// baseContainer returns a container with the settings that main containers and sidecars have in common.
 func baseContainer(
 	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, d defaults.Set,
 ) *corev1ac.ContainerApplyConfiguration {
@@ -72,7 +73,8 @@ func baseContainer(
 		WithCommand(workload.Command...).
 		WithArgs(workload.Args...).
 		WithEnv(containerEnv(app, snap, p, d)...)
-	// The API server sets this default only when an object is created.
+	// Set the pull policy explicitly. The API server derives it from the tag only when the object is created, and not
+	// when the image changes later.
 	if d.PullsMovingTags() && spec.HasMovingTag(workload.Image) {
 		container.WithImagePullPolicy(corev1.PullAlways)
 	}
@@ -101,7 +103,8 @@ func mainContainer(
 	return container
 }
 
-// recordAppProtocols annotates a template with the appProtocol of each port, for which a container has no field.
+// recordAppProtocols stores the appProtocol of each port in an annotation of the pod template, because container ports
+// have no such field.
 func recordAppProtocols(template *child.PodTemplate, ports []v1alpha1.Port) {
 	for _, port := range ports {
 		if port.AppProtocol != "" {
@@ -110,11 +113,11 @@ func recordAppProtocols(template *child.PodTemplate, ports []v1alpha1.Port) {
 	}
 }
 
-// sidecarContainer returns the container of a sidecar, with the restrictions and mounts that the main container has so
-// far.
+// sidecarContainer returns the container for a sidecar. It copies the security context and the volume mounts that the
+// main container has at the time of the call.
 //
-// A sidecar is an init container that restarts. Its ports are declared on the main container, with which it shares the
-// network: before Kubernetes 1.33, a Service finds no port of an init container by its name.
+// A sidecar is an init container with restartPolicy Always. Its ports are declared on the main container, which shares
+// its network namespace. Before Kubernetes 1.33, a Service cannot resolve a named port of an init container.
 func sidecarContainer(
 	app *v1alpha1.Application, snap *live.Snapshot,
 	sidecar spec.Process, main *corev1ac.ContainerApplyConfiguration, d defaults.Set,
@@ -132,7 +135,7 @@ func sidecarContainer(
 	return container
 }
 
-// sidecarResources adds the default requests of a sidecar to the wanted resources, which may be nil.
+// sidecarResources returns the wanted resources of a sidecar with its default requests filled in. wanted may be nil.
 func sidecarResources(wanted *corev1.ResourceRequirements) corev1.ResourceRequirements {
 	resources := ptr.Deref(wanted, corev1.ResourceRequirements{})
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("25m")}
@@ -144,7 +147,8 @@ func sidecarResources(wanted *corev1.ResourceRequirements) corev1.ResourceRequir
 	return resources
 }
 
-// mountVolume mounts the paths of the volume.
+// mountVolume adds the Application's persistent volume to a pod template, and mounts each entry of spec.volume.paths
+// into the main container.
 func mountVolume(app *v1alpha1.Application, template *child.PodTemplate) {
 	volume := app.Spec.Volume
 	if volume == nil {
@@ -159,7 +163,7 @@ func mountVolume(app *v1alpha1.Application, template *child.PodTemplate) {
 	}
 }
 
-// mountScratch gives the main container of a pod its empty directories.
+// mountScratch mounts an emptyDir volume into the main container for each scratch directory.
 func mountScratch(pod *corev1ac.PodSpecApplyConfiguration, all []v1alpha1.Scratch) {
 	for _, scratch := range all {
 		directory := corev1ac.EmptyDirVolumeSource()

@@ -14,15 +14,17 @@ import (
 )
 
 const (
-	// A command starts a process, often an interpreter with the whole application.
+	// Exec probes have a longer default timeout and period than other probes. Each check starts a process, which is
+	// often an interpreter that loads the whole application.
 	commandTimeoutSeconds = 10
 	commandPeriodSeconds  = 15
 	// startupSeconds is how long a container with a startup probe may take to start.
 	startupSeconds = 600
 )
 
-// setProbes gives a container its health check, or else a check of its first port. The startup probe of a sidecar
-// holds back the containers after it.
+// setProbes adds the probes for a container's health check. Without a health check, it adds a TCP readiness probe on
+// the first port, if there is one. A sidecar with a health check always has a startup probe, which delays the
+// containers after it until the sidecar is healthy.
 func setProbes(p spec.Process, container *corev1ac.ContainerApplyConfiguration) {
 	if !HasHealthCheck(p) {
 		if len(p.Ports) > 0 {
@@ -43,8 +45,9 @@ func setProbes(p spec.Process, container *corev1ac.ContainerApplyConfiguration) 
 	}
 }
 
-// livenessProbe returns the probe whose failure restarts a container. The startup probe is of that kind too: with the path
-// of the readiness check, it would kill a pod that starts while its database is down.
+// livenessProbe returns the probe whose failure restarts a container. It uses livenessPath if that is set. The startup
+// probe is built from it too, because a startup probe on the readiness path would kill a pod that starts while its
+// database is down.
 func livenessProbe(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	probe := HealthProbe(p)
 	if path := p.Workload.HealthCheck.LivenessPath; path != "" && probe.HTTPGet != nil {
@@ -53,13 +56,16 @@ func livenessProbe(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	return probe
 }
 
-// HasHealthCheck reports whether the spec has a health check, and the port that it needs.
+// HasHealthCheck reports whether a process has a usable health check. A check needs a command, its own port, or a port
+// of the process.
 func HasHealthCheck(p spec.Process) bool {
 	check := p.Workload.HealthCheck
 	return check != nil && (check.Command != nil || check.Port != 0 || len(p.Ports) > 0)
 }
 
-// firstPort returns the default port of probes. A name is found only in the container that declares it.
+// firstPort returns the port that probes use by default. For a sidecar it returns the number instead of the name. The
+// kubelet resolves a port name only within the probed container, and a sidecar's ports are declared on the main
+// container.
 func firstPort(p spec.Process) intstr.IntOrString {
 	if p.IsSidecar {
 		return intstr.FromInt32(p.Ports[0].ContainerPort)
@@ -67,7 +73,7 @@ func firstPort(p spec.Process) intstr.IntOrString {
 	return intstr.FromString(p.Ports[0].Name)
 }
 
-// HealthProbe returns the probe of a container that has a health check.
+// HealthProbe converts the health check of a process or sidecar to a probe. [HasHealthCheck] must be true for p.
 func HealthProbe(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	check := p.Workload.HealthCheck
 	probe := corev1.Probe{
@@ -97,7 +103,7 @@ func HealthProbe(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 	return apply.As[corev1ac.ProbeApplyConfiguration](probe)
 }
 
-// probeWarnings returns a warning if the health check of a container, or a part of it, has no effect.
+// probeWarnings returns a warning if a container's health check, or one of its fields, has no effect.
 func probeWarnings(p spec.Process) []warning.Warning {
 	switch check := p.Workload.HealthCheck; {
 	case check == nil:

@@ -27,16 +27,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// runInterval is the time before the first look at the pod of a run, and between two. A shorter run costs no request.
+// runInterval is how often the operator checks the pod of a running scheduled job. The first check also waits this
+// long, so a shorter run does not cause any API requests.
 const runInterval = 30 * time.Second
 
-// Facts are what is read only for the processes.
+// Facts holds the cluster state that only this package needs, in addition to the shared snapshot.
 type Facts struct {
-	// PullSecrets are the imagePullSecrets of the ServiceAccount "default".
+	// PullSecrets are the imagePullSecrets of the namespace's "default" ServiceAccount.
 	PullSecrets []corev1.LocalObjectReference
 }
 
-// Read fills in the facts, and adds the runs of jobs and the ScaledObjects to the snapshot.
+// Read fills in facts. It also adds the state of each CronJob's current run, and any KEDA ScaledObjects, to the
+// snapshot.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	account := &corev1.ServiceAccount{}
 	if err := reader.Unlabeled.Get(ctx, live.Key(app, "default"), account); client.IgnoreNotFound(err) != nil {
@@ -49,7 +51,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return readScaledObjects(ctx, reader, app, snap)
 }
 
-// ReadLastPods notes the pod that is ending in each stopped or removed Deployment that starts again with the strategy Recreate.
+// ReadLastPods looks for terminating pods of Deployments that were stopped or removed, and are about to start again
+// with the Recreate strategy. It stores such a pod in the snapshot, so that the Deployment does not start until the pod
+// is gone.
 func ReadLastPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) error {
 	for _, p := range choice.RunningProcesses(app, snap) {
 		isStopped := snap.PodsOf(app, p.Ref).IsScaledToZero() && !isAutoscaled(app, snap, choice, p)
@@ -66,7 +70,8 @@ func ReadLastPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 	return nil
 }
 
-// wasRemoved reports whether a worker has no Deployment, and ran alone in an earlier revision.
+// wasRemoved reports whether a worker currently has no Deployment, but ran as a single pod in an earlier revision. That
+// pod may still be terminating.
 func wasRemoved(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	if p.Kind != kinds.Deployment || p.IsWorkload() || snap.PodsOf(app, p.Ref).Deployment != nil {
 		return false
@@ -76,8 +81,8 @@ func wasRemoved(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 	})
 }
 
-// readRuns adds the state of each CronJob's current run to the snapshot. It sends requests only during a run, and after
-// a failed run.
+// readRuns adds the state of each CronJob's current run to the snapshot. It sends API requests only while a Job is
+// active, or if the last Job has failed.
 func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	for ref, existing := range snap.Processes {
 		cronJob := existing.CronJob
@@ -100,7 +105,8 @@ func readRuns(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 	return nil
 }
 
-// readActiveRun judges the running Job of a CronJob by its pod. Neither is watched.
+// readActiveRun determines the state of a CronJob's active Job from its pods. It reads the Job and the pods from the
+// API server, because they are not watched.
 func readActiveRun(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, cronJob *batchv1.CronJob,
 ) (live.Run, error) {
@@ -135,14 +141,15 @@ func readActiveRun(
 	return run, nil
 }
 
-// hasEarlierTemplate reports whether a CronJob has got other pods since it created a Job. A difference alone may be the
-// work of a webhook.
+// hasEarlierTemplate reports whether a CronJob's pod template has changed since the CronJob created job. A difference
+// between the two templates is not enough, because a webhook may have mutated the Job. The operator must also have
+// applied the CronJob after the Job was created.
 func hasEarlierTemplate(job *batchv1.Job, cronJob *batchv1.CronJob) bool {
 	return apply.LastApplied(cronJob).After(job.CreationTimestamp.Time) &&
 		!equality.Semantic.DeepEqual(job.Spec.Template.Spec, cronJob.Spec.JobTemplate.Spec.Template.Spec)
 }
 
-// judgeRun derives the state of a run from the pods of its Job. There must be at least one pod.
+// judgeRun derives the state of a CronJob's run from the pods of its Job. pods must not be empty.
 func judgeRun(cronJob *batchv1.CronJob, pods []corev1.Pod, now time.Time) live.Run {
 	run := live.Run{Recheck: runInterval}
 	i := slices.IndexFunc(pods, live.ContainerStarted)
@@ -155,7 +162,8 @@ func judgeRun(cronJob *batchv1.CronJob, pods []corev1.Pod, now time.Time) live.R
 	}
 	pod := &pods[i]
 	switch code := live.ExitBesideSidecar(pod); {
-	case len(pod.Status.ContainerStatuses) == 1: // Kubernetes ends it
+	// Without an injected container, Kubernetes finishes the Job by itself, so there is no need to poll.
+	case len(pod.Status.ContainerStatuses) == 1:
 		run.Recheck = 0
 	case code == nil:
 	case *code == 0:
@@ -168,8 +176,10 @@ func judgeRun(cronJob *batchv1.CronJob, pods []corev1.Pod, now time.Time) live.R
 	return run
 }
 
-// readScaledObjects finds the ScaledObject of each Deployment whose number of pods neither the spec nor an autoscaler explains.
-// While KEDA is paused, it has deleted its HorizontalPodAutoscaler. That is rare, so the kind is not watched.
+// readScaledObjects looks for a KEDA ScaledObject for each Deployment that has no HorizontalPodAutoscaler but appears
+// to have been scaled by another controller or a user. KEDA deletes its HorizontalPodAutoscaler while it is paused, so
+// only the ScaledObject shows that KEDA manages the Deployment. This case is rare, so ScaledObjects are listed on
+// demand instead of watched.
 func readScaledObjects(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	for _, p := range spec.Processes(app) {
 		existing := snap.PodsOf(app, p.Ref)
@@ -195,7 +205,8 @@ func readScaledObjects(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 	return nil
 }
 
-// scaledObjectOf returns the name of the ScaledObject that scales a Deployment, or "", and the number of pods at which it is paused.
+// scaledObjectOf returns the name of the ScaledObject that targets a Deployment, or "" if there is none. If the
+// ScaledObject is paused at a fixed replica count, it also returns that count.
 func scaledObjectOf(list *unstructured.UnstructuredList, deployment string) (name string, paused *int32) {
 	for i := range list.Items {
 		o := &list.Items[i]

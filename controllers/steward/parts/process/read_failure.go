@@ -14,7 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// readLastRun returns the state of a CronJob between two runs. If the last run has failed, its pod says how.
+// readLastRun returns the state of a CronJob that has no active Job. If the last run failed, it reads the run's pod to
+// report the cause.
 func readLastRun(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, cronJob *batchv1.CronJob,
 ) (live.Run, error) {
@@ -23,7 +24,7 @@ func readLastRun(
 	if !needsCause {
 		return run, nil
 	}
-	// Kubernetes names a Job after the minute for which it was scheduled.
+	// Kubernetes names the Job after its scheduled time, in minutes since the Unix epoch.
 	job := fmt.Sprintf("%s-%d", cronJob.Name, cronJob.Status.LastScheduleTime.Unix()/60)
 	attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.JobNameLabel: job})
 	if len(attempts) == 0 {
@@ -36,7 +37,7 @@ func readLastRun(
 	return run, nil
 }
 
-// failedRun returns the problem of a run whose container has failed in a pod.
+// failedRun returns the problem to report when the container of a CronJob's run has failed in pod.
 func failedRun(cronJob *batchv1.CronJob, pod *corev1.Pod) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonJobFailed, "the last run of CronJob %s %s", cronJob.Name, pods.Failure(pod))
 }

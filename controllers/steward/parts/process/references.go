@@ -18,17 +18,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// The kubelet silently leaves a reference to an unknown variable as text. These warnings find such references.
+// The kubelet does not report a reference to an undefined environment variable. It leaves the text $(NAME) unchanged.
+// The functions in this file warn about such references.
 
 var (
-	// kubeletReference matches $(NAME), and the escape $$.
+	// kubeletReference matches $(NAME) and the escape sequence $$.
 	kubeletReference = regexp.MustCompile(`\$\$|\$\(([A-Za-z_]\w*)\)`)
-	// shellReference matches ${NAME} and $NAME, and the same escape.
+	// shellReference matches ${NAME}, $NAME and the escape sequence $$.
 	shellReference = regexp.MustCompile(`\$\$|\$\{([A-Za-z_]\w*)\}|\$([A-Za-z_]\w*)`)
 )
 
-// referenceWarnings returns a warning for each reference of a container that is not expanded. What a process inherits is
-// reported for the workload.
+// referenceWarnings returns a warning for each variable reference in a container that the kubelet will not expand. A
+// reference in a setting that the process inherits from the workload is reported only for the workload.
 func referenceWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []warning.Warning) {
 	container := p.Workload
 	workload := app.Spec.Workload
@@ -62,9 +63,12 @@ func referenceWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 	return append(warnings, probeReferenceWarnings(p)...)
 }
 
-// whyNotExpanded says why a reference stays as text, as the end of a sentence, or returns "" if it may be expanded.
-// earlier are the variables declared before it. An unknown name with lower case letters is taken for a shell's command
-// substitution.
+// whyNotExpanded explains why the kubelet will not expand a reference to the variable name. The result completes the
+// sentence "... refers to $(NAME), which". It returns "" if the reference may be expanded. earlier contains the
+// variables declared before the reference.
+//
+// An unknown name with lowercase letters is not reported, because it is probably a shell command substitution such as
+// $(date).
 func whyNotExpanded(
 	app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, name string, earlier []corev1.EnvVar,
 ) string {
@@ -88,7 +92,8 @@ func whyNotExpanded(
 	return fmt.Sprintf("stays as text unless Secret %s has that key. Variables of the image do not count", app.Name)
 }
 
-// blockWithVariable returns the block of the service that has a variable, or "".
+// blockWithVariable returns the spec field, such as "database", of the data service that provides the named environment
+// variable. It returns "" if none of the services provides it.
 func blockWithVariable(services []spec.DataService, name string) string {
 	for _, service := range services {
 		if slices.ContainsFunc(service.Variables, func(v spec.Variable) bool { return v.Name == name }) {
@@ -98,7 +103,8 @@ func blockWithVariable(services []spec.DataService, name string) string {
 	return ""
 }
 
-// isProvided reports whether a container has a variable, or may have it, from something other than credentials and env.
+// isProvided reports whether a container receives, or may receive, the named variable from a source other than env and
+// the injected credentials. Examples are envFrom, generated keys and Kubernetes itself.
 func isProvided(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, name string) bool {
 	hasSentinels := slices.ContainsFunc(spec.InjectedServices(app), func(service spec.DataService) bool {
 		return service.Managed && service.Kind == kinds.RedisFailover
@@ -128,8 +134,8 @@ func isProvided(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, 
 	return false
 }
 
-// probeReferenceWarnings returns a warning for each reference in the command of a health check that has no plain value
-// in env.
+// probeReferenceWarnings returns a warning for each $(NAME) reference in a health check command that the kubelet will
+// not expand. In a probe, the kubelet only expands variables that have a literal value in env.
 func probeReferenceWarnings(p spec.Process) (warnings []warning.Warning) {
 	check := p.Workload.HealthCheck
 	if check == nil || check.Command == nil {
@@ -147,7 +153,7 @@ func probeReferenceWarnings(p spec.Process) (warnings []warning.Warning) {
 	return warnings
 }
 
-// namesIn returns the names that a pattern finds in texts, each once.
+// namesIn returns the distinct variable names that pattern captures in texts.
 func namesIn(pattern *regexp.Regexp, texts ...string) (names []string) {
 	seen := map[string]bool{}
 	for _, text := range texts {

@@ -19,7 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// RenderWorkload returns what all processes share, and then the workload.
+// RenderWorkload returns the objects that all processes share, such as the ServiceAccount and the ConfigMaps, followed
+// by the workload's Deployment and its related objects.
 func RenderWorkload(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
 ) []child.Child {
@@ -31,7 +32,7 @@ func RenderWorkload(
 	)
 }
 
-// RenderWorkers returns the Deployment of each worker, with its Service, autoscaler and disruption budget.
+// RenderWorkers returns the Deployment of each worker with its Service, autoscaler and PodDisruptionBudget.
 func RenderWorkers(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) (children []child.Child) {
@@ -48,7 +49,7 @@ func RenderWorkers(
 	return children
 }
 
-// RenderJobs returns a CronJob for each job.
+// RenderJobs returns a CronJob for each scheduled job.
 func RenderJobs(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) (children []child.Child) {
@@ -82,7 +83,8 @@ func RenderJobs(
 	return children
 }
 
-// Child returns the child that runs a process of the spec, with all that new pods need.
+// Child returns the child for the Deployment, CronJob or Job of a process in the current spec. The child is not applied
+// until everything that its new pods need is available, such as their Secrets, ConfigMaps and data services.
 func Child(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) child.Child {
 	c := child.Child{
 		Ref:       p.Ref,
@@ -97,14 +99,16 @@ func Child(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, objec
 		if service.Managed {
 			c.Needs = append(c.Needs, service.Ref)
 		}
-		if service.Managed && service.Condition == v1alpha1.ConditionCacheReady { // the credentials name its Service
+		// The cache's credentials contain the name of its Service, so that Service is a dependency too.
+		if service.Managed && service.Condition == v1alpha1.ConditionCacheReady {
 			c.Needs = append(c.Needs, kinds.Service.Named(service.Name))
 		}
 	}
 	return c
 }
 
-// runningChild returns the child for a Deployment or CronJob of the chosen revision, with its warnings.
+// runningChild returns the child, including its warnings, for a Deployment or CronJob of the revision that was chosen
+// to run.
 func runningChild(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, object runtime.ApplyConfiguration,
 ) child.Child {
@@ -123,8 +127,8 @@ func runningChild(
 	return c
 }
 
-// heldChild returns the child of a process while the wanted revision is held. A process that the earlier revision lacks
-// is not applied.
+// heldChild returns the child for a process while the Application runs an earlier revision instead of the one in the
+// spec. A process that does not exist in the earlier revision is not applied.
 func heldChild(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, object runtime.ApplyConfiguration,
 ) child.Child {
@@ -135,10 +139,13 @@ func heldChild(
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Earlier == nil:
 		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
-	case choice.AwaitsMigrationOfNewData(app, snap): // neither new credentials nor the end of a stop may start pods
+	// The database or volume was replaced and has not been migrated yet. Do not apply the process, because new
+	// credentials or the end of a stop would start pods on that data.
+	case choice.AwaitsMigrationOfNewData(app, snap):
 		c.SkipApply = cmp.Or(guard.MissingData(app, snap), choice.Held)
 	case choice.IsRolledBack() && existing.CronJob != nil && guard.MissingData(app, snap) == nil:
-		// It leaves the bad revision even if it lacks a value.
+		// Apply the CronJob even if a Secret or ConfigMap value is missing, so that a rollback stops it from running
+		// the bad revision.
 	case p.Kind == kinds.Deployment || !p.Earlier.IsLive:
 		if problem := cmp.Or(guard.MissingData(app, snap), checkEarlierUses(app, snap, choice, p)); problem != nil {
 			c.SkipApply = cmp.Or(c.NotReady, problem)
@@ -147,8 +154,9 @@ func heldChild(
 	return c
 }
 
-// checkEarlierUses returns why an earlier revision must not get new pods, or nil. It names that revision if the spec has all
-// that it needs, because the message then is about a field that the spec may no longer have.
+// checkEarlierUses returns a problem if the Secret and ConfigMap values of an earlier revision do not allow it to start
+// new pods. Otherwise it returns nil. If the current spec does not have the same kind of problem, the message also
+// names the earlier revision, because it refers to a field that may no longer be in the spec.
 func checkEarlierUses(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) *status.Error {
 	problem := guard.CheckUses(app, snap, p.Earlier.Uses)
 	if problem != nil && (p.Workload == nil || guard.CheckUses(app, snap, p.Uses()) == nil) {

@@ -8,8 +8,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// ReplacementNotes returns a hint for each entry of env that replaces a credential or a generated key. Such an entry may be
-// intended, so only the plugin shows these hints. They leave out the fixed URLs that [Warnings] reports.
+// ReplacementNotes returns a hint for each env entry that overrides an injected credential or a generated key. An
+// override may be intentional, so only the kubectl plugin shows these hints. Hard-coded service URLs are omitted,
+// because [Warnings] already reports them.
 func ReplacementNotes(app *v1alpha1.Application) (notes []warning.Warning) {
 	for _, p := range spec.Processes(app) {
 		for _, container := range p.Containers() {

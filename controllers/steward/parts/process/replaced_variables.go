@@ -12,22 +12,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// An entry of env wins over the injected variable of its name. An entry that was copied from a Compose file or a Deployment
-// thus leads the process to its former database, while backups and psql serve an empty one.
+// An env entry overrides the injected variable of the same name. If a user copies DATABASE_URL from a Compose file or
+// an old Deployment, the process keeps connecting to its previous database. Backups and psql then operate on the
+// managed database, which is empty. The functions in this file detect such entries.
 
-// replacement is an entry of env that has the name of a credential, and a value that does not come from its service.
+// replacement is an env entry that overrides an injected credential with a value that does not come from the same data
+// service.
 type replacement struct {
 	corev1.EnvVar
 	service spec.DataService
 }
 
-// isFixedURL reports whether the spec has the address of another server in place of the URL of a managed service.
+// isFixedURL reports whether the entry overrides the URL of a managed data service with the hard-coded address of
+// another server.
 func (r replacement) isFixedURL() bool {
 	isURL := r.Name == r.service.Variables[0].Name
 	return r.service.Managed && isURL && r.Value != "" && !strings.Contains(r.Value, "@"+r.service.Name)
 }
 
-// fixedURLWarnings returns a warning for each managed service that a container bypasses. It never shows the value.
+// fixedURLWarnings returns a warning for each managed data service that a container bypasses with a hard-coded URL. The
+// warning never includes the URL.
 func fixedURLWarnings(app *v1alpha1.Application, p spec.Process) (warnings []warning.Warning) {
 	for _, r := range replacements(app, p) {
 		if r.isFixedURL() {
@@ -38,7 +42,8 @@ func fixedURLWarnings(app *v1alpha1.Application, p spec.Process) (warnings []war
 	return warnings
 }
 
-// howToRestore says how a container gets an injected variable. A sidecar gets only the variables that it refers to.
+// howToRestore returns advice on how to make a container use an injected variable again. Removing the override is not
+// enough for a sidecar, which receives only the variables that it refers to.
 func howToRestore(p spec.Process, name string) string {
 	if p.IsSidecar {
 		return "write " + spec.VariableReference(name)
@@ -46,11 +51,12 @@ func howToRestore(p spec.Process, name string) string {
 	return "remove it, or build on " + spec.VariableReference(name)
 }
 
-// replacements returns the entries that replace a credential. What a process inherits is reported for the workload.
+// replacements returns the env entries of a container that override an injected credential. An entry that the process
+// inherits from the workload is returned only for the workload.
 func replacements(app *v1alpha1.Application, p spec.Process) (found []replacement) {
 	for _, service := range spec.InjectedServices(app) {
 		injected := injectedNames(service)
-		// derived are the variables whose values come from the service.
+		// derived collects the variables whose values come from the data service, directly or through another variable.
 		derived := slices.Clone(injected)
 		for _, e := range p.Workload.Env {
 			switch {
@@ -64,7 +70,7 @@ func replacements(app *v1alpha1.Application, p spec.Process) (found []replacemen
 	return found
 }
 
-// injectedNames returns the names of all variables of a service.
+// injectedNames returns the names of all environment variables that the operator injects for a data service.
 func injectedNames(service spec.DataService) (names []string) {
 	for _, v := range service.Variables {
 		names = append(names, v.Name)
@@ -75,7 +81,8 @@ func injectedNames(service spec.DataService) (names []string) {
 	return names
 }
 
-// comesFrom reports whether an entry reads a Secret, or refers to one of the variables.
+// comesFrom reports whether an env entry reads its value from the named Secret, or refers to one of the given
+// variables.
 func comesFrom(e corev1.EnvVar, secret string, variables []string) bool {
 	if e.ValueFrom != nil && e.ValueFrom.SecretKeyRef != nil {
 		return e.ValueFrom.SecretKeyRef.Name == secret
@@ -83,7 +90,7 @@ func comesFrom(e corev1.EnvVar, secret string, variables []string) bool {
 	return slices.ContainsFunc(namesIn(kubeletReference, e.Value), func(name string) bool { return slices.Contains(variables, name) })
 }
 
-// isInherited reports whether a migration, a worker or a job has an entry from the workload.
+// isInherited reports whether a migration, worker or scheduled job inherits the env entry e from the workload.
 func isInherited(app *v1alpha1.Application, p spec.Process, e corev1.EnvVar) bool {
 	return !p.IsSidecar && !p.IsWorkload() && slices.Contains(app.Spec.Workload.Env, e)
 }

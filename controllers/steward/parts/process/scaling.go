@@ -24,20 +24,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// measuringTime is how long an autoscaler may lack its metrics without a warning. New pods have none at first.
+// measuringTime is how long an autoscaler may lack its metrics before the operator warns about it. New pods have no
+// metrics at first.
 const measuringTime = 5 * time.Minute
 
-// Size is the number of pods of a Deployment, and how they are replaced.
+// Size holds the replica count and the update strategy of a Deployment.
 type Size struct {
+	// Replicas is the desired number of pods.
 	Replicas int32
+	// Recreate is true for the Recreate strategy, and false for a rolling update.
 	Recreate bool
-	// alone is true if the Deployment is held at one pod, without an autoscaler, because its revision never had two.
+	// alone is true if the Deployment is limited to one pod and has no autoscaler, because it runs or is replacing a
+	// revision that never had two pods at once.
 	alone bool
-	// replacing is true while such a single pod gives way to a revision with other settings.
+	// replacing is true while a pod that must run alone is being replaced by a revision with a different replica count
+	// or strategy.
 	replacing bool
 }
 
-// SizeInSpec returns the size that the spec gives one of its Deployments when it is not suspended.
+// SizeInSpec returns the replica count and update strategy that the spec defines for a Deployment. It ignores whether
+// the Application is suspended.
 func SizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) Size {
 	if p.IsWorkload() {
 		strategy := p.Workload.Strategy
@@ -50,11 +56,12 @@ func SizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) 
 	if p.Scaling != nil {
 		replicas = min(max(replicas, p.Scaling.MinReplicas, 1), p.Scaling.MaxReplicas)
 	}
-	// A single worker may be a scheduler, which must not run twice.
+	// A worker with one replica may be a scheduler, which must never run twice at the same time, so it uses Recreate.
 	return Size{Replicas: replicas, Recreate: replicas <= 1 && !MayScale(app, snap, p)}
 }
 
-// currentSize returns the size that a Deployment gets now.
+// currentSize returns the replica count and update strategy to apply to a Deployment now. Unlike [SizeInSpec], it takes
+// into account a suspension, an earlier revision that still runs, and pods that must run alone.
 func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) Size {
 	var size Size
 	if p.Workload != nil {
@@ -79,13 +86,14 @@ func currentSize(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 	return size
 }
 
-// Recreates reports whether the old pods of a Deployment end before its new pods start.
+// Recreates reports whether a Deployment terminates its old pods before it starts new ones.
 func Recreates(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	return currentSize(app, snap, choice, p).Recreate
 }
 
-// setsReplicas reports whether the operator writes the number of pods. A suspension leaves the number of an autoscaler alone
-// if it starts no pod, because it is 0 or the stop gate holds.
+// setsReplicas reports whether the operator sets spec.replicas on a Deployment, instead of leaving the field to an
+// autoscaler. A suspension normally sets it to 0. The exception is a value from an autoscaler that cannot start a pod,
+// either because it is already 0 or because a scheduling gate blocks the pods.
 func setsReplicas(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, size Size) bool {
 	if existing := snap.PodsOf(app, p.Ref); app.Spec.Suspended && existing.IsScaledToZero() {
 		return !existing.ScaledByOthers()
@@ -93,10 +101,12 @@ func setsReplicas(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	return size.Replicas == 0 || !isAutoscaled(app, snap, choice, p)
 }
 
-// appliedReplicas returns the number of pods that is written while no autoscaler has set it. Our autoscaler starts from
-// the live number, so that no pod ends before the load is measured.
+// appliedReplicas returns the replica count that the operator writes as long as no autoscaler has taken over the field.
+// With spec.scaling and no explicit replicas, it keeps the live count within the configured bounds, so that no pod is
+// terminated before the autoscaler has measured the load.
 func appliedReplicas(existing live.Pods, p spec.Process, size Size) int32 {
-	if existing.PausedReplicas != nil && size.Replicas > 0 { // a paused KEDA does not set its number again after a stop
+	// A paused ScaledObject does not restore its replica count after the Deployment was stopped, so restore it here.
+	if existing.PausedReplicas != nil && size.Replicas > 0 {
 		return *existing.PausedReplicas
 	}
 	if p.Scaling == nil || p.Workload.Replicas != nil || existing.Deployment == nil || size.alone || size.Replicas == 0 {
@@ -105,37 +115,43 @@ func appliedReplicas(existing live.Pods, p spec.Process, size Size) int32 {
 	return min(max(ptr.Deref(existing.Deployment.Spec.Replicas, 1), size.Replicas), p.Scaling.MaxReplicas)
 }
 
-// renderScaling returns the autoscaler and the disruption budget of a Deployment.
+// renderScaling returns the HorizontalPodAutoscaler and the PodDisruptionBudget of a Deployment, where these are
+// needed.
 func renderScaling(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, replicas int32,
 ) (children []child.Child) {
 	if HasOwnAutoscaler(app, snap, choice, p) {
 		children = append(children, renderAutoscaler(app, p))
 	}
-	// A budget for one pod, or for pods that can only move together, would block every drain of their node.
+	// Omit the budget for a single pod, and for pods that must stay on the same node as their volume. It would block
+	// every drain of that node.
 	if replicas >= 2 && !hasPinnedPods(app, snap, choice, p) {
 		children = append(children, child.DisruptionBudget(app, p.Ref, spec.Selector(p.Label)))
 	}
 	return children
 }
 
-// HasOwnAutoscaler reports whether the scaling of a process is in force. Two autoscalers of one Deployment disable each
-// other.
+// HasOwnAutoscaler reports whether the operator renders a HorizontalPodAutoscaler for a process. This requires scaling
+// in the spec. There is no autoscaler while the Application is suspended, while the process is limited to one pod, or
+// if an external autoscaler exists, because two autoscalers for one Deployment disable each other.
 func HasOwnAutoscaler(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	hasExternal := snap.PodsOf(app, p.Ref).HasScaler()
 	return p.Scaling != nil && !app.Spec.Suspended && !hasExternal && !currentSize(app, snap, choice, p).alone
 }
 
-// MayScale reports whether the spec or an external autoscaler may give a process more pods than its replicas.
+// MayScale reports whether a process has an autoscaler, either configured in the spec or external, that may change its
+// replica count.
 func MayScale(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
 	return p.Scaling != nil || snap.PodsOf(app, p.Ref).HasScaler()
 }
 
-// isAutoscaled reports whether the number of pods is left to an autoscaler. That is so only after it
-// has set one: if we dropped a number that we own, it would become 1.
+// isAutoscaled reports whether the operator leaves a Deployment's spec.replicas to an autoscaler. This is true only
+// after another field manager has set the field. If the operator stopped applying the field while it was the only
+// owner, Kubernetes would reset it to 1.
 func isAutoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	existing := snap.PodsOf(app, p.Ref)
-	// Ours is disabled at zero pods. Others, such as KEDA, scale to zero and back.
+	// The operator's HorizontalPodAutoscaler is inactive at zero replicas. External autoscalers such as KEDA can scale
+	// to zero and back.
 	isActive := existing.HasScaler() || HasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
 	return isActive && existing.ScaledByOthers()
 }
@@ -163,12 +179,14 @@ func renderAutoscaler(app *v1alpha1.Application, p spec.Process) child.Child {
 	return child.Child{Ref: kinds.Autoscaler.Named(p.Name), Needs: []kinds.Ref{p.Ref}, Object: object}
 }
 
-// hasPinnedPods reports whether the pods of a process stay on the node of the volume, now or with the template of the spec.
+// hasPinnedPods reports whether the pods of a process must run on the node that has the Application's volume attached,
+// according to either the live Deployment or the spec.
 func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
 }
 
-// scalingWarnings returns a warning if a number of pods, in the spec or set by hand, has no effect.
+// scalingWarnings returns a warning if a replica count or scaling setting has no effect. It covers settings in the spec
+// as well as manual scaling of the Deployment.
 func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) []warning.Warning {
 	if text := SinglePodWarning(app, p, snap.Revisions.History.Find(choice.RollbackTo)); text != "" && choice.IsRolledBack() {
 		return []warning.Warning{warning.Hint("%s", text)}
@@ -193,7 +211,8 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 		p.Name, scalingField(p))}
 }
 
-// overruledWarning returns a warning if the spec stops a process that an external autoscaler wants to scale, or "".
+// overruledWarning returns a warning if the spec sets replicas to 0 for a process that has an external autoscaler. The
+// operator then reverts every scale-up. Otherwise it returns "".
 func overruledWarning(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) string {
 	existing := snap.PodsOf(app, p.Ref)
 	if existing.Autoscaler == "" || app.Spec.Suspended || p.Workload == nil || SizeInSpec(app, snap, p).Replicas > 0 {
@@ -207,8 +226,8 @@ func overruledWarning(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pro
 	return text
 }
 
-// measuringWarnings returns a warning if the autoscaler of a Deployment has lacked its metrics for some time. It leaves out
-// the autoscaler's own message, which names another pod after each rollout.
+// measuringWarnings returns a warning if a Deployment's autoscaler has lacked its metrics for measuringTime. The
+// warning omits the autoscaler's own message, which contains a pod name and so would change with every rollout.
 func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []warning.Warning {
 	existing := snap.PodsOf(app, p.Ref)
 	fault := existing.ScalingFault
@@ -224,13 +243,13 @@ func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 	return []warning.Warning{warning.Hint("%s", text)}
 }
 
-// untilMeasuringWarning returns how much longer an autoscaler may lack its metrics without a warning.
+// untilMeasuringWarning returns the time that remains until the operator warns that an autoscaler lacks its metrics.
 func untilMeasuringWarning(fault *autoscalingv2.HorizontalPodAutoscalerCondition, now time.Time) time.Duration {
 	return fault.LastTransitionTime.Add(measuringTime).Sub(now)
 }
 
-// SinglePodWarning returns a warning if a rollback to a revision gives a process of the spec fewer pods than the spec
-// asks for, or "".
+// SinglePodWarning returns a warning if rolling back to the target revision limits a process to one pod although the
+// spec allows more. This happens if the process ran as a single pod in that revision. Otherwise it returns "".
 func SinglePodWarning(app *v1alpha1.Application, p spec.Process, target *revision.Record) string {
 	if !slices.Contains(target.Alone, p.Name) || p.Workload == nil || p.Kind != kinds.Deployment {
 		return ""
@@ -246,7 +265,8 @@ func SinglePodWarning(app *v1alpha1.Application, p spec.Process, target *revisio
 		"for more pods, put that version into the manifest", p.Ref, most, target.Number)
 }
 
-// kedaWarnings returns a warning if the number of pods is taken back although KEDA may have set it.
+// kedaWarnings returns a warning if a Deployment was scaled externally and the operator lacks permission to list
+// ScaledObjects. The operator then reverts the replica count, even though a paused ScaledObject may have set it.
 func kedaWarnings(existing live.Pods) []warning.Warning {
 	if !existing.ScaledObjectsHidden {
 		return nil
@@ -255,7 +275,7 @@ func kedaWarnings(existing live.Pods) []warning.Warning {
 		"because the operator may not list scaledobjects: ask the platform team to update its role", existing.Deployment.Name)}
 }
 
-// scalingField returns the place of a process's scaling in the spec.
+// scalingField returns the path of a process's scaling field, relative to the spec.
 func scalingField(p spec.Process) string {
 	if p.IsWorkload() {
 		return "scaling"

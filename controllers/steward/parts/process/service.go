@@ -20,7 +20,7 @@ import (
 
 type servicePort = corev1ac.ServicePortApplyConfiguration
 
-// renderService returns the Service of a process, unless it has no ports.
+// renderService returns the Service of a process. It returns nil if there are no ports.
 func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []child.Child {
 	ports := servicePorts(spec.PortsOf(p), traffic.KeptPorts(app, snap, p))
 	if len(ports) == 0 {
@@ -29,11 +29,16 @@ func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proces
 	return []child.Child{child.Service(app, p.Ref, p.Label, spec.Selector(p.Label), ports...)}
 }
 
-// servicePorts returns the wanted ports beside the kept ones. A port targets its name, so that old and new pods serve
-// while a number changes. While its name changes, it targets the number.
+// servicePorts returns the ports for the Service of a process. wanted are the ports of the process, and kept are the
+// ports of the existing Service that must keep working during a rollout.
 //
-// Proxies find endpoints by the name of a port, so no kept port is renamed. A new name waits on a spare number, and
-// has its endpoints when it takes over. A new number whose name is taken has a temporary name.
+// A Service port normally targets a container port by name, so that both old and new pods receive traffic while the
+// port number changes. While the name changes instead, it targets the number.
+//
+// Proxies look up endpoints by port name, so a kept port is never renamed:
+//   - If a port's name changes, the new name is added on a spare number. It then already has endpoints when it takes
+//     over the real number.
+//   - If a port's number changes, the kept port still uses the name, so the new number is given a temporary name.
 func servicePorts(wanted []v1alpha1.Port, kept []corev1.ServicePort) (ports []*servicePort) {
 	names := sets.New[string]()
 	numbers := sets.New[int32]()
@@ -52,7 +57,8 @@ func servicePorts(wanted []v1alpha1.Port, kept []corev1.ServicePort) (ports []*s
 				target = intstr.FromInt32(port.ContainerPort)
 			}
 		} else if names.Has(name) {
-			name = fmt.Sprint("during-rollout-", port.ContainerPort) // longer than any name in a spec
+			// This name cannot collide with a port name in the spec, because it is longer than those may be.
+			name = fmt.Sprint("during-rollout-", port.ContainerPort)
 		}
 		ports = append(ports, withAppProtocol(port.AppProtocol, child.ServicePort(name, port.ContainerPort, target)))
 		if name == port.Name || names.Has(port.Name) {
@@ -72,7 +78,8 @@ func servicePorts(wanted []v1alpha1.Port, kept []corev1.ServicePort) (ports []*s
 	return append(ports, spares...)
 }
 
-// withAppProtocol sets the appProtocol of a port. Without one, the field is left to others.
+// withAppProtocol sets the appProtocol of a Service port. If appProtocol is empty, the field is omitted so that other
+// field managers can set it.
 func withAppProtocol(appProtocol string, port *servicePort) *servicePort {
 	if appProtocol == "" {
 		return port

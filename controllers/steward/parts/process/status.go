@@ -19,7 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// WorkloadStatus returns the message or the problem of the condition WorkloadReady.
+// WorkloadStatus computes the WorkloadReady condition. It returns a message if the workload is ready, and the problem
+// as an error otherwise.
 func WorkloadStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, rep *report.Report,
@@ -30,8 +31,9 @@ func WorkloadStatus(
 	return rep.Deployment(ctx, reader, app, snap, choice, v1alpha1.ConditionWorkloadReady, spec.WorkloadOf(app).Ref)
 }
 
-// WorkersStatus returns the message or the problem of the condition WorkersReady. A stopped or idle worker does not
-// hide the problem of another.
+// WorkersStatus computes the WorkersReady condition. It returns a message if the workers are ready, and the problem as
+// an error otherwise. A worker that is deliberately scaled to zero does not count as a problem, so that it cannot hide
+// the problem of another worker.
 func WorkersStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, rep *report.Report,
@@ -53,8 +55,11 @@ func WorkersStatus(
 	return strings.Join(states, "; "), nil
 }
 
-// JobsStatus returns the message or the problem of the condition JobsReady. The failure of a suspended job is no problem:
-// no run could end it, and it would hide the failures of other jobs.
+// JobsStatus computes the JobsReady condition. It returns a message if the scheduled jobs are healthy, and the problem
+// as an error otherwise.
+//
+// The failed last run of a suspended job does not count as a problem. No later run could clear that failure, and it
+// would hide the failures of other jobs.
 func JobsStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	var scheduled, suspended []string
 	for _, ref := range rep.Results.Of(v1alpha1.ConditionJobsReady, kinds.CronJob) {
@@ -89,8 +94,8 @@ func JobsStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Repo
 	return "scheduled: " + strings.Join(scheduled, ", ") + "; suspended: " + strings.Join(suspended, ", "), nil
 }
 
-// suspensionProblem returns a problem if a CronJob goes on despite a suspension of its job or of the Application, or nil.
-// The CronJob may be nil.
+// suspensionProblem returns a problem if a CronJob should be stopped but is not. Either the CronJob is not suspended,
+// or it still has an active Job that should be terminated. Otherwise it returns nil. cronJob may be nil.
 func suspensionProblem(cronJob *batchv1.CronJob, stop child.Stop) *status.Error {
 	switch {
 	case cronJob == nil:
@@ -102,7 +107,7 @@ func suspensionProblem(cronJob *batchv1.CronJob, stop child.Stop) *status.Error 
 	return nil
 }
 
-// lastRunFailed reports whether the last run of a CronJob has ended without success. The CronJob may be nil.
+// lastRunFailed reports whether the most recent run of a CronJob has finished without success. cronJob may be nil.
 func lastRunFailed(cronJob *batchv1.CronJob) bool {
 	if cronJob == nil || len(cronJob.Status.Active) > 0 {
 		return false

@@ -20,26 +20,30 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Some network plugins admit a new pod only a moment after its program has started. A Deployment's pod restarts if its
-// first connection fails, but a migration or a job has only one attempt.
+// Some network plugins apply NetworkPolicies to a new pod with a delay, so the pod's first connections are blocked. A
+// Deployment's pod recovers by restarting, but a migration or a scheduled job has only one attempt. This file adds an
+// init container to such pods, which waits until their connections are allowed.
 
-// longestWait is how long such a pod waits to be admitted. It then starts all the same: it may not need what is down.
+// longestWait is the maximum time that the init container waits for NetworkPolicies to allow its connections. After
+// that the pod starts anyway, because its program may not need the service that is unreachable.
 const longestWait = 30 * time.Second
 
-// A one-off command has one attempt, as a job has, and needs the same init container. The plugin creates its pod with
-// the rights of a team, and so can read neither the settings of the site nor Apps. It finds both on the ConfigMap of
-// the Application.
+// These annotations on the Application's ConfigMap tell the kubectl plugin which image to use for the wait container,
+// and whether the namespace is a sandbox. The plugin needs them for one-off commands, which have only one attempt, like
+// scheduled jobs. It runs with the user's permissions, so it cannot read the site settings or App resources itself.
 const (
 	annotationWaitImage = v1alpha1.Domain + "/wait-image"
 	annotationSandbox   = v1alpha1.Domain + "/sandbox"
 )
 
-// waitMemory is the lowest limit with which the operator's program starts.
+// waitMemory is the lowest memory limit at which the operator's binary, which runs in the wait container, can start.
 var waitMemory = resource.MustParse("64Mi")
 
-// WithWaitContainer gives a Job an init container that ends when the services behind NetworkPolicies accept its
-// connections. That depends on the site and on spec.network, so it is no part of a revision, and is set anew for an
-// earlier one.
+// WithWaitContainer adds an init container to a Job if the Job uses services that are protected by NetworkPolicies. The
+// container waits until those services accept connections from the pod.
+//
+// The container depends on the site settings and on spec.network, so it is not stored in a revision. If job comes from
+// an earlier revision, any existing wait container is removed and computed again.
 func WithWaitContainer(
 	app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, running []spec.Process, p spec.Process, job *batchv1ac.JobSpecApplyConfiguration,
@@ -60,12 +64,13 @@ func WithWaitContainer(
 		timeout = min(timeout, time.Duration(*deadline)*time.Second/4)
 	}
 	wait := waitInitContainer(snap.Site.WaitImage, addresses, timeout, pod.Containers[0].Resources)
-	pod.InitContainers = slices.Insert(pod.InitContainers, 0, *wait) // a sidecar may connect to these services too
+	// The wait container goes first, because sidecars may connect to the same services.
+	pod.InitContainers = slices.Insert(pod.InitContainers, 0, *wait)
 	return job
 }
 
-// waitInitContainer returns the init container that waits for the addresses. main are the resources of the main
-// container.
+// waitInitContainer returns the init container that waits until the addresses accept connections. main holds the
+// resources of the pod's main container.
 func waitInitContainer(
 	image string, addresses []string, timeout time.Duration, main *corev1ac.ResourceRequirementsApplyConfiguration,
 ) *corev1ac.ContainerApplyConfiguration {
@@ -81,8 +86,9 @@ func waitInitContainer(
 			WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 }
 
-// omitsWaitContainer reports whether the workload still has the pods of an earlier release. Its jobs then stay as they
-// are too.
+// omitsWaitContainer reports whether the workload's pod template still uses defaults from before the wait container was
+// added to Applications without spec.network. The Application's Jobs then omit the container, so that an operator
+// upgrade does not change them.
 func omitsWaitContainer(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) bool {
@@ -94,7 +100,8 @@ func omitsWaitContainer(
 	return !defaults.Of(template.Annotations).WaitsForPolicies()
 }
 
-// waitResources returns the resources of the main container. With them, the pod costs no more, and passes the same quotas.
+// waitResources returns the resources for the wait container. It copies them from the main container, so that the pod
+// does not request more and passes the same quotas. A memory limit below waitMemory is raised to that value.
 func waitResources(main *corev1ac.ResourceRequirementsApplyConfiguration) *corev1ac.ResourceRequirementsApplyConfiguration {
 	resources := apply.As[corev1ac.ResourceRequirementsApplyConfiguration](main)
 	if limit, found := ptr.Deref(resources.Limits, nil)[corev1.ResourceMemory]; found && limit.Cmp(waitMemory) < 0 {
@@ -103,8 +110,9 @@ func waitResources(main *corev1ac.ResourceRequirementsApplyConfiguration) *corev
 	return resources
 }
 
-// guardedAddresses returns the addresses behind a NetworkPolicy that a process has credentials for. A job without any may
-// still call the workload.
+// guardedAddresses returns the addresses of the data services that a process has credentials for and that are protected
+// by a NetworkPolicy. If a scheduled job uses no such service, the result is the address of the workload, if that is
+// protected, because the job may call it.
 func guardedAddresses(
 	app *v1alpha1.Application, workload, p spec.Process, providers []*v1alpha1.Application, inSandbox bool,
 ) (addresses []string) {
@@ -134,7 +142,8 @@ func guardedAddresses(
 	return addresses
 }
 
-// commandAnnotations returns the annotations for [CommandWait], or nil if a command cannot have anything to wait for.
+// commandAnnotations returns the ConfigMap annotations that [CommandWait] reads. It returns nil if no wait image is
+// configured, or if the Application has no managed data service to wait for.
 func commandAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	isManaged := func(service spec.DataService) bool { return service.Managed }
 	if snap.Site.WaitImage == "" || !slices.ContainsFunc(spec.DataServices(app), isManaged) {
@@ -147,9 +156,9 @@ func commandAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[stri
 	return annotations
 }
 
-// CommandWait returns the init container with which a one-off command waits until the NetworkPolicies of its
-// Application admit it, if it has to wait. shared is the ConfigMap with the name of the Application, and resources are
-// the command's requests and limits.
+// CommandWait returns the init container that makes the pod of a one-off command wait until the Application's
+// NetworkPolicies allow its connections. It returns nil if there is nothing to wait for. shared is the ConfigMap named
+// after the Application, and resources are the command's requests and limits.
 func CommandWait(
 	app *v1alpha1.Application, shared *corev1.ConfigMap, resources corev1.ResourceRequirements,
 ) []corev1.Container {

@@ -17,19 +17,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// fewPods is the number of pods of a worker that may share the node of the volume without a warning.
+// fewPods is the maximum number of pods that a worker may have without a warning when all its pods must run on the node
+// of the Application's volume.
 const fewPods = 2
 
-// manyCores is the smallest request of CPU that probably lacks the suffix m.
+// manyCores is the smallest CPU request, in cores, for which the operator warns that the suffix "m" is probably
+// missing.
 const manyCores = 100
 
-// The sizes above which a spec gets a warning. It is applied all the same.
+// The operator warns if the files or the environment variables in a spec exceed these sizes, in bytes. It still applies
+// the spec.
 const (
 	maxFilesSize = 256 << 10
 	maxEnvSize   = 64 << 10
 )
 
-// Warnings returns the settings of a process that probably do not work as intended.
+// Warnings returns a warning for each setting of a process that probably does not work as intended.
 func Warnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []warning.Warning {
 	var warnings []warning.Warning
 	for _, container := range p.Containers() {
@@ -49,7 +52,8 @@ func Warnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []
 	)
 }
 
-// missingCredentialWarnings returns a warning for each credential that the spec refers to and that its Secret lacks.
+// missingCredentialWarnings returns a warning for each credential variable that a container's env refers to, but whose
+// key is missing from the data service's Secret.
 func missingCredentialWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) (warnings []warning.Warning) {
 	for _, service := range spec.InjectedServices(app) {
 		keys, exists := snap.Keys[kinds.Secret.Named(service.Secret)]
@@ -65,7 +69,8 @@ func missingCredentialWarnings(app *v1alpha1.Application, snap *live.Snapshot, p
 	return warnings
 }
 
-// resourceWarnings returns a warning for each request that is probably a mistake. The pods run all the same.
+// resourceWarnings returns a warning for each resource request that is probably a mistake. These warnings do not
+// prevent the process from being applied.
 func resourceWarnings(p spec.Process) (warnings []warning.Warning) {
 	wanted := p.Workload.Resources
 	if wanted == nil {
@@ -88,7 +93,7 @@ func resourceWarnings(p spec.Process) (warnings []warning.Warning) {
 	return warnings
 }
 
-// sidecarWarnings returns a warning for each sidecar that probably keeps its pod from starting.
+// sidecarWarnings returns a warning for each sidecar setting that probably prevents the pod from starting.
 func sidecarWarnings(p spec.Process) (warnings []warning.Warning) {
 	for _, sidecar := range p.Sidecars {
 		check := ptr.Deref(sidecar.Workload.HealthCheck, v1alpha1.HealthCheck{})
@@ -106,7 +111,8 @@ func sidecarWarnings(p spec.Process) (warnings []warning.Warning) {
 	return warnings
 }
 
-// scratchWarnings returns a warning for each directory in memory that can fill the memory limit of a process by itself.
+// scratchWarnings returns a warning for each memory-backed scratch directory that is at least as large as the memory
+// limit of the process.
 func scratchWarnings(p spec.Process) (warnings []warning.Warning) {
 	if p.Workload.Resources == nil || len(p.Workload.Scratch) == 0 {
 		return nil
@@ -122,7 +128,8 @@ func scratchWarnings(p spec.Process) (warnings []warning.Warning) {
 	return warnings
 }
 
-// placementWarnings returns a warning if the volume keeps a process from the pods or the nodes that its spec suggests.
+// placementWarnings returns warnings about the side effects of a volume that only one node can attach. Such a volume
+// forces all pods onto one node, which can conflict with the tier, the replica count or the node selector of a process.
 func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []warning.Warning) {
 	if !spec.IsPinned(&app.Spec) {
 		return nil
@@ -149,7 +156,8 @@ func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []wa
 	return warnings
 }
 
-// limitWarnings returns a warning for large files, and for the first process with large variables.
+// limitWarnings returns a warning if the files in the spec are too large, and another for the first process whose
+// environment variables are too large.
 func limitWarnings(app *v1alpha1.Application) (warnings []warning.Warning) {
 	if size := spec.FilesSize(app); size > maxFilesSize {
 		subject := "spec.workload.files"
@@ -174,7 +182,8 @@ func limitWarnings(app *v1alpha1.Application) (warnings []warning.Warning) {
 	return warnings
 }
 
-// revisionWarnings returns what keeps a rollback from working.
+// revisionWarnings returns warnings about problems that prevent a rollback: a revision that could not be recorded, or
+// an invalid rollback annotation.
 func revisionWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []warning.Warning) {
 	if snap.Revisions.Warning != "" {
 		warnings = append(warnings, warning.Hint("%s", snap.Revisions.Warning))
@@ -187,7 +196,8 @@ func revisionWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings 
 	return warnings
 }
 
-// migrationWarnings returns a warning if migration and pods may run different code.
+// migrationWarnings returns a warning if an Application with a migration uses an image with the tag "latest" or no tag.
+// Its pods could then pull newer code than the migration ran with.
 func migrationWarnings(app *v1alpha1.Application) []warning.Warning {
 	if app.Spec.Migration == nil || !spec.HasMovingTag(app.Spec.Workload.Image) {
 		return nil
@@ -197,7 +207,8 @@ func migrationWarnings(app *v1alpha1.Application) []warning.Warning {
 			"name a version or a digest")}
 }
 
-// ownConfigMapWarnings returns a warning if the spec reads values of the team from the ConfigMap that we render.
+// ownConfigMapWarnings returns a warning if env or envFrom reads user-defined values from the ConfigMap that is named
+// after the Application. The operator manages that ConfigMap, and changes to it do not restart the pods.
 func ownConfigMapWarnings(app *v1alpha1.Application) []warning.Warning {
 	ours := appVariables(app)
 	for _, p := range spec.Processes(app) {
@@ -214,7 +225,8 @@ func ownConfigMapWarnings(app *v1alpha1.Application) []warning.Warning {
 	return nil
 }
 
-// renamedPathWarnings returns a warning for each path at which the workload gets another directory of the volume.
+// renamedPathWarnings returns a warning for each mount path whose key in spec.volume.paths has changed. The key is the
+// name of a directory on the volume, so the workload would no longer see its existing files at that path.
 func renamedPathWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []warning.Warning) {
 	if app.Spec.Volume == nil || snap.Workload.Deployment == nil {
 		return nil

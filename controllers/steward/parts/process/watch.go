@@ -17,12 +17,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// ConfigMapDelay is how long a changed ConfigMap waits for a change of the Application in the same commit. Tools apply
-// ConfigMaps first, and the old image would restart with values that are meant for the new one.
+// ConfigMapDelay is how long the operator waits before it reconciles the Applications that use a changed ConfigMap. A
+// commit often changes both a ConfigMap and its Application, and deployment tools apply the ConfigMap first. Without
+// the delay, the old image would restart with values that are meant for the new image.
 const ConfigMapDelay = 5 * time.Second
 
-// ConfigMapChanges returns the source that reconciles the users of a ConfigMap: at once if it is created or deleted, and
-// after a short delay if it changes.
+// ConfigMapChanges returns a watch source that enqueues the Applications that use a ConfigMap. It enqueues them
+// immediately if the ConfigMap is created or deleted, and after [ConfigMapDelay] if it is updated.
 func ConfigMapChanges(metadata cache.Cache, users handler.MapFunc) source.Source {
 	atOnce := handler.EnqueueRequestsFromMapFunc(users)
 	delayed := func(ctx context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) {
