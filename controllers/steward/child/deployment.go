@@ -57,22 +57,23 @@ func ChooseTemplate(
 		return WithHash(build(defaults.Latest), existing.Hash), nil
 	}
 	annotations := existing.Deployment.Spec.Template.Annotations
-	has := defaults.Of(annotations)
-	if has == defaults.Latest || defaults.NewerRequested(app, has) {
+	current := defaults.Of(annotations)
+	if current == defaults.Latest || defaults.NewerRequested(app, current) {
 		return WithHash(build(defaults.Latest), existing.Hash), nil
 	}
-	template := build(has)
+	template := build(current)
 	content, _ := json.Marshal(template) // an apply configuration always marshals
 	hash := spec.Digest(append(content, existing.Hash...))
 	recorded := existing.Deployment.Annotations[defaults.AnnotationTemplateHash]
 	// In the first reconcile after an operator upgrade, the Deployment has no template hash yet. The only change that
 	// can be detected then is a change of the Secret values.
 	secretsHash := existing.Hash
-	if has.HashesWholeSecrets() {
+	if current.HashesWholeSecrets() {
 		secretsHash = existing.Hash02
 	}
 	appliedHash := annotations[v1alpha1.AnnotationSecretsHash]
-	if hash == recorded || recorded == "" && secretsHash == appliedHash {
+	isUnchanged := hash == recorded || (recorded == "" && secretsHash == appliedHash)
+	if isUnchanged {
 		return WithHash(template, appliedHash), map[string]string{defaults.AnnotationTemplateHash: hash}
 	}
 	return WithHash(build(defaults.Latest), existing.Hash), nil

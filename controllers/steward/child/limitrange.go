@@ -12,7 +12,10 @@ import (
 // The values are adjusted to the given LimitRange rules. Both requests and limits are set, because a ResourceQuota may
 // require both.
 func ClientResources(rules []corev1.LimitRangeItem, containers int64) *corev1ac.ResourceRequirementsApplyConfiguration {
-	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("64Mi")}
+	requests := corev1.ResourceList{
+		corev1.ResourceCPU:    resource.MustParse("100m"),
+		corev1.ResourceMemory: resource.MustParse("64Mi"),
+	}
 	resources := corev1.ResourceRequirements{Requests: requests, Limits: requests.DeepCopy()}
 	FitLimitRanges(resources, rules, containers)
 	return corev1ac.ResourceRequirements().WithRequests(resources.Requests).WithLimits(resources.Limits)
@@ -27,7 +30,9 @@ func FitLimitRanges(resources corev1.ResourceRequirements, rules []corev1.LimitR
 }
 
 // fitResource adjusts the request and the limit of one resource as little as possible to satisfy the LimitRange rules.
-func fitResource(resources corev1.ResourceRequirements, name corev1.ResourceName, rules []corev1.LimitRangeItem, containers int64) {
+func fitResource(
+	resources corev1.ResourceRequirements, name corev1.ResourceName, rules []corev1.LimitRangeItem, containers int64,
+) {
 	request := resources.Requests[name]
 	limit, hasLimit := resources.Limits[name]
 	var defaultLimits []resource.Quantity

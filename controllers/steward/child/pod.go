@@ -41,7 +41,7 @@ func Pod(
 ) *PodTemplate {
 	seccomp := corev1ac.SeccompProfile().WithType(corev1.SeccompProfileTypeRuntimeDefault)
 	security := corev1ac.PodSecurityContext().WithSeccompProfile(seccomp)
-	if profile == ProfileRestricted || snap.Restricted && d.RestrictsPods() {
+	if profile == ProfileRestricted || (snap.Restricted && d.RestrictsPods()) {
 		security.WithRunAsNonRoot(true)
 		container.WithSecurityContext(corev1ac.SecurityContext().
 			WithAllowPrivilegeEscalation(false).

@@ -22,8 +22,8 @@ const AnnotationTemplateHash = v1alpha1.Domain + "/template-hash"
 type Set int
 
 const (
-	// release02 is the set of operator version 0.2, which did not record a number on its objects.
-	release02 Set = iota + 1
+	// unnumbered is the set of operator version 0.2, which did not record a number on its objects.
+	unnumbered Set = iota + 1
 	// Release03 is the set of defaults introduced in operator version 0.3.
 	Release03
 	// Release04 is the set of defaults introduced in operator version 0.4.
@@ -35,15 +35,15 @@ const (
 	ForClaims = Release03
 )
 
-// byRelease maps the valid values of the take-defaults annotation, which are operator versions, to their sets.
-var byRelease = map[string]Set{"0.3": Release03, "0.4": Release04}
+// byVersion maps the valid values of the take-defaults annotation, which are operator versions, to their sets.
+var byVersion = map[string]Set{"0.3": Release03, "0.4": Release04}
 
 // Of returns the set of defaults recorded in an object's annotations. An object without a valid number has the oldest
 // set. A number written by a newer operator version is treated as [Latest].
 func Of(annotations map[string]string) Set {
 	number, err := strconv.Atoi(annotations[v1alpha1.AnnotationDefaults])
 	if err != nil {
-		return release02
+		return unnumbered
 	}
 	return min(Set(number), Latest)
 }
@@ -51,7 +51,7 @@ func Of(annotations map[string]string) Set {
 // Annotations returns a new map with the annotation that records the set on an object. The map is empty for the oldest
 // set.
 func (d Set) Annotations() map[string]string {
-	if d == release02 {
+	if d == unnumbered {
 		return map[string]string{}
 	}
 	return map[string]string{v1alpha1.AnnotationDefaults: strconv.Itoa(int(d))}
@@ -59,14 +59,14 @@ func (d Set) Annotations() map[string]string {
 
 // NewerRequested reports whether the Application's take-defaults annotation requests a newer set of defaults than the
 // given one.
-func NewerRequested(app *v1alpha1.Application, has Set) bool {
-	return byRelease[app.Annotations[v1alpha1.AnnotationTakeDefaults]] > has
+func NewerRequested(app *v1alpha1.Application, current Set) bool {
+	return byVersion[app.Annotations[v1alpha1.AnnotationTakeDefaults]] > current
 }
 
 // Warnings returns a warning if the take-defaults annotation is not an operator version that introduced new defaults.
 func Warnings(app *v1alpha1.Application) []warning.Warning {
-	release, found := app.Annotations[v1alpha1.AnnotationTakeDefaults]
-	if !found || byRelease[release] != 0 {
+	version, found := app.Annotations[v1alpha1.AnnotationTakeDefaults]
+	if !found || byVersion[version] != 0 {
 		return nil
 	}
 	return []warning.Warning{warning.Mistake("the annotation %s names no release with new defaults: set it to \"0.4\"",

@@ -2,7 +2,7 @@ package defaults
 
 // HashesWholeSecrets reports whether the hash annotation of a pod template covers entire Secrets, instead of only the
 // keys that the pods use.
-func (d Set) HashesWholeSecrets() bool { return d == release02 }
+func (d Set) HashesWholeSecrets() bool { return d == unnumbered }
 
 // RestrictsPods reports whether pods automatically use the restricted security profile in a namespace that enforces it.
 func (d Set) RestrictsPods() bool { return d >= Release03 }

@@ -69,7 +69,9 @@ func ownService(
 		return err
 	}
 	owner := metav1.NewControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))
-	err := apply.Patch(ctx, w.Client, old.DeepCopy(), func(o *corev1.Service) { o.OwnerReferences = append(o.OwnerReferences, *owner) })
+	err := apply.Patch(ctx, w.Client, old.DeepCopy(), func(o *corev1.Service) {
+		o.OwnerReferences = append(o.OwnerReferences, *owner)
+	})
 	if err != nil {
 		return err
 	}

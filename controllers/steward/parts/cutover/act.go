@@ -71,7 +71,9 @@ func unmark(ctx context.Context, w *status.Writer, app *v1alpha1.Application, sn
 	if workload == nil || workload.Annotations[spec.AnnotationOldDatabase] == "" {
 		return nil
 	}
-	return apply.Patch(ctx, w.Client, workload.DeepCopy(), func(d *appsv1.Deployment) { delete(d.Annotations, spec.AnnotationOldDatabase) })
+	return apply.Patch(ctx, w.Client, workload.DeepCopy(), func(d *appsv1.Deployment) {
+		delete(d.Annotations, spec.AnnotationOldDatabase)
+	})
 }
 
 // WakeForRollback ends the hibernation of the Application's former CloudNativePG Cluster if a rollback returns to that
@@ -86,7 +88,9 @@ func WakeForRollback(
 	if !isAsleep || !choice.IsRolledBack() || chosenDatabase(app, snap, choice) != database.ManagedSecret {
 		return nil
 	}
-	return ignoreStale(apply.Patch(ctx, w.Client, cluster, func(o client.Object) { live.Annotate(o, cnpg.AnnotationHibernation, "off") }))
+	return ignoreStale(apply.Patch(ctx, w.Client, cluster, func(o client.Object) {
+		live.Annotate(o, cnpg.AnnotationHibernation, "off")
+	}))
 }
 
 // ignoreStale returns nil if err means that the object changed after it was read. The watch event for that change

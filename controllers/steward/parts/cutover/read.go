@@ -119,7 +119,7 @@ func readTarget(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 		return err
 	}
 	cluster := apply.As[cnpg.Cluster](object)
-	if live.IsStopped(object) || !cnpg.IsComplete(cluster) && !cnpg.AcceptsWrites(cluster) {
+	if live.IsStopped(object) || (!cnpg.IsComplete(cluster) && !cnpg.AcceptsWrites(cluster)) {
 		facts.unready = cluster
 	}
 	return nil

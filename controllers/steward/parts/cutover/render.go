@@ -50,7 +50,8 @@ func nextMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 			return move{from: from, to: to, due: true}
 		}
 	}
-	if to := spec.WorkloadOf(app).DatabaseSecret(); choice.AwaitsSuccessor() && choice.RollbackTo == 0 && spec.IsSwitch(from, to) {
+	to := spec.WorkloadOf(app).DatabaseSecret()
+	if choice.AwaitsSuccessor() && choice.RollbackTo == 0 && spec.IsSwitch(from, to) {
 		return move{from: from, to: to}
 	}
 	return move{}

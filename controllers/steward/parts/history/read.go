@@ -16,14 +16,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-const noRights = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
+const missingPermissions = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
 
 // Read adds the Application's cached ControllerRevisions to the snapshot. It finds them by label, because a
 // ControllerRevision that was restored from a backup has no owner reference.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	watched, err := reader.Watches.Ensure(ctx, kinds.Revision)
 	if !watched {
-		warnNotRecorded(snap, noRights)
+		warnNotRecorded(snap, missingPermissions)
 		return err
 	}
 	list := live.NewList(kinds.Revision).(*metav1.PartialObjectMetadataList)
@@ -51,7 +51,9 @@ func addRecord(app *v1alpha1.Application, snap *live.Snapshot, object *metav1.Pa
 
 // removeRecord removes the ControllerRevision with the given revision number from the snapshot.
 func removeRecord(app *v1alpha1.Application, snap *live.Snapshot, number int64) {
-	snap.Revisions.History = slices.DeleteFunc(snap.Revisions.History, func(record revision.Record) bool { return record.Number == number })
+	snap.Revisions.History = slices.DeleteFunc(snap.Revisions.History, func(record revision.Record) bool {
+		return record.Number == number
+	})
 	snap.RemoveChild(rollout.RecordRef(app, number))
 }
 
@@ -83,7 +85,7 @@ func Refresh(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 	}
 	err := refreshRecords(ctx, reader.API, app, snap, rollout.Choose(app, snap))
 	if apierrors.IsForbidden(err) {
-		warnNotRecorded(snap, noRights)
+		warnNotRecorded(snap, missingPermissions)
 		return nil
 	}
 	return err
@@ -93,7 +95,8 @@ func Refresh(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 // could change which revision or migration runs. No read is needed just to mark the only revision as having served,
 // because that patch fails if the cached object is outdated.
 func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, records []Record) bool {
-	if choice.Applied != choice.Wanted && choice.Applied.Number != 0 || !choice.Migrated(app, snap) {
+	runsOtherRevision := choice.Applied != choice.Wanted && choice.Applied.Number != 0
+	if runsOtherRevision || !choice.Migrated(app, snap) {
 		return true
 	}
 	return slices.ContainsFunc(records, func(record Record) bool {

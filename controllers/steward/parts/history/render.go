@@ -77,7 +77,8 @@ func overtakenRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	key := revision.KeyOf(attempt.Job.Annotations)
 	isOvertaken := choice.Applied.Number < key.Number && key.Number < choice.Wanted.Number
 	record := &Record{Record: *snap.Revisions.History.Find(key.Number), Overtaken: true}
-	if !isOvertaken || record.Key != key || attempt.Is(rollout.MigrationID(app, snap)) || record.Migration.Job == attempt.Job.UID {
+	if !isOvertaken || record.Key != key || attempt.Is(rollout.MigrationID(app, snap)) ||
+		record.Migration.Job == attempt.Job.UID {
 		return nil
 	}
 	record.setMigration(snap.Revisions.History, attempt.Result())
@@ -164,13 +165,13 @@ const slowRollout = 2 * time.Minute
 // pods, whether it has timed out, and whether all its pods are ready.
 func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
 	key := choice.Wanted
-	if !choice.LacksDeadline(app, snap) || snap.Retry && choice.HasTimedOut(app, snap, key) {
+	if !choice.LacksDeadline(app, snap) || (snap.Retry && choice.HasTimedOut(app, snap, key)) {
 		record.Unready = time.Time{}
 	} else if record.Unready.IsZero() {
 		record.Unready = snap.Now.UTC().Truncate(time.Second)
 	}
 	// If a rollback was rejected, the spec's revision keeps running, so it can still count as serving.
-	mayServe := choice.Held == nil || choice.Refusal != "" && choice.Migrated(app, snap)
+	mayServe := choice.Held == nil || (choice.Refusal != "" && choice.Migrated(app, snap))
 	switch {
 	case mayServe && choice.Serves(app, snap, key):
 		setDataUIDs(app, snap, record)

@@ -15,7 +15,10 @@ import (
 // running, and deletes the Job afterwards. Garbage collection would not delete the Job if the database is retained,
 // because the database is its second owner.
 func End(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
-	if err := cmp.Or(reader.Load(ctx, app, snap, spec.MigrationJob(app), reader.API), readAttempt(ctx, reader, app, snap)); err != nil {
+	// Load the Job first, because readAttempt takes it from the snapshot.
+	loadErr := reader.Load(ctx, app, snap, spec.MigrationJob(app), reader.API)
+	readErr := readAttempt(ctx, reader, app, snap)
+	if err := cmp.Or(loadErr, readErr); err != nil {
 		return err
 	}
 	switch attempt := snap.Migration; {

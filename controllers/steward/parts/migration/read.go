@@ -142,14 +142,21 @@ func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
 		}
 	}
 	attempt.Tolerated = attempt.IsRevert() && attempt.Failed() && slices.ContainsFunc(jobPods, live.ExitedWithError)
-	switch job := attempt.Job; {
-	// The migration's container has started, so any remaining problem concerns a sidecar.
-	case slices.ContainsFunc(jobPods, live.ContainerStarted):
-	case len(jobPods) > 0:
+	// Once the migration's container has started, the Job is not stuck. Any remaining problem concerns a sidecar.
+	if slices.ContainsFunc(jobPods, live.ContainerStarted) {
+		return
+	}
+	if len(jobPods) > 0 {
 		attempt.Stuck = live.WhyNotStarted(jobPods, now)
-	// The Job is about to finish. Do not report it as stuck: a stuck Job may be deleted, and its failure would then
+		return
+	}
+	job := attempt.Job
+	// Do not report a Job that is about to finish as stuck. A stuck Job may be deleted, and its failure would then
 	// never be recorded.
-	case isEnding(&job.Status):
+	if isEnding(&job.Status) {
+		return
+	}
+	switch {
 	case ptr.Deref(job.Spec.Suspend, false):
 		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
 	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > live.PodTimeout:

@@ -40,7 +40,10 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	object := batchv1ac.Job(p.Name, app.Namespace).
 		WithLabels(child.LabelsOf(app, p.Label)).
 		WithAnnotations(choice.Wanted.Annotations()).
-		WithAnnotations(map[string]string{v1alpha1.AnnotationMigration: id, live.AnnotationInherited: rollout.InheritedDigest(app)}).
+		WithAnnotations(map[string]string{
+			v1alpha1.AnnotationMigration: id,
+			live.AnnotationInherited:     rollout.InheritedDigest(app),
+		}).
 		WithAnnotations(live.RetryAnnotations(app)).
 		WithSpec(process.WithWaitContainer(app, snap, choice, running, p, jobSpec))
 	if target := choice.RevertTarget(app, snap); target != 0 {

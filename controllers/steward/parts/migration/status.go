@@ -80,9 +80,11 @@ func howToRepeat(app *v1alpha1.Application) string {
 	case own.Image != "", len(own.Env) > 0, len(own.Sidecars) > 0:
 		return "To repeat it with its own image, env and sidecars, change spec.migration.timeout"
 	case len(own.Command) > 0:
-		return fmt.Sprintf("To repeat it, fill in its command and args: kubectl terdut run -n %s %s -- COMMAND", app.Namespace, app.Name)
+		return fmt.Sprintf("To repeat it, fill in its command and args: kubectl terdut run -n %s %s -- COMMAND",
+			app.Namespace, app.Name)
 	}
-	return fmt.Sprintf("To repeat it, fill in its args: kubectl terdut run -n %s %s --keep-entrypoint -- ARGS", app.Namespace, app.Name)
+	return fmt.Sprintf("To repeat it, fill in its args: kubectl terdut run -n %s %s --keep-entrypoint -- ARGS",
+		app.Namespace, app.Name)
 }
 
 // stuckAdvice returns advice for the user about a migration whose pod cannot start.

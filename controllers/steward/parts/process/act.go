@@ -28,7 +28,7 @@ func RequeueForAutoscalers(w *status.Writer, app *v1alpha1.Application, snap *li
 		if fault == nil {
 			continue
 		}
-		if wait := untilMeasuringWarning(fault, snap.Now); wait > 0 {
+		if wait := untilMetricsWarning(fault, snap.Now); wait > 0 {
 			w.RequeueAfter(wait)
 		}
 	}
@@ -47,7 +47,8 @@ func EndRuns(ctx context.Context, w *status.Writer, app *v1alpha1.Application, s
 		if run.Recheck > 0 {
 			w.RequeueAfter(run.Recheck)
 		}
-		if !run.Succeeded && !run.Blocks && !run.Outdated || len(existing.CronJob.Status.Active) == 0 {
+		mustEnd := run.Succeeded || run.Blocks || run.Outdated
+		if !mustEnd || len(existing.CronJob.Status.Active) == 0 {
 			continue
 		}
 		active := existing.CronJob.Status.Active[0]
@@ -98,7 +99,9 @@ func replaceRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob,
 	if err := apply.Delete(ctx, w.Client, job, apply.Background); err != nil {
 		return err
 	}
-	change := apply.Change{Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it never started, and its CronJob has changed"}
+	change := apply.Change{
+		Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it never started, and its CronJob has changed",
+	}
 	change.Tell(w)
 	return nil
 }

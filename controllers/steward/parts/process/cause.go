@@ -25,11 +25,11 @@ func releaseCause(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, template *child.PodTemplate,
 ) string {
 	existing := snap.PodsOf(app, p.Ref)
-	has := choice.Applied.Number
+	current := choice.Applied.Number
 	if object := existing.Object(); object != nil {
-		has = cmp.Or(revision.KeyOf(object.GetAnnotations()).Number, has)
+		current = cmp.Or(revision.KeyOf(object.GetAnnotations()).Number, current)
 	}
-	if has == choice.Run.Number {
+	if current == choice.Run.Number {
 		return ""
 	}
 	image := ptr.Deref(template.Spec.Containers[0].Image, "")
@@ -39,12 +39,13 @@ func releaseCause(
 	// The status stops reporting a rollback while the migration of the next revision runs. In that case, detect the
 	// rollback from the history: a newer revision than the current one has been rolled out before.
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback
-	wasRolledBack := reported != nil && reported.To == has || slices.ContainsFunc(snap.Revisions.History.Before(choice.Run.Number),
-		func(record revision.Record) bool { return record.Number > has && record.WasRolledOut() })
+	isNewerRollout := func(record revision.Record) bool { return record.Number > current && record.WasRolledOut() }
+	wasRolledBack := (reported != nil && reported.To == current) ||
+		slices.ContainsFunc(snap.Revisions.History.Before(choice.Run.Number), isNewerRollout)
 	switch {
 	case choice.IsRolledBack():
 		return fmt.Sprintf("rollback to revision %d: image %s", choice.Run.Number, image)
-	case wasRolledBack && has != 0 && has == choice.Applied.Number:
+	case wasRolledBack && current != 0 && current == choice.Applied.Number:
 		return fmt.Sprintf("release of revision %d, which ends the rollback: image %s", choice.Run.Number, image)
 	}
 	return fmt.Sprintf("release of revision %d: image %s", choice.Run.Number, image)
@@ -59,7 +60,7 @@ func restartCause(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process
 		return ""
 	}
 	before := deployment.Spec.Template.Annotations
-	if has := defaults.Of(before); has != defaults.Of(template.Annotations) && defaults.NewerRequested(app, has) {
+	if current := defaults.Of(before); current != defaults.Of(template.Annotations) && defaults.NewerRequested(app, current) {
 		return "restart for newer defaults"
 	}
 	if before[v1alpha1.AnnotationSecretsHash] == template.Annotations[v1alpha1.AnnotationSecretsHash] {

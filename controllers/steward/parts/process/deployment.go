@@ -40,7 +40,8 @@ func renderMainDeployment(
 	children := renderDeployment(app, snap, choice, running[0], annotations)
 	deployment := &children[0]
 	deployment.Warnings = slices.Concat(deployment.Warnings,
-		revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app), ownConfigMapWarnings(app), renamedPathWarnings(app, snap))
+		revisionWarnings(app, snap), migrationWarnings(app), limitWarnings(app),
+		ownConfigMapWarnings(app), renamedPathWarnings(app, snap))
 	// With a managed database, the database part reports these warnings.
 	if !spec.Database(app).Managed {
 		deployment.Warnings = append(deployment.Warnings, defaults.Warnings(app)...)
@@ -75,7 +76,8 @@ func renderDeployment(
 	if deployment.Stop == "" {
 		deployment.SkipApply = cmp.Or(deployment.SkipApply, waitForLastPod(existing, p))
 	}
-	deployment.Warnings = slices.Concat(deployment.Warnings, scalingWarnings(app, snap, choice, p), measuringWarnings(app, snap, p))
+	deployment.Warnings = slices.Concat(deployment.Warnings,
+		scalingWarnings(app, snap, choice, p), missingMetricsWarnings(app, snap, p))
 	return slices.Concat(
 		[]child.Child{deployment},
 		renderService(app, snap, p),
@@ -83,18 +85,18 @@ func renderDeployment(
 	)
 }
 
-// getsAnotherRevision reports whether an existing Deployment is about to move to another revision. It returns false if
+// changesRevision reports whether an existing Deployment is about to move to another revision. It returns false if
 // the Deployment has no revision annotation.
-func getsAnotherRevision(existing *appsv1.Deployment, choice *rollout.Choice) bool {
-	has := revision.KeyOf(existing.Annotations).Number
-	return has != 0 && has != choice.Run.Number
+func changesRevision(existing *appsv1.Deployment, choice *rollout.Choice) bool {
+	current := revision.KeyOf(existing.Annotations).Number
+	return current != 0 && current != choice.Run.Number
 }
 
 // waitForLastPod returns a problem if a Deployment was stopped or deleted and one of its pods is still terminating.
 // Otherwise it returns nil. The Deployment must not start again yet, because Kubernetes would run the new pod alongside
 // the old one.
 func waitForLastPod(existing live.Pods, p spec.Process) *status.Error {
-	if existing.Draining == "" || existing.Deployment != nil && !existing.IsScaledToZero() {
+	if existing.Draining == "" || (existing.Deployment != nil && !existing.IsScaledToZero()) {
 		return nil
 	}
 	problem := spec.Progressing("pod %s to end, before %s starts another", existing.Draining, p.Ref)

@@ -15,7 +15,7 @@ const minReadySeconds int32 = 10
 // rollout. The delay also gives the route time to move away from a port that only the old pods serve. A value that
 // another field manager has set is preserved. existing may be nil.
 func setMinReady(existing *appsv1.Deployment, choice *rollout.Choice, wanted *appsv1ac.DeploymentSpecApplyConfiguration) {
-	if existing != nil && existing.Spec.MinReadySeconds == 0 && !getsAnotherRevision(existing, choice) {
+	if existing != nil && existing.Spec.MinReadySeconds == 0 && !changesRevision(existing, choice) {
 		// Add the field only together with a new revision, so that an operator upgrade does not modify the Deployment.
 		return
 	}
@@ -25,7 +25,7 @@ func setMinReady(existing *appsv1.Deployment, choice *rollout.Choice, wanted *ap
 		seconds = min(seconds, *deadline/2)
 	}
 	differs := existing != nil && existing.Spec.MinReadySeconds != seconds
-	if seconds == 0 || differs && apply.SetByOthers(existing, "spec", "minReadySeconds") {
+	if seconds == 0 || (differs && apply.SetByOthers(existing, "spec", "minReadySeconds")) {
 		return
 	}
 	wanted.WithMinReadySeconds(seconds)

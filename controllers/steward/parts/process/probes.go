@@ -105,8 +105,11 @@ func HealthProbe(p spec.Process) *corev1ac.ProbeApplyConfiguration {
 
 // probeWarnings returns a warning if a container's health check, or one of its fields, has no effect.
 func probeWarnings(p spec.Process) []warning.Warning {
-	switch check := p.Workload.HealthCheck; {
-	case check == nil:
+	check := p.Workload.HealthCheck
+	if check == nil {
+		return nil
+	}
+	switch {
 	case !HasHealthCheck(p):
 		return []warning.Warning{warning.Mistake(
 			"spec.%s.healthCheck has no effect without a port: set its port, or add spec.%[1]s.ports", p.Field)}

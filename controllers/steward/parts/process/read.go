@@ -54,7 +54,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 // ReadLastPods looks for terminating pods of Deployments that were stopped or removed, and are about to start again
 // with the Recreate strategy. It stores such a pod in the snapshot, so that the Deployment does not start until the pod
 // is gone.
-func ReadLastPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) error {
+func ReadLastPods(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice,
+) error {
 	for _, p := range choice.RunningProcesses(app, snap) {
 		isStopped := snap.PodsOf(app, p.Ref).IsScaledToZero() && !isAutoscaled(app, snap, choice, p)
 		if !isStopped && !wasRemoved(app, snap, choice, p) {
@@ -161,18 +163,22 @@ func judgeRun(cronJob *batchv1.CronJob, pods []corev1.Pod, now time.Time) live.R
 		return run
 	}
 	pod := &pods[i]
-	switch code := live.ExitBesideSidecar(pod); {
 	// Without an injected container, Kubernetes finishes the Job by itself, so there is no need to poll.
-	case len(pod.Status.ContainerStatuses) == 1:
+	if len(pod.Status.ContainerStatuses) == 1 {
 		run.Recheck = 0
-	case code == nil:
-	case *code == 0:
-		run.Succeeded = true
-	default:
-		next := live.NextRun(cronJob)
-		run.Blocks = !next.IsZero() && !next.After(now)
-		run.Problem = failedRun(cronJob, pod)
+		return run
 	}
+	code := live.ExitBesideSidecar(pod)
+	if code == nil {
+		return run
+	}
+	if *code == 0 {
+		run.Succeeded = true
+		return run
+	}
+	next := live.NextRun(cronJob)
+	run.Blocks = !next.IsZero() && !next.After(now)
+	run.Problem = failedRun(cronJob, pod)
 	return run
 }
 

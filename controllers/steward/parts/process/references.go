@@ -43,7 +43,7 @@ func referenceWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 		}
 	}
 	for i, e := range container.Env {
-		if !strings.Contains(e.Value, "$") || inherits && slices.Contains(workload.Env, e) {
+		if !strings.Contains(e.Value, "$") || (inherits && slices.Contains(workload.Env, e)) {
 			continue
 		}
 		check("env["+e.Name+"]", container.Env[:i], e.Value)

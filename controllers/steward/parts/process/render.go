@@ -42,7 +42,8 @@ func RenderWorkers(
 		}
 		worker := renderDeployment(app, snap, choice, p, nil)
 		if p.Path != "" && app.Spec.Route == nil {
-			worker[0].Warnings = append(worker[0].Warnings, warning.Mistake("spec.%s.path has no effect without spec.route", p.Field))
+			worker[0].Warnings = append(worker[0].Warnings,
+				warning.Mistake("spec.%s.path has no effect without spec.route", p.Field))
 		}
 		children = append(children, worker...)
 	}
@@ -146,6 +147,7 @@ func heldChild(
 	case choice.IsRolledBack() && existing.CronJob != nil && guard.MissingData(app, snap) == nil:
 		// Apply the CronJob even if a Secret or ConfigMap value is missing, so that a rollback stops it from running
 		// the bad revision.
+		return c
 	case p.Kind == kinds.Deployment || !p.Earlier.IsLive:
 		if problem := cmp.Or(guard.MissingData(app, snap), checkEarlierUses(app, snap, choice, p)); problem != nil {
 			c.SkipApply = cmp.Or(c.NotReady, problem)

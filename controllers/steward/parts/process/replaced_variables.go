@@ -87,7 +87,9 @@ func comesFrom(e corev1.EnvVar, secret string, variables []string) bool {
 	if e.ValueFrom != nil && e.ValueFrom.SecretKeyRef != nil {
 		return e.ValueFrom.SecretKeyRef.Name == secret
 	}
-	return slices.ContainsFunc(namesIn(kubeletReference, e.Value), func(name string) bool { return slices.Contains(variables, name) })
+	return slices.ContainsFunc(namesIn(kubeletReference, e.Value), func(name string) bool {
+		return slices.Contains(variables, name)
+	})
 }
 
 // isInherited reports whether a migration, worker or scheduled job inherits the env entry e from the workload.

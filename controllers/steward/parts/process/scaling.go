@@ -24,9 +24,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// measuringTime is how long an autoscaler may lack its metrics before the operator warns about it. New pods have no
-// metrics at first.
-const measuringTime = 5 * time.Minute
+// metricsGracePeriod is how long an autoscaler may lack its metrics before the operator warns about it. New pods have
+// no metrics at first.
+const metricsGracePeriod = 5 * time.Minute
 
 // Size holds the replica count and the update strategy of a Deployment.
 type Size struct {
@@ -49,7 +49,8 @@ func SizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) 
 		strategy := p.Workload.Strategy
 		return Size{
 			Replicas: spec.WorkloadReplicas(&app.Spec, spec.Tiers[app.Spec.Tier].Replicas),
-			Recreate: strategy == string(appsv1.RecreateDeploymentStrategyType) || strategy == "" && spec.IsPinned(&app.Spec),
+			Recreate: strategy == string(appsv1.RecreateDeploymentStrategyType) ||
+				(strategy == "" && spec.IsPinned(&app.Spec)),
 		}
 	}
 	replicas := ptr.Deref(p.Workload.Replicas, 1)
@@ -152,7 +153,7 @@ func isAutoscaled(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	existing := snap.PodsOf(app, p.Ref)
 	// The operator's HorizontalPodAutoscaler is inactive at zero replicas. External autoscalers such as KEDA can scale
 	// to zero and back.
-	isActive := existing.HasScaler() || HasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero()
+	isActive := existing.HasScaler() || (HasOwnAutoscaler(app, snap, choice, p) && !existing.IsScaledToZero())
 	return isActive && existing.ScaledByOthers()
 }
 
@@ -182,7 +183,7 @@ func renderAutoscaler(app *v1alpha1.Application, p spec.Process) child.Child {
 // hasPinnedPods reports whether the pods of a process must run on the node that has the Application's volume attached,
 // according to either the live Deployment or the spec.
 func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
-	return spec.IsPinned(&app.Spec) || snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil)
+	return spec.IsPinned(&app.Spec) || (snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil))
 }
 
 // scalingWarnings returns a warning if a replica count or scaling setting has no effect. It covers settings in the spec
@@ -204,7 +205,8 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 	case !HasOwnAutoscaler(app, snap, choice, p), !existing.IsScaledToZero(), !existing.ScaledByOthers():
 		return nil
 	case p.IsWorkload():
-		return []warning.Warning{warning.Hint("the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods")}
+		return []warning.Warning{warning.Hint(
+			"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods")}
 	}
 	return []warning.Warning{warning.Hint(
 		"Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
@@ -226,13 +228,13 @@ func overruledWarning(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pro
 	return text
 }
 
-// measuringWarnings returns a warning if a Deployment's autoscaler has lacked its metrics for measuringTime. The
-// warning omits the autoscaler's own message, which contains a pod name and so would change with every rollout.
-func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []warning.Warning {
+// missingMetricsWarnings returns a warning if a Deployment's autoscaler has lacked its metrics for metricsGracePeriod.
+// The warning omits the autoscaler's own message, which contains a pod name and so would change with every rollout.
+func missingMetricsWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []warning.Warning {
 	existing := snap.PodsOf(app, p.Ref)
 	fault := existing.ScalingFault
 	isWanted := !app.Spec.Suspended && MayScale(app, snap, p)
-	if fault == nil || !isWanted || untilMeasuringWarning(fault, snap.Now) > 0 {
+	if fault == nil || !isWanted || untilMetricsWarning(fault, snap.Now) > 0 {
 		return nil
 	}
 	text := fmt.Sprintf("the autoscaler of %s cannot measure its load (%s), and so adds no pods: see kubectl -n %s describe hpa %s",
@@ -243,9 +245,9 @@ func measuringWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 	return []warning.Warning{warning.Hint("%s", text)}
 }
 
-// untilMeasuringWarning returns the time that remains until the operator warns that an autoscaler lacks its metrics.
-func untilMeasuringWarning(fault *autoscalingv2.HorizontalPodAutoscalerCondition, now time.Time) time.Duration {
-	return fault.LastTransitionTime.Add(measuringTime).Sub(now)
+// untilMetricsWarning returns the time that remains until the operator warns that an autoscaler lacks its metrics.
+func untilMetricsWarning(fault *autoscalingv2.HorizontalPodAutoscalerCondition, now time.Time) time.Duration {
+	return fault.LastTransitionTime.Add(metricsGracePeriod).Sub(now)
 }
 
 // SinglePodWarning returns a warning if rolling back to the target revision limits a process to one pod although the

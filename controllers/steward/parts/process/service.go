@@ -72,7 +72,8 @@ func servicePorts(wanted []v1alpha1.Port, kept []corev1.ServicePort) (ports []*s
 	}
 	for _, old := range kept {
 		if !spec.HasPortNumber(wanted, old.Port) {
-			ports = append(ports, withAppProtocol(ptr.Deref(old.AppProtocol, ""), child.ServicePort(old.Name, old.Port, old.TargetPort)))
+			port := child.ServicePort(old.Name, old.Port, old.TargetPort)
+			ports = append(ports, withAppProtocol(ptr.Deref(old.AppProtocol, ""), port))
 		}
 	}
 	return append(ports, spares...)

@@ -97,8 +97,10 @@ func JobsStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Repo
 // suspensionProblem returns a problem if a CronJob should be stopped but is not. Either the CronJob is not suspended,
 // or it still has an active Job that should be terminated. Otherwise it returns nil. cronJob may be nil.
 func suspensionProblem(cronJob *batchv1.CronJob, stop child.Stop) *status.Error {
+	if cronJob == nil {
+		return nil
+	}
 	switch {
-	case cronJob == nil:
 	case stop != "" && !live.IsStopped(cronJob):
 		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps resuming CronJob %s", cronJob.Name)
 	case stop.EndsPods() && len(cronJob.Status.Active) > 0:

@@ -56,7 +56,7 @@ func WithWaitContainer(
 		return job
 	}
 	addresses := guardedAddresses(app, running[0], p, snap.Providers, snap.Network.Sandbox)
-	if len(addresses) == 0 || !snap.Isolates(app) && omitsWaitContainer(app, snap, choice, running) {
+	if len(addresses) == 0 || (!snap.Isolates(app) && omitsWaitContainer(app, snap, choice, running)) {
 		return job
 	}
 	timeout := longestWait
@@ -123,11 +123,18 @@ func guardedAddresses(
 	secrets := p.Secrets()
 	for _, provider := range append([]*v1alpha1.Application{app}, providers...) {
 		for _, service := range spec.DataServices(provider) {
+			if !service.Managed || !secrets.Has(service.Secret) {
+				continue
+			}
+			// A cache always has a NetworkPolicy. Databases and queues are only protected with spec.network or in a
+			// sandbox.
+			isCache := service.Condition == v1alpha1.ConditionCacheReady
+			if !isCache && !isGuarded(provider) {
+				continue
+			}
 			switch {
-			case !service.Managed, !secrets.Has(service.Secret):
-			case service.Condition == v1alpha1.ConditionCacheReady:
+			case isCache:
 				addresses = append(addresses, address(service.Host(), spec.CachePort))
-			case !isGuarded(provider):
 			case service.Kind == kinds.Cluster:
 				addresses = append(addresses, address(service.Host(), spec.PostgresPort))
 			default:

@@ -134,7 +134,7 @@ func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []wa
 	if !spec.IsPinned(&app.Spec) {
 		return nil
 	}
-	const wayOut = "keep the files in a bucket, or in a new volume that is shared"
+	const advice = "keep the files in a bucket, or in a new volume that is shared"
 	most := ptr.Deref(p.Workload.Replicas, 1)
 	if p.Scaling != nil {
 		most = p.Scaling.MaxReplicas
@@ -143,15 +143,15 @@ func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []wa
 	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.Workload.Replicas == nil:
 		warnings = append(warnings,
 			warning.Hint("spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
-				wayOut+". To accept that, set spec.workload.replicas to 1"))
+				advice+". To accept that, set spec.workload.replicas to 1"))
 	case p.Kind == kinds.Deployment && !p.IsWorkload() && most > fewPods:
 		warnings = append(warnings, warning.Hint("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
-			most, p.Field, wayOut))
+			most, p.Field, advice))
 	}
 	if !maps.Equal(p.Workload.NodeSelector, app.Spec.Workload.NodeSelector) {
 		warnings = append(warnings, warning.Mistake(
 			"spec.%s.nodeSelector differs from the workload's, but both must run on the node of "+
-				"spec.volume: move it to the workload, or %s", p.Field, wayOut))
+				"spec.volume: move it to the workload, or %s", p.Field, advice))
 	}
 	return warnings
 }

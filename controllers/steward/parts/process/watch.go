@@ -25,12 +25,13 @@ const ConfigMapDelay = 5 * time.Second
 // ConfigMapChanges returns a watch source that enqueues the Applications that use a ConfigMap. It enqueues them
 // immediately if the ConfigMap is created or deleted, and after [ConfigMapDelay] if it is updated.
 func ConfigMapChanges(metadata cache.Cache, users handler.MapFunc) source.Source {
-	atOnce := handler.EnqueueRequestsFromMapFunc(users)
+	immediate := handler.EnqueueRequestsFromMapFunc(users)
 	delayed := func(ctx context.Context, e event.UpdateEvent, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		for _, request := range users(ctx, e.ObjectNew) {
 			queue.AddAfter(request, ConfigMapDelay)
 		}
 	}
-	events := handler.Funcs{CreateFunc: atOnce.Create, UpdateFunc: delayed, DeleteFunc: atOnce.Delete}
-	return source.Kind[client.Object](metadata, live.MetadataOf(kinds.ConfigMap), events, predicate.ResourceVersionChangedPredicate{})
+	events := handler.Funcs{CreateFunc: immediate.Create, UpdateFunc: delayed, DeleteFunc: immediate.Delete}
+	return source.Kind[client.Object](metadata, live.MetadataOf(kinds.ConfigMap), events,
+		predicate.ResourceVersionChangedPredicate{})
 }
