@@ -2,52 +2,56 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// Condition types. Ready is computed from the others. Reconciling, Stalled,
-// Paused and Degraded are present only while they are True. CannotPage does not count for Ready.
+// These are the condition types of the terdut module. Ready is computed from the other conditions, except for
+// CannotPage, which does not affect it. Reconciling, Stalled, Paused and Degraded are present only while they are True.
 const (
-	// ConditionReady is True when everything is as the spec asks. Otherwise it has
-	// reason and message of the first condition that is not True.
+	// ConditionReady is True when the resource matches its spec. Otherwise it repeats the reason and message of the
+	// first condition that is not True.
 	ConditionReady = "Ready"
-	// ConditionReconciling (kstatus): the operator is working on the object.
+	// ConditionReconciling means that the operator is still working on the resource. It follows the kstatus convention.
 	ConditionReconciling = "Reconciling"
-	// ConditionStalled (kstatus): nothing changes until a person acts.
+	// ConditionStalled means that the resource cannot make progress until a user intervenes. It follows the kstatus
+	// convention.
 	ConditionStalled = "Stalled"
-	// ConditionPaused: the annotation terdut.ryuvia.com/paused stops all changes.
+	// ConditionPaused means that the terdut.ryuvia.com/paused annotation has stopped all changes to the resource.
 	ConditionPaused = "Paused"
-	// ConditionDegraded: the clean-up of a deleted object fails.
+	// ConditionDegraded means that the resource is being deleted and its cleanup is failing.
 	ConditionDegraded = "Degraded"
 
-	// ConditionAvailable (TerdutServer): the server's pods run as rendered, or an
-	// external server answers.
+	// ConditionAvailable on a TerdutServer reports whether the server's pods are running with the desired
+	// configuration. For an external server, it reports whether the server responds.
 	ConditionAvailable = "Available"
-	// ConditionDatabaseReady (TerdutServer): the database and its password are found.
+	// ConditionDatabaseReady on a TerdutServer reports whether the operator has found the database and its password.
 	ConditionDatabaseReady = "DatabaseReady"
-	// ConditionBootstrapped (TerdutServer): the operator has an accepted API key.
+	// ConditionBootstrapped on a TerdutServer reports whether the operator has an API key that the server accepts.
 	ConditionBootstrapped = "Bootstrapped"
-	// ConditionRouteReady (TerdutServer with a gatewayListener): the Gateway has
-	// accepted the route.
+	// ConditionRouteReady reports whether the Gateway has accepted the HTTPRoute of a TerdutServer. It is only present
+	// if spec.networking.gatewayListener is set.
 	ConditionRouteReady = "RouteReady"
 
-	// ConditionReferencesResolved (all other kinds): everything that the object
-	// refers to exists and permits it.
+	// ConditionReferencesResolved reports whether everything that a resource refers to exists and permits the
+	// reference. All kinds except TerdutServer use it.
 	ConditionReferencesResolved = "ReferencesResolved"
-	// ConditionSynced (all other kinds): the object on the server is as the spec asks.
+	// ConditionSynced reports whether the object on terdut-server matches the spec. All kinds except TerdutServer use
+	// it.
 	ConditionSynced = "Synced"
-	// ConditionCredentialsReady (TerdutTeam with credentials.mode Scoped): the team's
-	// own API key is in its Secret.
+	// ConditionCredentialsReady on a TerdutTeam reports whether the team's own API key is stored in its Secret. It
+	// applies if the server's credentials mode is Scoped.
 	ConditionCredentialsReady = "CredentialsReady"
-	// ConditionCannotPage (TerdutTeam, and a TerdutAlertSource that has a controller): an alert
-	// for the team would page nobody. Its absence does not show that a page arrives.
+	// ConditionCannotPage is True if an alert for a team would not page anyone. It is set on TerdutTeams, and on
+	// TerdutAlertSources that are owned by a controller. The absence of this condition does not prove that pages are
+	// delivered.
 	ConditionCannotPage = "CannotPage"
 )
 
-// Reasons of conditions, for all kinds. docs/troubleshooting.md has an entry for each.
+// These are the condition reasons for all kinds of the terdut module. docs/troubleshooting.md explains each reason that
+// indicates a problem.
 const (
 	ReasonReady       = "Ready"
 	ReasonProgressing = "Progressing"
 	ReasonPaused      = "Paused"
 
-	// TerdutServer: Available.
+	// These are reasons of the Available condition of a TerdutServer.
 	ReasonAvailable         = "Available"
 	ReasonScaledToZero      = "ScaledToZero"
 	ReasonRolloutInProgress = "RolloutInProgress"
@@ -57,33 +61,33 @@ const (
 	ReasonCrashLooping      = "CrashLooping"
 	ReasonUnschedulable     = "Unschedulable"
 	ReasonNodeLost          = "NodeLost"
-	// ReasonAlertsRefused: the server rejects the operator's key, and the key of a webhook too.
+	// ReasonAlertsRefused means that terdut-server rejects both the operator's API key and the key of an alert webhook.
 	ReasonAlertsRefused = "AlertsRefused"
-	// ReasonQuotaExceeded and ReasonApplyFailed: the API server refuses an object.
+	// ReasonQuotaExceeded and ReasonApplyFailed mean that the Kubernetes API server rejected an object.
 	ReasonQuotaExceeded = "QuotaExceeded"
 	ReasonApplyFailed   = "ApplyFailed"
 
-	// TerdutServer: DatabaseReady.
+	// These are reasons of the DatabaseReady condition of a TerdutServer.
 	ReasonConnected        = "Connected"
 	ReasonNotVerified      = "NotVerified"
 	ReasonCRDNotInstalled  = "CRDNotInstalled"
 	ReasonClusterNotReady  = "ClusterNotReady"
 	ReasonDatabaseNotFound = "DatabaseNotFound"
 
-	// TerdutServer: Bootstrapped.
+	// These are reasons of the Bootstrapped condition of a TerdutServer.
 	ReasonBootstrapped = "Bootstrapped"
-	// ReasonSharedIdentity: the operator uses the key that was given to it, because
-	// it cannot create its own.
+	// ReasonSharedIdentity means that the operator cannot create its own API key on the server, so it uses the
+	// administrator key that a user provided.
 	ReasonSharedIdentity      = "SharedIdentity"
 	ReasonAlreadyBootstrapped = "AlreadyBootstrapped"
 	ReasonBootstrapKeyLost    = "BootstrapKeyLost"
 	ReasonKeyRejected         = "KeyRejected"
 
-	// TerdutServer: RouteReady.
+	// These are reasons of the RouteReady condition of a TerdutServer.
 	ReasonRouteAccepted    = "RouteAccepted"
 	ReasonRouteNotAccepted = "RouteNotAccepted"
 
-	// References.
+	// These reasons report on references to other resources, users and Secrets.
 	ReasonResolved         = "Resolved"
 	ReasonRefNotPermitted  = "RefNotPermitted"
 	ReasonWaitingForServer = "WaitingForServer"
@@ -93,85 +97,90 @@ const (
 	ReasonSecretNotFound   = "SecretNotFound"
 	ReasonSecretKeyMissing = "SecretKeyMissing"
 
-	// The object on the server.
+	// These reasons report on the object on terdut-server that a resource manages.
 	ReasonInSync       = "InSync"
 	ReasonNameConflict = "NameConflict"
-	// ReasonKeyUnknown: an integration exists, and its key can not be read again.
+	// ReasonKeyUnknown means that the integration already exists on the server, but the operator does not know its key.
+	// The server only reveals a key when it creates the integration.
 	ReasonKeyUnknown = "KeyUnknown"
 	ReasonInvalid    = "Invalid"
 
-	// Calls to the server.
+	// These reasons report failed requests to terdut-server.
 	ReasonServerUnreachable = "ServerUnreachable"
 	ReasonAddressRefused    = "AddressRefused"
 	ReasonUnexpectedAnswer  = "UnexpectedAnswer"
 	ReasonRateLimited       = "RateLimited"
 
-	// ReasonScopedUnavailable: the server has no service accounts, or cannot create or delete a team's account.
+	// ReasonScopedUnavailable means that the server does not support service accounts, or cannot create or delete the
+	// service account of a team.
 	ReasonScopedUnavailable = "ScopedUnavailable"
 
-	// Deletion.
+	// These reasons report a deletion that is blocked.
 	ReasonTeamsAttached = "TeamsAttached"
 	ReasonDeletionStuck = "DeletionStuck"
 
-	// CannotPage. With ReasonUnmanagedPolicy it is False or Unknown.
+	// These are reasons of the CannotPage condition. With ReasonUnmanagedPolicy, the condition is False or Unknown
+	// rather than True.
 	ReasonServerDown      = "ServerDown"
 	ReasonNobodyToPage    = "NobodyToPage"
 	ReasonUnmanagedPolicy = "UnmanagedPolicy"
-	// ReasonOperatorKeyRejected: CannotPage is Unknown, because the operator cannot read the server.
+	// ReasonOperatorKeyRejected means that the operator has no valid API key for the team's server. CannotPage is
+	// Unknown in this case, because the operator cannot read the team's paging setup.
 	ReasonOperatorKeyRejected = "OperatorKeyRejected"
 )
 
-// Reasons of Events. Every condition that gets worse is an Event with its reason, too.
+// These are the reasons of the Events that the terdut module records. In addition, whenever a condition gets worse, the
+// operator records an Event with the reason of that condition.
 const (
 	EventCreated = "Created"
 	EventUpdated = "Updated"
 	EventDeleted = "Deleted"
 	EventAdopted = "Adopted"
-	// EventDriftCorrected: somebody changed a managed field, and it was restored.
+	// EventDriftCorrected reports that the operator reverted an outside change to a field that it manages.
 	EventDriftCorrected = "DriftCorrected"
-	// EventFieldConflict: somebody keeps changing a managed field.
+	// EventFieldConflict reports that a user or another controller keeps changing a field that the operator manages.
 	EventFieldConflict = "FieldConflict"
 	EventBootstrapped  = "Bootstrapped"
 	EventRotated       = "Rotated"
 	EventRevoked       = "Revoked"
-	// EventOrphaned: a resource is deleted, and what it made on the server stays.
+	// EventOrphaned reports that a resource was deleted, but its objects were left on terdut-server.
 	EventOrphaned = "Orphaned"
-	// EventKeyKept: a TerdutServer is deleted, and the Secret with its key stays.
+	// EventKeyKept reports that a TerdutServer was deleted, but the Secret with the operator's API key was kept.
 	EventKeyKept = "KeyKept"
-	// EventDatabasePasswordChanged (TerdutServer): the password of the database has a new value.
+	// EventDatabasePasswordChanged reports that the database password of a TerdutServer has changed.
 	EventDatabasePasswordChanged = "DatabasePasswordChanged"
-	// EventAdoptionRequested (TerdutServer): a TerdutTeam of another namespace wants a
-	// team that exists. The message has the entry of allowedTeams.adopt that permits it.
+	// EventAdoptionRequested on a TerdutServer reports that a TerdutTeam in another namespace needs permission to adopt
+	// an existing team. The message contains the allowedTeams.adopt entry that would grant the permission.
 	EventAdoptionRequested = "AdoptionRequested"
-	// EventCredentialsMirrored (TerdutServer): a namespace got a copy of the
-	// administrator's key.
+	// EventCredentialsMirrored on a TerdutServer reports that the operator copied its administrator key into a team's
+	// namespace.
 	EventCredentialsMirrored = "CredentialsMirrored"
-	// EventNamespaceNotWatched (TerdutServer): allowedTeams admits namespaces that the
-	// operator does not watch.
+	// EventNamespaceNotWatched on a TerdutServer reports that allowedTeams permits namespaces that the operator does
+	// not watch.
 	EventNamespaceNotWatched = "NamespaceNotWatched"
 )
 
-// StatusFields returns the parts of the status that all kinds have.
+// StatusFields returns pointers to the status fields that are common to all of the operator's custom resources.
 func (s *TerdutServer) StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string) {
 	return &s.Status.Conditions, &s.Status.ObservedGeneration, &s.Status.Reconciled
 }
 
-// StatusFields returns the parts of the status that all kinds have.
+// StatusFields returns pointers to the status fields that are common to all of the operator's custom resources.
 func (t *TerdutTeam) StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string) {
 	return t.Status.fields()
 }
 
-// StatusFields returns the parts of the status that all kinds have.
+// StatusFields returns pointers to the status fields that are common to all of the operator's custom resources.
 func (r *TerdutEscalationRule) StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string) {
 	return r.Status.fields()
 }
 
-// StatusFields returns the parts of the status that all kinds have.
+// StatusFields returns pointers to the status fields that are common to all of the operator's custom resources.
 func (s *TerdutDeadmanSwitch) StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string) {
 	return s.Status.fields()
 }
 
-// StatusFields returns the parts of the status that all kinds have.
+// StatusFields returns pointers to the status fields that are common to all of the operator's custom resources.
 func (s *TerdutAlertSource) StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string) {
 	return s.Status.fields()
 }
@@ -180,14 +189,14 @@ func (s *RemoteStatus) fields() (conditions *[]metav1.Condition, observedGenerat
 	return &s.Conditions, &s.ObservedGeneration, &s.Reconciled
 }
 
-// RemoteStatus returns what the resource has recorded of its object on the server.
+// RemoteStatus returns the part of the status that tracks the team on terdut-server.
 func (t *TerdutTeam) RemoteStatus() *RemoteStatus { return &t.Status.RemoteStatus }
 
-// RemoteStatus returns what the resource has recorded of its object on the server.
+// RemoteStatus returns the part of the status that tracks the escalation policy on terdut-server.
 func (r *TerdutEscalationRule) RemoteStatus() *RemoteStatus { return &r.Status.RemoteStatus }
 
-// RemoteStatus returns what the resource has recorded of its object on the server.
+// RemoteStatus returns the part of the status that tracks the dead man's switch on terdut-server.
 func (s *TerdutDeadmanSwitch) RemoteStatus() *RemoteStatus { return &s.Status.RemoteStatus }
 
-// RemoteStatus returns what the resource has recorded of its object on the server.
+// RemoteStatus returns the part of the status that tracks the integration on terdut-server.
 func (s *TerdutAlertSource) RemoteStatus() *RemoteStatus { return &s.Status.RemoteStatus }

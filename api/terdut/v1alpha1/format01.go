@@ -1,7 +1,7 @@
 package v1alpha1
 
-// This file serves format 0.1: it reads what that version stored, and keeps the names that
-// programs written against it use.
+// This file provides compatibility with operator version 0.1. It decodes the data that version 0.1 stored, and keeps
+// the exported names that Go programs written for that version use.
 
 import (
 	"encoding/json"
@@ -10,9 +10,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// UnmarshalJSON reads an object, or the list of format 0.1: its last entry becomes r, and
-// the others its chain of Earlier. Anything else is read as the zero value, whose ID 0 names
-// no integration: the field has no schema, and an error would fail the list of the whole kind.
+// UnmarshalJSON decodes either a single object or the list that operator version 0.1 stored. For a list, the last entry
+// becomes r, and the preceding entries are linked through Earlier.
+//
+// Any other input is decoded as the zero value, whose ID 0 does not match any integration. It is not an error, because
+// the field has no schema, and one undecodable value would make every request to list TerdutAlertSources fail.
 func (r *RetiringIntegration) UnmarshalJSON(data []byte) error {
 	type plain RetiringIntegration
 	var object plain
@@ -24,7 +26,8 @@ func (r *RetiringIntegration) UnmarshalJSON(data []byte) error {
 	var list []RetiringIntegration
 	if json.Unmarshal(data, &list) == nil {
 		for _, entry := range list {
-			if entry.ID == 0 { // pruned by the definition of 0.2
+			// The CRD of operator version 0.2 pruned the fields of this entry.
+			if entry.ID == 0 {
 				continue
 			}
 			if earlier := *r; earlier.ID != 0 {
@@ -40,88 +43,89 @@ func (r *RetiringIntegration) UnmarshalJSON(data []byte) error {
 //
 // Deprecated: use AdoptionGrant.
 type (
-	AdoptionLeave = AdoptionGrant // in a group, or controller-gen warns of two comments on one type
+	AdoptionLeave = AdoptionGrant // grouped so that controller-gen does not warn about two doc comments
 )
 
-// PendingCreate is a create call whose result was not recorded yet.
+// PendingCreate describes a create request to terdut-server whose result has not been recorded yet.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type PendingCreate struct {
-	// ownerUID is the UID of the resource that wrote this intent. One under
-	// another UID was copied or restored and counts for nothing.
+	// ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+	// from another resource, and is ignored.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=64
 	OwnerUID types.UID `json:"ownerUID,omitempty"`
-	// name that the create call carries. It is never computed again.
+	// name is the name that is sent in the create request. Once stored, it is never recomputed.
 	// +kubebuilder:validation:MaxLength=400
 	Name string `json:"name"`
-	// id of the object once the server has answered.
+	// id is the ID of the created object. It is set once the server has responded.
 	// +optional
 	ID int64 `json:"id,omitempty"`
-	// replaces is the ID of the object that the new one takes the place of.
+	// replaces is the ID of the object that the new object replaces.
 	// +optional
 	Replaces int64 `json:"replaces,omitempty"`
-	// rotate is the value of the annotation terdut.ryuvia.com/rotate that the
-	// creation answers; only alert sources have it.
+	// rotate is the value of the terdut.ryuvia.com/rotate annotation that triggered the create request. It is only set
+	// for alert sources.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Rotate string `json:"rotate,omitempty"`
 }
 
-// RetiringObject is a replaced object on the server that is still to be deleted.
+// RetiringObject is an object on terdut-server that has been replaced and still has to be deleted.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type RetiringObject struct {
-	// id is its server-side ID.
+	// id is the ID of the replaced object on the server.
 	ID int64 `json:"id"`
-	// createdAt is its created_at as the server gave it (RFC 3339).
+	// createdAt is the creation time of the object as the server reported it, in RFC 3339 format.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	CreatedAt string `json:"createdAt,omitempty"`
-	// deleteAfter is the time from which on it may be deleted; absent means at
-	// once.
+	// deleteAfter is the earliest time at which the object may be deleted. If it is not set, the object may be deleted
+	// immediately.
 	// +optional
 	DeleteAfter *metav1.Time `json:"deleteAfter,omitempty"`
 }
 
-// ChildRecord is an object that was created for a TerdutServer.
+// ChildRecord identifies a Kubernetes object that the operator created for a TerdutServer.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type ChildRecord struct {
-	// kind of the object.
+	// kind is the kind of the Kubernetes object.
 	// +kubebuilder:validation:MaxLength=63
 	Kind string `json:"kind"`
-	// name of the object.
+	// name is the name of the Kubernetes object.
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// uid of the object; empty between the record and the creation.
+	// uid is the UID of the Kubernetes object. It is empty if the entry has been written but the object has not been
+	// created yet.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=64
 	UID types.UID `json:"uid,omitempty"`
-	// intent is a hash of what was last applied to it. It tells drift from a
-	// change of the spec, across restarts.
+	// intent is a hash of the configuration that was last applied to the object. It lets the operator distinguish drift
+	// from a change to the spec, even after a restart.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Intent string `json:"intent,omitempty"`
 }
 
-// ExposedKey is a valid key of the operator of which a namespace had a copy.
+// ExposedKey identifies an API key of the operator that is still valid and that was once copied into a namespace.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type ExposedKey struct {
-	// namespace that had a copy.
+	// namespace is the namespace that had a copy of the key.
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace"`
-	// keyID is the server-side ID of the key; 0 where it is not known.
+	// keyID is the ID of the key on the server, or 0 if the ID is not known.
 	// +optional
 	KeyID int64 `json:"keyID,omitempty"`
 }
 
-// Condition types of format 0.1.
+// These are condition types that operator version 0.1 used.
 //
-// Deprecated: what keeps nothing from being ready is reported by Events.
+// Deprecated: problems that do not affect readiness are reported as Events instead.
 const (
 	ConditionCredentialsExposed  = "CredentialsExposed"
 	ConditionMirrorsIncomplete   = "MirrorsIncomplete"
@@ -132,9 +136,9 @@ const (
 	ConditionContested           = "Contested"
 )
 
-// Reasons of conditions of format 0.1.
+// These are condition reasons that operator version 0.1 used.
 //
-// Deprecated: conditions.go has those that are reported; see also docs/operate/upgrade-notes.md.
+// Deprecated: conditions.go defines the reasons that the operator reports. See also docs/operate/upgrade-notes.md.
 const (
 	ReasonPodsRefused         = "PodsRefused"
 	ReasonFieldsCeded         = "FieldsCeded"
@@ -167,9 +171,9 @@ const (
 	ReasonDeletionBlocked     = "DeletionBlocked"
 )
 
-// Reasons of Events of format 0.1.
+// These are Event reasons that operator version 0.1 used.
 //
-// Deprecated: conditions.go has those that are reported; see also docs/operate/upgrade-notes.md.
+// Deprecated: conditions.go defines the reasons that the operator reports. See also docs/operate/upgrade-notes.md.
 const (
 	EventOverwritten    = "Overwritten"
 	EventRecreated      = "Recreated"
@@ -182,9 +186,9 @@ const (
 	EventKeyRevoked     = "KeyRevoked"
 )
 
-// Annotations of Secrets and pods of format 0.1.
+// These are annotations that operator version 0.1 set on Secrets and pods.
 //
-// Deprecated: they are the operator's own bookkeeping.
+// Deprecated: these annotations are internal to the operator.
 const (
 	AnnotationBootstrapAttempt     = Domain + "/bootstrap-attempt"
 	AnnotationIntegrationID        = Domain + "/integration-id"
@@ -201,7 +205,7 @@ const (
 	AnnotationKeyIssued            = Domain + "/key-issued-at"
 )
 
-// Keys of credentials and webhook Secrets.
+// These are the keys in credentials Secrets and webhook Secrets.
 //
 // Deprecated: use KeyKey, URLKey and InternalURLKey.
 const (
@@ -213,17 +217,17 @@ const (
 	WebhookInternalURLKey     = "internalURL"
 )
 
-// NextCredentialsSecretName returns the Secret with the new key during a rotation.
+// NextCredentialsSecretName returns the name of the Secret that stored the operator's new API key during a rotation.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote this Secret.
 func NextCredentialsSecretName(server string) string { return CredentialsSecretName(server) + "-next" }
 
-// DatabaseHMACSecretName returns the Secret with the key for hashes of the database's password.
+// DatabaseHMACSecretName returns the name of the Secret that stored the key for hashing the database password.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote this Secret.
 func DatabaseHMACSecretName(server string) string { return server + "-database-hmac" }
 
-// RotateToken returns the value of AnnotationRotate as a status records it.
+// RotateToken returns the value of AnnotationRotate in the truncated form that is stored in a status.
 //
 // Deprecated: use Token.
 func RotateToken(o metav1.Object) string { return Token(o, AnnotationRotate) }

@@ -6,11 +6,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// SchemeGroupVersion is the group and version of every type in this package.
-// The generated apply configurations want exactly this name.
+// SchemeGroupVersion is the group and version of every type in this package. The generated apply configurations require
+// exactly this variable name.
 var SchemeGroupVersion = schema.GroupVersion{Group: "terdut.ryuvia.com", Version: "v1alpha1"}
 
-// AddToScheme registers the types of this package.
+// AddToScheme registers the types of this package with the given scheme.
 func AddToScheme(scheme *runtime.Scheme) error {
 	scheme.AddKnownTypes(SchemeGroupVersion,
 		&TerdutServer{}, &TerdutServerList{},

@@ -7,92 +7,93 @@ import (
 )
 
 const (
-	// Domain is the prefix of the finalizer and of all annotations.
+	// Domain is the prefix of the terdut module's finalizer and annotations.
 	Domain = "terdut.ryuvia.com"
-	// Finalizer stands on every custom resource that has something to clean up.
+	// Finalizer is added to every custom resource of this module that needs cleanup before it is deleted.
 	Finalizer = Domain + "/cleanup"
 
-	// LabelManagedBy with the value ManagedBy stands on every object that the
-	// operator makes. Caches are filtered by it; it does not prove ownership.
+	// LabelManagedBy is set to ManagedBy on every object that the operator creates. The operator's caches filter by
+	// this label. Anyone can set the label, so it does not prove that the operator owns an object.
 	LabelManagedBy = "app.kubernetes.io/managed-by"
-	// LabelName with the value AppName stands on the pods of every server.
+	// LabelName is set to AppName on the pods of every TerdutServer.
 	LabelName = "app.kubernetes.io/name"
-	// LabelInstance is the name of the TerdutServer.
+	// LabelInstance contains the name of the TerdutServer that an object belongs to.
 	LabelInstance = "app.kubernetes.io/instance"
 	// ManagedBy is the value of LabelManagedBy.
 	ManagedBy = "terdut-operator"
 	// AppName is the value of LabelName.
 	AppName = "terdut-server"
 
-	// AnnotationPaused with the value "true" stops all changes for a resource, in the
-	// cluster and on the server, until it is removed or the resource is deleted.
+	// AnnotationPaused, when set to "true", stops the operator from making any changes for a resource, both in the
+	// cluster and on terdut-server. The pause lasts until the annotation is removed or the resource is deleted.
 	AnnotationPaused = Domain + "/paused"
-	// AnnotationReconcile reads everything anew, at once, each time its value changes.
-	// status.reconciled has the last value that was handled.
+	// AnnotationReconcile triggers an immediate reconcile with freshly read data whenever its value changes.
+	// status.reconciled shows the last value that the operator has handled.
 	AnnotationReconcile = Domain + "/reconcile"
-	// AnnotationRotate asks for a new key each time its value changes: on a
-	// TerdutServer for a new operator key, on a TerdutAlertSource for a new webhook key.
+	// AnnotationRotate requests a new key whenever its value changes. On a TerdutServer, it rotates the operator's API
+	// key. On a TerdutAlertSource, it rotates the webhook key.
 	AnnotationRotate = Domain + "/rotate"
-	// AnnotationForceOrphan with the value "true" deletes a resource without any call
-	// to its server, and leaves what is there. A TerdutServer with it is deleted although
-	// teams live on it.
+	// AnnotationForceOrphan, when set to "true", lets a resource be deleted without any request to terdut-server. Its
+	// objects are left on the server. A TerdutServer with this annotation is deleted even if it still has teams.
 	AnnotationForceOrphan = Domain + "/force-orphan"
 
-	// AnnotationObjectID and AnnotationObjectCreatedAt stand on a Secret with a key and say
-	// which integration or service account the key belongs to.
+	// AnnotationObjectID and AnnotationObjectCreatedAt are set on a Secret that contains a key. Together they identify
+	// the integration or service account on terdut-server that the key belongs to.
 	AnnotationObjectID        = Domain + "/object-id"
 	AnnotationObjectCreatedAt = Domain + "/object-created-at"
 
-	// AnnotationIssuer stands on a Secret with the operator's key and names the host that
-	// issued it. The key is sent to no other host.
+	// AnnotationIssuer is set on a Secret that contains the operator's API key, and records the host that issued the
+	// key. The operator never sends the key to any other host.
 	AnnotationIssuer = Domain + "/issuer"
 
-	// AnnotationSecretsHash stands on the pods of a server. It changes with the value of
-	// any Secret that they read, which restarts them.
+	// AnnotationSecretsHash on the pod template of a TerdutServer is a hash of the Secret values that the pods read.
+	// When one of these values changes, the new hash restarts the pods.
 	AnnotationSecretsHash = Domain + "/secrets-hash"
-	// AnnotationDefaults stands on the pods of a server: the number of the defaults that they were
-	// rendered with. An upgrade of the operator does not change it.
+	// AnnotationDefaults records which numbered set of operator defaults the pod template of a TerdutServer was
+	// rendered with. Upgrading the operator does not change the number.
 	AnnotationDefaults = Domain + "/defaults"
 
-	// LabelCredentials stands on Secrets with an API key in the namespaces of teams:
-	// CredentialsOfTeam for a key that reaches one team, CredentialsMirror for a copy of
-	// the operator's key.
+	// LabelCredentials marks the Secrets with API keys that the operator writes into the namespaces of teams. Its value
+	// is CredentialsOfTeam for a key that is limited to one team, or CredentialsMirror for a copy of the operator's own
+	// key.
 	LabelCredentials  = Domain + "/credentials"
 	CredentialsOfTeam = "team"
 	CredentialsMirror = "mirror"
-	// AnnotationMirrorOf stands on a copy of the operator's key and names its
-	// TerdutServer, as <namespace>/<name>.
+	// AnnotationMirrorOf is set on a Secret that contains a copy of the operator's API key. It identifies the
+	// TerdutServer that the key is for, as <namespace>/<name>.
 	AnnotationMirrorOf = Domain + "/mirror-of"
 
-	// KeyKey, URLKey and InternalURLKey are the keys of credentials and webhook Secrets:
-	// an API key, the address for people, and the address for pods. Values have no newline.
+	// KeyKey, URLKey and InternalURLKey are the entries of credentials Secrets and webhook Secrets. They contain the
+	// API key, the public address, and the address for use inside the cluster. The values contain no newline.
 	KeyKey         = "key"
 	URLKey         = "url"
 	InternalURLKey = "internalURL"
 )
 
-// IsOn reports whether a switch-like annotation is on: its value is "true".
+// IsOn reports whether the given annotation is set to "true" on an object.
 func IsOn(o metav1.Object, annotation string) bool { return o.GetAnnotations()[annotation] == "true" }
 
-// CredentialsSecretName is the Secret with the operator's key for a TerdutServer.
+// CredentialsSecretName returns the name of the Secret that stores the operator's API key for a TerdutServer.
 func CredentialsSecretName(server string) string { return server + "-operator-credentials" }
 
-// FirstUserSecretName is the Secret with name and password of the first user of a
-// TerdutServer.
+// FirstUserSecretName returns the name of the Secret that stores the username and password of a TerdutServer's first
+// user.
 func FirstUserSecretName(server string) string { return server + "-first-user" }
 
-// TeamCredentialsSecretName is the Secret with the API key of a TerdutTeam.
+// TeamCredentialsSecretName returns the name of the Secret that stores the API key of a TerdutTeam.
 func TeamCredentialsSecretName(team string) string { return team + "-terdut-key" }
 
-// MirrorSecretName is the Secret with a copy of the operator's key for a TerdutServer.
+// MirrorSecretName returns the name of the Secret in a team's namespace that stores a copy of the operator's API key.
+// The arguments identify the TerdutServer.
 func MirrorSecretName(server, namespace string) string {
 	return server + "." + namespace + "-terdut-credentials"
 }
 
-// WebhookSecretName is the Secret with URL and key of a TerdutAlertSource.
+// WebhookSecretName returns the default name of the Secret that stores the URL and key of a TerdutAlertSource.
 func WebhookSecretName(source string) string { return source + "-terdut-webhook" }
 
-// Token returns the value of an annotation as a status records it: at most 256 bytes.
+// Token returns the value of an annotation in the form that is stored in a status, which is truncated to 256 bytes of
+// valid UTF-8.
 func Token(o metav1.Object, annotation string) string {
 	value := o.GetAnnotations()[annotation]
 	return strings.ToValidUTF8(value[:min(len(value), 256)], "")

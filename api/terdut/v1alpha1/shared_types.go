@@ -9,47 +9,49 @@ import (
 
 // Duration is a span of time longer than 0s, such as 90s, 15m, 6h or 1h30m.
 //
-// It is a string on purpose: one value that a client cannot decode would fail the
-// list of the whole kind. The bounds keep every value within what CEL and Go hold.
+// The type is deliberately a string. With a parsed type, a single value that a client cannot decode would make every
+// request to list resources of that kind fail. The validation limits keep every value within the range of CEL and Go
+// durations.
 //
 // +kubebuilder:validation:MaxLength=32
 // +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$') && duration(self) > duration('0s')",message="not a duration: use h, m and s, such as 24h or 1h30m, and more than 0s"
 type Duration string
 
-// Grace is a Duration that may be 0s.
+// Grace is a grace period. It has the same format as Duration, but may also be 0s.
 //
 // +kubebuilder:validation:MaxLength=32
 // +kubebuilder:validation:XValidation:rule="self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')",message="not a grace period: use h, m and s, such as 0s, 15m or 1h30m"
 type Grace string
 
-// DefaultRotationGrace is how long the previous key of a TerdutAlertSource works, unless its spec says so.
+// DefaultRotationGrace is how long the previous key of a TerdutAlertSource remains valid after a rotation if
+// spec.rotationGrace is not set.
 const DefaultRotationGrace = time.Hour
 
-// SecretKeyRef names one key of a Secret in the namespace of the resource.
+// SecretKeyRef selects one key of a Secret in the same namespace as the resource.
 type SecretKeyRef struct {
-	// name of the Secret, such as terdut-credentials. Empty: the reference is not set.
+	// name is the name of the Secret, such as terdut-credentials. If it is empty, the reference counts as not set.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
 	Name string `json:"name,omitempty"`
-	// key inside the Secret, such as password. The field that has the reference documents the default.
+	// key is the key to read from the Secret, such as password. The default is given in the description of the
+	// enclosing field.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]*$`
 	Key string `json:"key,omitempty"`
 }
 
-// LocalRef names an object in the namespace of the resource.
+// LocalRef refers to an object in the same namespace as the resource.
 type LocalRef struct {
-	// name of the object, such as payments.
+	// name is the name of the referenced object, such as payments.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name"`
 }
 
-// DeletionPolicy is what happens to the object on the server when the resource is
-// deleted.
+// DeletionPolicy determines what happens to an object on terdut-server when the resource that manages it is deleted.
 //
 // +kubebuilder:validation:Enum=Delete;Orphan
 type DeletionPolicy string
@@ -57,93 +59,95 @@ type DeletionPolicy string
 const (
 	// DeletionDelete deletes the object on the server.
 	DeletionDelete DeletionPolicy = "Delete"
-	// DeletionOrphan keeps it.
+	// DeletionOrphan leaves the object on the server.
 	DeletionOrphan DeletionPolicy = "Orphan"
 )
 
-// RemoteStatus is the status that all kinds on a server share.
+// RemoteStatus contains the status fields that are common to all kinds that manage an object on terdut-server.
 type RemoteStatus struct {
-	// conditions are Ready, ReferencesResolved and Synced; CredentialsReady on a
-	// TerdutTeam with a key of its own; Reconciling, Stalled, Paused and Degraded only
-	// while they are True. CannotPage is True if an alert for the team would page nobody.
+	// conditions contains Ready, ReferencesResolved and Synced. A TerdutTeam with its own API key also has
+	// CredentialsReady. Reconciling, Stalled, Paused and Degraded are present only while they are True. CannotPage is
+	// True if an alert for the team would not page anyone.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the last generation that was applied to the server; -1
-	// before the first.
+	// observedGeneration is the last generation of the spec that the operator applied to the server. It is -1 until the
+	// first generation has been applied.
 	// +optional
 	// +kubebuilder:default=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-	// was handled.
+	// reconciled is the last value of the terdut.ryuvia.com/reconcile annotation that the operator has handled.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reconciled string `json:"reconciled,omitempty"`
-	// remote is the object on the server that belongs to this resource.
+	// remote identifies the object on terdut-server that this resource manages.
 	// +optional
 	Remote *RemoteIdentity `json:"remote,omitempty"`
-	// former are the objects that a change of teamRef has left in other teams. They are
-	// deleted once the object in the new team works. A TerdutTeam keeps the record of a lost
-	// team here, until its replacement has its name.
+	// former lists the objects that remain in previous teams after spec.teamRef was changed. The operator deletes them
+	// once the object in the new team works. On a TerdutTeam, the list instead identifies a team that has disappeared
+	// from the server, until the replacement team has been given the team's name.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100
 	Former []FormerObject `json:"former,omitempty"`
-	// pendingCreate is a create call whose result was not recorded yet.
+	// pendingCreate describes a create request to the server whose result has not been recorded yet.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	PendingCreate *PendingCreate `json:"pendingCreate,omitempty"`
 }
 
-// FormerObject is an object in a team that the resource no longer refers to.
+// FormerObject identifies an object on terdut-server in a team that the resource no longer refers to.
 type FormerObject struct {
-	// server is the TerdutServer, as <namespace>/<name>.
+	// server identifies the TerdutServer, as <namespace>/<name>.
 	// +kubebuilder:validation:MaxLength=317
 	Server string `json:"server"`
-	// teamID is the server-side ID of the team.
+	// teamID is the ID of the previous team on the server.
 	TeamID int64 `json:"teamID"`
-	// id is the server-side ID of the object.
+	// id is the ID of the object on the server.
 	ID int64 `json:"id"`
 	// createdAt is when the server created the object.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
+	// name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+	// contains the name of its TerdutTeam instead.
 	// +optional
 	// +kubebuilder:validation:MaxLength=400
 	Name string `json:"name,omitempty"`
-	// ownerUID is the UID of the resource that wrote this record. A record with
-	// another UID was copied or restored, and is ignored.
+	// ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+	// from another resource, and is ignored.
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=64
 	OwnerUID types.UID `json:"ownerUID"`
-	// deleteAfter is when it is deleted. It is set once the object in the new team works.
+	// deleteAfter is when the operator will delete the object. It is set once the object in the new team works.
 	// +optional
 	DeleteAfter *metav1.Time `json:"deleteAfter,omitempty"`
 }
 
-// RemoteIdentity identifies one object on one server.
+// RemoteIdentity identifies an object on a specific terdut-server.
 type RemoteIdentity struct {
-	// server is the TerdutServer, as <namespace>/<name>. Records of version 0.1 lack it.
+	// server identifies the TerdutServer, as <namespace>/<name>. It is missing from entries that operator version 0.1
+	// wrote.
 	// +optional
 	// +kubebuilder:validation:MaxLength=317
 	Server string `json:"server"`
-	// teamID is the server-side ID of the team that the object belongs to.
+	// teamID is the ID on the server of the team that the object belongs to.
 	TeamID int64 `json:"teamID"`
-	// id is the server-side ID of the object. An escalation policy has that of its team.
+	// id is the ID of the object on the server. For an escalation policy, it is the ID of the team.
 	ID int64 `json:"id"`
-	// createdAt is when the server created the object. Together with the ID it
-	// identifies the object: a server that was restored from a backup reuses IDs.
+	// createdAt is when the server created the object. The ID alone does not identify the object, because a server that
+	// was restored from a backup reuses IDs, so the operator compares both.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
+	// name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+	// contains the name of its TerdutTeam instead.
 	// +optional
 	// +kubebuilder:validation:MaxLength=400
 	Name string `json:"name,omitempty"`
-	// ownerUID is the UID of the resource that wrote this record. A record with
-	// another UID was copied or restored, and is ignored.
+	// ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+	// from another resource, and is ignored.
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=64
 	OwnerUID types.UID `json:"ownerUID"`
@@ -162,20 +166,20 @@ type RemoteIdentity struct {
 	ServerName string `json:"serverName,omitempty"`
 	// serverUID is the UID of the TerdutServer.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=64
 	ServerUID types.UID `json:"serverUID,omitempty"`
-	// askedName is the name in the spec, if the server spells it differently.
+	// askedName is the name from the spec. It is set if the server returned the name with a different spelling.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=400
 	AskedName string `json:"askedName,omitempty"`
-	// adopted is true if the object existed before this resource.
+	// adopted is true if the object already existed on the server before this resource was created.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	Adopted bool `json:"adopted,omitempty"`
 }

@@ -4,13 +4,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TerdutAlertSource is an integration of a team: a webhook that alerts are sent to. The
-// server shows its URL and key only once; the operator keeps them in the Secret
-// <name>-terdut-webhook, or in webhookSecretName.
+// TerdutAlertSource is a webhook through which a team receives alerts. terdut-server calls it an integration. The
+// server reveals the webhook's URL and key only once, so the operator stores them in the Secret <name>-terdut-webhook,
+// or in the Secret named by webhookSecretName.
 //
-// The annotation terdut.ryuvia.com/rotate creates a new integration with a new key, and
-// so does the loss of that Secret. The old key works for rotationGrace: until then,
-// whatever sends alerts must have read the Secret again.
+// If you change the terdut.ryuvia.com/rotate annotation, or if that Secret is lost, the operator creates a new
+// integration with a new key. The old key remains valid for rotationGrace. Every sender of alerts must reload the
+// Secret within that time.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -27,9 +27,9 @@ type TerdutAlertSource struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the desired state.
+	// spec is the desired state of the alert source.
 	Spec TerdutAlertSourceSpec `json:"spec"`
-	// status is the observed state.
+	// status is the state of the alert source as last observed by the operator.
 	// +optional
 	// +kubebuilder:default={}
 	Status TerdutAlertSourceStatus `json:"status,omitempty"`
@@ -45,39 +45,42 @@ const AlertSourceAlertmanager AlertSourceKind = "alertmanager"
 
 // TerdutAlertSourceSpec is the desired state of a TerdutAlertSource.
 type TerdutAlertSourceSpec struct {
-	// teamRef names the TerdutTeam that is paged. Another team gets an integration with a
-	// new key, and the old key works for rotationGrace after that.
+	// teamRef names the TerdutTeam that receives the alerts. Changing it creates an integration with a new key in the
+	// new team. The old key then remains valid for rotationGrace.
 	TeamRef LocalRef `json:"teamRef"`
-	// kind of software that sends the alerts. A change creates a new key.
+	// kind is the type of software that sends the alerts. Changing it creates a new key.
 	Kind AlertSourceKind `json:"kind"`
-	// name of the integration, such as alertmanager, unique in its team. A change keeps the key.
+	// name is the name of the integration on the server, such as alertmanager. It must be unique within the team.
+	// Changing it renames the integration and keeps the key.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	Name string `json:"name"`
-	// deletionPolicy is what happens to the integration and its Secret when this
-	// TerdutAlertSource is deleted: Delete (default) deletes both, Orphan keeps both.
+	// deletionPolicy determines what happens to the integration and its Secret when this TerdutAlertSource is deleted.
+	// Delete removes both, and Orphan keeps both. Defaults to Delete.
 	// +optional
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
-	// existingKeySecretRef is a Secret with url and key of an existing integration of this
-	// name. The server shows a key only once, so an existing integration cannot be adopted
-	// without it. A key that the server rejects is not adopted. It may be removed after the adoption.
+	// existingKeySecretRef adopts an existing integration that has the same name. It refers to a Secret that contains
+	// the integration's url and key. The server reveals a key only once, so the operator cannot adopt an integration
+	// without this Secret. The integration is not adopted if the server rejects the key. You can remove the field after
+	// the adoption.
 	// +optional
 	ExistingKeySecretRef *LocalRef `json:"existingKeySecretRef,omitempty"`
-	// webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;
-	// <name>-terdut-webhook when empty. A change moves them there and keeps the key.
+	// webhookSecretName is the name of the Secret to which the operator writes url, key and internalURL, such as
+	// alert-webhook. Changing it moves these values to the new Secret and keeps the key. Defaults to
+	// <name>-terdut-webhook, where <name> is the name of this resource.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$`
 	WebhookSecretName string `json:"webhookSecretName,omitempty"`
-	// rotationGrace is how long the previous key works after a rotation; 1h when not set.
-	// 0s revokes it at once, as after a leak. A change applies to the next rotation.
+	// rotationGrace is how long the previous key remains valid after a rotation. Set it to 0s to revoke the previous
+	// key immediately, for example after a leak. A change applies from the next rotation. Defaults to 1h.
 	// +optional
 	RotationGrace *Grace `json:"rotationGrace,omitempty"`
 }
 
-// WebhookSecret returns the name of the Secret with URL and key.
+// WebhookSecret returns the name of the Secret that stores the URL and key of the alert source.
 func (s *TerdutAlertSource) WebhookSecret() string {
 	if s.Spec.WebhookSecretName != "" {
 		return s.Spec.WebhookSecretName
@@ -88,38 +91,37 @@ func (s *TerdutAlertSource) WebhookSecret() string {
 // TerdutAlertSourceStatus is the observed state of a TerdutAlertSource.
 type TerdutAlertSourceStatus struct {
 	RemoteStatus `json:",inline"`
-	// integrationID is the server-side ID of the integration.
+	// integrationID is the ID of the integration on the server.
 	// +optional
 	IntegrationID int64 `json:"integrationID,omitempty"`
-	// webhookURLSecretRef is the Secret with url, key and internalURL.
+	// webhookURLSecretRef refers to the Secret that contains the webhook's url, key and internalURL.
 	// +optional
 	WebhookURLSecretRef *LocalRef `json:"webhookURLSecretRef,omitempty"`
-	// rotated is the last value of the annotation terdut.ryuvia.com/rotate that was handled.
+	// rotated is the last value of the terdut.ryuvia.com/rotate annotation that the operator has handled.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Rotated string `json:"rotated,omitempty"`
-	// retiring is the previous integration, whose key still works: an object with id,
-	// createdAt and deleteAfter. It has no schema, because version 0.1 stored a list here.
+	// retiring describes the previous integration, whose key is still valid after a rotation. It is an object with the
+	// fields id, createdAt and deleteAfter. It has no schema, because operator version 0.1 stored a list in this field.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Retiring *RetiringIntegration `json:"retiring,omitempty"`
-	// testAlert is what the server says about the last test alert of the Application that has this source.
+	// testAlert shows how the server handled the last test alert of the Application that owns this alert source.
 	// +optional
 	TestAlert *TestAlertStatus `json:"testAlert,omitempty"`
 }
 
-// RetiringIntegration is an integration that is deleted later.
+// RetiringIntegration is an integration that a key rotation has replaced, and that is deleted after the grace period.
 type RetiringIntegration struct {
-	// id is its server-side ID.
+	// id is the ID of the replaced integration on the server.
 	ID int64 `json:"id"`
-	// createdAt is when the server created it.
+	// createdAt is when the server created the integration.
 	// +optional
 	CreatedAt *metav1.Time `json:"createdAt,omitempty"`
-	// deleteAfter is when it is deleted.
+	// deleteAfter is when the operator will delete the integration.
 	DeleteAfter metav1.Time `json:"deleteAfter"`
-	// earlier is an integration that was replaced before this one, and is still to be
-	// deleted too.
+	// earlier is an integration that was replaced before this one, and that also still has to be deleted.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:pruning:PreserveUnknownFields
@@ -132,5 +134,6 @@ type RetiringIntegration struct {
 type TerdutAlertSourceList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	Items           []TerdutAlertSource `json:"items"`
+	// Items contains the TerdutAlertSources.
+	Items []TerdutAlertSource `json:"items"`
 }

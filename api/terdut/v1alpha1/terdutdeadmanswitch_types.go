@@ -4,11 +4,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TerdutDeadmanSwitch is a dead man's switch of a team: it opens an incident when no
-// matching alert arrives for longer than its timeout.
+// TerdutDeadmanSwitch is a dead man's switch for a team. It opens an incident when no matching alert has arrived for
+// longer than its timeout.
 //
-// The server can not change a switch, only create and delete it: after a change of the
-// spec the switch is created anew, and its timer starts again.
+// terdut-server can create and delete switches, but cannot update them. When you change the spec, the operator
+// therefore recreates the switch, which restarts its timer.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -24,9 +24,9 @@ type TerdutDeadmanSwitch struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the desired state.
+	// spec is the desired state of the dead man's switch.
 	Spec TerdutDeadmanSwitchSpec `json:"spec"`
-	// status is the observed state.
+	// status is the state of the dead man's switch as last observed by the operator.
 	// +optional
 	// +kubebuilder:default={}
 	Status TerdutDeadmanSwitchStatus `json:"status,omitempty"`
@@ -34,30 +34,31 @@ type TerdutDeadmanSwitch struct {
 
 // TerdutDeadmanSwitchSpec is the desired state of a TerdutDeadmanSwitch.
 type TerdutDeadmanSwitchSpec struct {
-	// teamRef names the TerdutTeam that is paged.
-	// A change creates the switch in the new team, and then deletes the old one.
+	// teamRef names the TerdutTeam that is paged. Changing it creates the switch in the new team, and then deletes the
+	// switch in the old team.
 	TeamRef LocalRef `json:"teamRef"`
-	// name of the switch, such as prod-watchdog, unique in its team.
+	// name is the name of the switch on the server, such as prod-watchdog. It must be unique within the team.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	Name string `json:"name"`
-	// matcher of the alert that must keep arriving: label=value pairs separated by commas,
-	// such as alertname=Watchdog,cluster=prod. Quotes that a value does not need are not sent to the server.
+	// matcher selects the alert that is expected to keep arriving. It consists of comma-separated label=value pairs,
+	// such as alertname=Watchdog,cluster=prod. Unnecessary quotes around a value are removed before the matcher is sent
+	// to the server.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matcher is label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod"
 	// +kubebuilder:validation:XValidation:rule="!self.matches(r'^([^\"]*,)? *(alertname=[^ ,\"]+ +[a-zA-Z0-9_]+|[^\"]*[^ ,\"] +alertname)=') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a comma is missing between two pairs, as in alertname=Watchdog,cluster=prod"
 	Matcher string `json:"matcher"`
-	// timeout is the time without a matching alert after which an incident opens.
+	// timeout is how long the server waits for a matching alert before it opens an incident.
 	Timeout Duration `json:"timeout"`
-	// severity of that incident, such as critical.
+	// severity is the severity of the incident that the switch opens, such as critical.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9_-]+$`
 	Severity string `json:"severity"`
-	// deletionPolicy is what happens to the switch on the server when this
-	// TerdutDeadmanSwitch is deleted: Delete (default) deletes it, Orphan keeps it.
+	// deletionPolicy determines what happens to the switch on the server when this TerdutDeadmanSwitch is deleted.
+	// Delete removes the switch, and Orphan keeps it. Defaults to Delete.
 	// +optional
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
@@ -66,33 +67,33 @@ type TerdutDeadmanSwitchSpec struct {
 // TerdutDeadmanSwitchStatus is the observed state of a TerdutDeadmanSwitch.
 type TerdutDeadmanSwitchStatus struct {
 	RemoteStatus `json:",inline"`
-	// switchID is the server-side ID of the switch.
+	// switchID is the ID of the switch on the server.
 	// +optional
 	SwitchID int64 `json:"switchID,omitempty"`
-	// applied is what was sent to the server to create the switch. Another spelling of
-	// its values replaces no switch.
+	// applied contains the values that the operator sent to the server when it created the switch. The operator uses
+	// them to avoid recreating the switch when the server returns the same values in a different format.
 	// +optional
 	Applied *AppliedSwitch `json:"applied,omitempty"`
-	// retiring are replaced objects on the server that are still to be deleted.
+	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=2
 	Retiring []RetiringObject `json:"retiring,omitempty"`
 }
 
-// AppliedSwitch is the spec that a switch was created from.
+// AppliedSwitch contains the values that a dead man's switch was created with.
 type AppliedSwitch struct {
-	// name of the switch.
+	// name is the name that the switch was created with.
 	// +kubebuilder:validation:MaxLength=200
 	Name string `json:"name"`
-	// matcher of the alert that must keep arriving.
+	// matcher is the alert matcher that the switch was created with.
 	// +kubebuilder:validation:MaxLength=1024
 	Matcher string `json:"matcher"`
-	// timeout of the switch.
+	// timeout is the timeout that the switch was created with.
 	Timeout Duration `json:"timeout"`
-	// severity of the incident that it opens.
+	// severity is the incident severity that the switch was created with.
 	// +kubebuilder:validation:MaxLength=63
 	Severity string `json:"severity"`
 }
@@ -103,5 +104,6 @@ type AppliedSwitch struct {
 type TerdutDeadmanSwitchList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	Items           []TerdutDeadmanSwitch `json:"items"`
+	// Items contains the TerdutDeadmanSwitches.
+	Items []TerdutDeadmanSwitch `json:"items"`
 }

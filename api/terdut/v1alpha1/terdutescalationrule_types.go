@@ -4,9 +4,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TerdutEscalationRule is the escalation policy of a team: who is paged, in
-// which order, how often. A team has one policy; a second rule for the same
-// team waits until the first is deleted.
+// TerdutEscalationRule is the escalation policy of a team. It defines who is paged, in which order, and how often. A
+// team can have only one policy, so a second rule for the same team waits until the first rule is deleted.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -21,9 +20,9 @@ type TerdutEscalationRule struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the desired state.
+	// spec is the desired state of the escalation policy.
 	Spec TerdutEscalationRuleSpec `json:"spec"`
-	// status is the observed state.
+	// status is the state of the escalation policy as last observed by the operator.
 	// +optional
 	// +kubebuilder:default={}
 	Status TerdutEscalationRuleStatus `json:"status,omitempty"`
@@ -31,56 +30,55 @@ type TerdutEscalationRule struct {
 
 // TerdutEscalationRuleSpec is the desired state of a TerdutEscalationRule.
 type TerdutEscalationRuleSpec struct {
-	// teamRef names the TerdutTeam whose policy this is. A change sets the policy of the
-	// new team, and then clears that of the old one.
+	// teamRef names the TerdutTeam that the policy applies to. Changing it sets the policy of the new team, and then
+	// clears the policy of the old team.
 	TeamRef LocalRef `json:"teamRef"`
-	// repeatCount is how often the levels are repeated after the last one. Default 0.
+	// repeatCount is how many times the levels are repeated after the last level has been paged. Defaults to 0.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	RepeatCount int32 `json:"repeatCount"`
-	// fallbackTopic is the ntfy topic, such as payments-fallback, that is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as payments-fallback.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[-_A-Za-z0-9]*$`
 	FallbackTopic string `json:"fallbackTopic,omitempty"`
-	// levels are paged in this order.
+	// levels lists the escalation steps in the order in which they are paged.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=20
 	Levels []EscalationLevel `json:"levels"`
-	// deletionPolicy is what happens to the policy on the server when this
-	// TerdutEscalationRule is deleted: Delete (default) clears it, or applies the next rule
-	// that waits for the team; Orphan keeps it.
+	// deletionPolicy determines what happens to the policy on the server when this TerdutEscalationRule is deleted.
+	// Delete clears the policy, or replaces it if another rule is waiting for the same team. Orphan keeps the policy.
+	// Defaults to Delete.
 	// +optional
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 
-// EscalationLevel is one step of a policy.
+// EscalationLevel is one step of an escalation policy.
 //
 // +kubebuilder:validation:XValidation:rule="self.targets.all(t, self.targets.exists_one(o, o.kind == t.kind && (has(o.username) ? o.username : \"\") == (has(t.username) ? t.username : \"\")))",message="this level has a target twice: remove one"
 type EscalationLevel struct {
-	// timeout is the time after which an incident that nobody has acknowledged goes to the
-	// next level.
+	// timeout is how long an incident may remain unacknowledged before it escalates to the next level.
 	Timeout Duration `json:"timeout"`
-	// targets are paged together, in this order.
+	// targets lists the people to page at this level. They are paged together, in the listed order.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=20
 	Targets []EscalationTarget `json:"targets"`
 }
 
-// TargetKind is the kind of a target.
+// TargetKind determines how an escalation target selects the person to page.
 //
 // +kubebuilder:validation:Enum=oncall;user
 type TargetKind string
 
 const (
-	// TargetOnCall is the person who is on call.
+	// TargetOnCall pages the person who is currently on call.
 	TargetOnCall TargetKind = "oncall"
-	// TargetUser is one user by name.
+	// TargetUser pages a specific user, identified by username.
 	TargetUser TargetKind = "user"
 )
 
@@ -88,9 +86,10 @@ const (
 //
 // +kubebuilder:validation:XValidation:rule="(self.kind == 'user') == (has(self.username) && self.username != \"\")",message="username is required with kind: user and has no meaning with kind: oncall: set both or neither"
 type EscalationTarget struct {
-	// kind is oncall or user.
+	// kind selects whether to page the person who is on call or a specific user.
 	Kind TargetKind `json:"kind"`
-	// username of a user of the server.
+	// username is the name of the terdut-server user to page. It is required if kind is user, and must not be set
+	// otherwise.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	Username string `json:"username,omitempty"`
@@ -99,9 +98,9 @@ type EscalationTarget struct {
 // TerdutEscalationRuleStatus is the observed state of a TerdutEscalationRule.
 type TerdutEscalationRuleStatus struct {
 	RemoteStatus `json:",inline"`
-	// retiring are replaced objects on the server that are still to be deleted.
+	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=2
@@ -114,5 +113,6 @@ type TerdutEscalationRuleStatus struct {
 type TerdutEscalationRuleList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	Items           []TerdutEscalationRule `json:"items"`
+	// Items contains the TerdutEscalationRules.
+	Items []TerdutEscalationRule `json:"items"`
 }

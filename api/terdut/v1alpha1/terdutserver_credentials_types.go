@@ -2,99 +2,99 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// CredentialsMode says which API keys the namespaces of teams get.
+// CredentialsMode determines which API keys the operator writes into the namespaces of teams.
 //
 // +kubebuilder:validation:Enum=Auto;Scoped;Mirrored;OperatorOnly
 type CredentialsMode string
 
 const (
-	// CredentialsAuto is Scoped if the server has service accounts, else OperatorOnly.
+	// CredentialsAuto behaves like CredentialsScoped if the server supports service accounts, and like
+	// CredentialsOperatorOnly otherwise.
 	CredentialsAuto CredentialsMode = "Auto"
-	// CredentialsScoped: each TerdutTeam gets an API key that reaches only that team.
+	// CredentialsScoped gives each TerdutTeam an API key that is limited to that team.
 	CredentialsScoped CredentialsMode = "Scoped"
-	// CredentialsMirrored: each namespace gets a copy of the operator's key.
+	// CredentialsMirrored copies the operator's own API key into the namespace of each team.
 	CredentialsMirrored CredentialsMode = "Mirrored"
-	// CredentialsOperatorOnly: they get none.
+	// CredentialsOperatorOnly does not give teams any API key.
 	CredentialsOperatorOnly CredentialsMode = "OperatorOnly"
 )
 
-// ServerCredentials configures API keys.
+// ServerCredentials configures the operator's API key and the API keys that teams receive.
 type ServerCredentials struct {
-	// mode says which API keys the namespaces of teams get for their own tools; the
-	// operator does not need them. Scoped: a key for each TerdutTeam that reaches only
-	// that team, if the server has service accounts. Mirrored: a copy of the operator's
-	// key, which is an administrator of the whole server. OperatorOnly: none. Auto
-	// (default): Scoped if the server can, else none.
+	// mode determines which API keys teams receive in their namespaces for use in their own tools. The operator does
+	// not need these keys. Scoped gives each TerdutTeam a key that is limited to that team, and requires a server that
+	// supports service accounts. Mirrored gives teams a copy of the operator's key, which can administer the whole
+	// server. OperatorOnly gives teams no key. Auto, the default, uses Scoped if the server supports it, and
+	// OperatorOnly otherwise.
 	// +optional
 	Mode CredentialsMode `json:"mode,omitempty"`
-	// rotateAfter is the age at which the operator replaces its key. Not set: only when
-	// the annotation terdut.ryuvia.com/rotate changes.
+	// rotateAfter is the age at which the operator replaces its own API key. By default, the key is only rotated when
+	// the terdut.ryuvia.com/rotate annotation changes.
 	// +optional
 	RotateAfter Duration `json:"rotateAfter,omitempty"`
-	// gracePeriod is how long the previous key stays valid after a rotation. Not set or
-	// 0s: it is revoked at once.
+	// gracePeriod is how long the operator's previous API key remains valid after a rotation. If it is not set or is
+	// 0s, the previous key is revoked immediately.
 	// +optional
 	GracePeriod *Grace `json:"gracePeriod,omitempty"`
 }
 
-// ServerCredentialsStatus describes the operator's key and its copies, without the key.
+// ServerCredentialsStatus describes the operator's API key and its copies. It never contains the key itself.
 type ServerCredentialsStatus struct {
-	// rotated is the last value of the annotation terdut.ryuvia.com/rotate that was handled.
+	// rotated is the last value of the terdut.ryuvia.com/rotate annotation that the operator has handled.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Rotated string `json:"rotated,omitempty"`
-	// retiring is the previous key, which is not revoked yet.
+	// retiring describes the operator's previous API key while it is waiting to be revoked.
 	// +optional
 	Retiring *RetiringKey `json:"retiring,omitempty"`
-	// mode is what the namespaces of teams get: Scoped, Mirrored or
-	// OperatorOnly. Empty until the capabilities of the server are known.
+	// mode is the credentials mode that is in effect for teams: Scoped, Mirrored or OperatorOnly. It is empty until the
+	// operator has determined the server's capabilities.
 	// +optional
 	Mode CredentialsMode `json:"mode,omitempty"`
-	// mirrors counts the namespaces that hold a copy of the operator's key.
+	// mirrors is the number of namespaces that contain a copy of the operator's API key.
 	// +optional
 	Mirrors int32 `json:"mirrors,omitempty"`
-	// mirrorNamespaces are the first 50 of them.
+	// mirrorNamespaces lists the first 50 namespaces that contain a copy of the operator's API key.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=50
 	// +kubebuilder:validation:items:MaxLength=63
 	MirrorNamespaces []string `json:"mirrorNamespaces,omitempty"`
-	// exposed are the namespaces that had a copy of a key that is still valid.
+	// exposed lists the namespaces that once had a copy of an operator key that is still valid.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
 	Exposed []ExposedKey `json:"exposed,omitempty"`
 }
 
-// RetiringKey is an API key that waits to be revoked.
+// RetiringKey is an API key that has been replaced and is waiting to be revoked.
 type RetiringKey struct {
-	// keyID is its server-side ID.
+	// keyID is the ID of the key on the server.
 	KeyID int64 `json:"keyID"`
-	// userID is the server-side ID of the user or service account that it
-	// belongs to.
+	// userID is the ID on the server of the user or service account that owns the key.
 	UserID int64 `json:"userID"`
-	// serviceAccount is true when userID is that of a service account.
+	// serviceAccount is true if userID refers to a service account rather than a user.
 	// +optional
 	ServiceAccount bool `json:"serviceAccount,omitempty"`
-	// revokeAfter is when it is revoked.
+	// revokeAfter is when the operator will revoke the key.
 	RevokeAfter metav1.Time `json:"revokeAfter"`
 }
 
-// CapabilityState says whether a server has an optional part.
+// CapabilityState describes whether a terdut-server supports an optional API feature.
 //
 // +kubebuilder:validation:Enum=Present;Absent;Unknown
 type CapabilityState string
 
-// States of a capability.
+// These are the values of CapabilityState.
 const (
 	CapabilityPresent CapabilityState = "Present"
 	CapabilityAbsent  CapabilityState = "Absent"
 	CapabilityUnknown CapabilityState = "Unknown"
 )
 
-// Names of capabilities.
+// These are the names of the optional API features that status.capabilities reports.
 const (
 	CapabilityServiceAccounts = "service-accounts"
 	CapabilityChosenKeys      = "chosen-keys"
@@ -103,14 +103,15 @@ const (
 	CapabilityVersion         = "version"
 )
 
-// ServerCapability is an optional part of a terdut-server's API.
+// ServerCapability describes an optional feature of the terdut-server API.
 type ServerCapability struct {
-	// name of the part.
+	// name is the name of the API feature.
 	// +kubebuilder:validation:MaxLength=63
 	Name string `json:"name"`
-	// state is Present, Absent or Unknown.
+	// state shows whether the server supports the feature: Present, Absent or Unknown.
 	State CapabilityState `json:"state"`
-	// source is how it was found: version (the server said so) or probe.
+	// source shows how the state was determined. It is version if the server listed its capabilities in its version
+	// information, or probe if the operator tested the feature with a request.
 	// +kubebuilder:validation:Enum=version;probe
 	Source string `json:"source"`
 }

@@ -2,10 +2,10 @@ package v1alpha1
 
 import "encoding/json"
 
-// ServerDatabase names an existing PostgreSQL database.
+// ServerDatabase refers to the existing PostgreSQL database that a terdut-server uses.
 //
-// The rules of the DSN stand here and not on the field: the API server repeats the
-// value of a field that its own rule refuses, and it may have a password in it.
+// The validation rules for the DSN are declared on this type rather than on the field. When a rule on a field fails,
+// the API server includes the field's value in the error, and a rejected DSN may contain a password.
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.dsn) && self.dsn != \"\", has(self.postgresClusterRef), has(self.cnpgClusterRef)].exists_one(x, x) || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="set exactly one of dsn, cnpgClusterRef and postgresClusterRef"
 // +kubebuilder:validation:XValidation:rule="!has(self.passwordSecretRef) || !has(self.passwordSecretRef.name) || self.passwordSecretRef.name == \"\" || !(has(self.postgresClusterRef) || has(self.cnpgClusterRef))",message="with cnpgClusterRef or postgresClusterRef the operator finds the password itself: remove passwordSecretRef"
@@ -17,49 +17,48 @@ import "encoding/json"
 // +kubebuilder:validation:XValidation:rule="!(has(self.caSecretRef) && has(self.caSecretRef.name) && self.caSecretRef.name != \"\") || (has(self.dsn) && self.dsn != \"\" ? self.dsn.matches('[?&]sslmode=(require|verify-ca|verify-full)(&|#|$)') : !has(self.sslMode) || self.sslMode in ['require', 'verify-ca', 'verify-full'])",message="caSecretRef has no effect with this SSL mode: use verify-full, verify-ca or require, in sslMode or as sslmode in the query of dsn, or remove caSecretRef"
 // +kubebuilder:validation:XValidation:rule="!has(self.postgresClusterRef) || !has(self.sslMode) || !(self.sslMode in ['verify-ca', 'verify-full']) || (has(self.caSecretRef) && has(self.caSecretRef.name) && self.caSecretRef.name != \"\")",message="with postgresClusterRef, sslMode verify-ca and verify-full need the certificate authority: name its Secret in caSecretRef"
 type ServerDatabase struct {
-	// dsn of the database, without password, such as
-	// postgres://terdut@db:5432/terdut?sslmode=require. Several hosts are separated by
-	// commas.
+	// dsn is the connection URL of the database, such as postgres://terdut@db:5432/terdut?sslmode=require. It must not
+	// contain the password. Separate multiple hosts with commas.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	DSN string `json:"dsn,omitempty"`
-	// passwordSecretRef is the password of the DSN's user. Its key is "password" when
-	// empty.
+	// passwordSecretRef selects the Secret that contains the password for the user in dsn. The key defaults to
+	// "password".
 	// +optional
 	PasswordSecretRef *SecretKeyRef `json:"passwordSecretRef,omitempty"`
-	// postgresClusterRef names a postgresql.acid.zalan.do object in the server's
-	// namespace. Host, user, database and password are read from it.
+	// postgresClusterRef refers to a Zalando cluster (postgresql.acid.zalan.do) in the server's namespace. The operator
+	// derives the host, user, database and password from that cluster.
 	// +optional
 	PostgresClusterRef *DatabaseClusterRef `json:"postgresClusterRef,omitempty"`
-	// cnpgClusterRef names a Cluster of CloudNativePG in the server's namespace. Host,
-	// user, database and password are read from it.
+	// cnpgClusterRef refers to a CloudNativePG Cluster in the server's namespace. The operator derives the host, user,
+	// database and password from that Cluster.
 	// +optional
 	CNPGClusterRef *DatabaseClusterRef `json:"cnpgClusterRef,omitempty"`
-	// sslMode of the connection to cnpgClusterRef or postgresClusterRef; require when
-	// not set. A dsn has it in its query.
+	// sslMode is the SSL mode for a connection through cnpgClusterRef or postgresClusterRef. Defaults to require. If
+	// you use dsn, set sslmode in its query string instead.
 	// +optional
 	// +kubebuilder:validation:Enum=disable;allow;prefer;require;verify-ca;verify-full
 	SSLMode string `json:"sslMode,omitempty"`
-	// caSecretRef is the certificate authority of the database's certificate. Its key is
-	// "ca.crt" when empty. With cnpgClusterRef and sslMode verify-ca or verify-full, the
-	// default is the authority of that Cluster.
+	// caSecretRef selects the Secret that contains the CA certificate for verifying the database's certificate. The key
+	// defaults to "ca.crt". If cnpgClusterRef is set and sslMode is verify-ca or verify-full, it defaults to the CA of
+	// that Cluster.
 	// +optional
 	CASecretRef *SecretKeyRef `json:"caSecretRef,omitempty"`
-	// restartOnRotation restarts the pods when the database's password changes; true when
-	// not set. With false, the change is a Warning Event and you restart them.
+	// restartOnRotation restarts the server's pods when the database password changes. If it is false, the operator
+	// only records a Warning Event, and you must restart the pods yourself. Defaults to true.
 	// +optional
 	RestartOnRotation bool `json:"restartOnRotation,omitempty"`
-	// NoRestartOnRotation is an explicit restartOnRotation: false, which the bool above
-	// cannot tell from a field that is not set. RestartOnRotation takes precedence.
+	// NoRestartOnRotation represents an explicit restartOnRotation: false. It is needed because the RestartOnRotation
+	// bool cannot distinguish false from an unset field. If both fields are true, RestartOnRotation takes precedence.
 	NoRestartOnRotation bool `json:"-"`
 }
 
-// RestartsOnRotation reports whether a new password restarts the pods.
+// RestartsOnRotation reports whether a change of the database password restarts the server's pods.
 func (d ServerDatabase) RestartsOnRotation() bool {
 	return d.RestartOnRotation || !d.NoRestartOnRotation
 }
 
-// MarshalJSON writes NoRestartOnRotation as restartOnRotation: false.
+// MarshalJSON encodes a ServerDatabase, and writes NoRestartOnRotation as restartOnRotation: false.
 func (d ServerDatabase) MarshalJSON() ([]byte, error) {
 	type plain ServerDatabase
 	if d.RestartsOnRotation() {
@@ -71,7 +70,7 @@ func (d ServerDatabase) MarshalJSON() ([]byte, error) {
 	}{plain: plain(d)})
 }
 
-// UnmarshalJSON reads restartOnRotation: false as NoRestartOnRotation.
+// UnmarshalJSON decodes a ServerDatabase, and sets NoRestartOnRotation if the input contains restartOnRotation: false.
 func (d *ServerDatabase) UnmarshalJSON(data []byte) error {
 	type plain ServerDatabase
 	decoded := struct {
@@ -87,34 +86,35 @@ func (d *ServerDatabase) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// DatabaseClusterRef names a database in a cluster of CloudNativePG or of the Zalando
+// DatabaseClusterRef refers to a database in a cluster that is managed by CloudNativePG or by the Zalando
 // postgres-operator.
 type DatabaseClusterRef struct {
-	// name of the Cluster or postgresql object, such as terdut-db.
+	// name is the name of the CloudNativePG Cluster or Zalando postgresql object, such as terdut-db.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
-	// it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
+	// database is the name of the database. With CloudNativePG, it defaults to the database in the Cluster's
+	// spec.bootstrap. With Zalando, it defaults to the database that the server already uses on that cluster, or else
+	// to the only database that the cluster declares.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Database string `json:"database,omitempty"`
-	// user of the database; its owner when empty.
+	// user is the database user that the server connects as. Defaults to the owner of the database.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	User string `json:"user,omitempty"`
 }
 
-// ServerDatabaseStatus describes the database's password, without its value.
+// ServerDatabaseStatus describes the database password of a terdut-server. It never contains the password itself.
 type ServerDatabaseStatus struct {
-	// passwordSecretRef is where the pods read the password from.
+	// passwordSecretRef is the Secret key from which the server's pods read the database password.
 	PasswordSecretRef SecretKeyRef `json:"passwordSecretRef"`
-	// passwordHMAC is a salted hash that changes with the password.
+	// passwordHMAC is a salted hash of the password, which the operator uses to detect a change.
 	// +kubebuilder:validation:MaxLength=128
 	PasswordHMAC string `json:"passwordHMAC"`
-	// outdatedPods started before the last change of the password and need a restart, as
-	// <pod>/<restarts>. Only with restartOnRotation: false.
+	// outdatedPods lists the pods that started before the last password change and need to be restarted. Each entry has
+	// the form <pod>/<restart count>. The list is only used if restartOnRotation is false.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=16

@@ -4,8 +4,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TerdutServer is one installation of terdut-server: Deployment, Service, database
-// connection, the operator's API key, and which namespaces may have teams on it.
+// TerdutServer is an installation of terdut-server, the on-call server. It covers the Deployment, the Service, the
+// database connection and the operator's API key, and defines which namespaces may create teams on the server.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -23,9 +23,9 @@ type TerdutServer struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the desired state.
+	// spec is the desired state of the server.
 	Spec TerdutServerSpec `json:"spec"`
-	// status is the observed state.
+	// status is the state of the server as last observed by the operator.
 	// +optional
 	// +kubebuilder:default={}
 	Status TerdutServerStatus `json:"status,omitempty"`
@@ -41,15 +41,15 @@ type TerdutServer struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.bootstrap) || !has(self.bootstrap.firstUser) || !has(self.passwordLogin) || self.passwordLogin",message="bootstrap.firstUser signs in with a password: set passwordLogin to true, or remove firstUser"
 // +kubebuilder:validation:XValidation:rule="!has(self.database) || (self.database.?caSecretRef.?name.orValue(\"\") == \"\" && !(self.database.?sslMode.orValue(\"\") in ['verify-ca', 'verify-full'])) || ((!has(self.extraVolumes) || self.extraVolumes.all(v, v.name != 'database-ca')) && (!has(self.extraVolumeMounts) || self.extraVolumeMounts.all(m, m.mountPath != '/etc/terdut-database-ca')))",message="the certificate authority of the database is the volume database-ca at /etc/terdut-database-ca: use another name in extraVolumes and another path in extraVolumeMounts"
 type TerdutServerSpec struct {
-	// external is a terdut-server that is installed elsewhere. Teams and everything on
-	// them work as on any other server.
+	// external connects the operator to a terdut-server that is installed elsewhere, instead of deploying one. Teams,
+	// escalation rules, dead man's switches and alert sources work the same way as on any other server.
 	// +optional
 	External *ServerExternal `json:"external,omitempty"`
-	// image of terdut-server.
+	// image selects the container image of terdut-server.
 	// +optional
 	Image *ServerImage `json:"image,omitempty"`
-	// replicas of the Deployment; 1 when not set, 0 stops the server. terdut-server is
-	// not tested with more than one.
+	// replicas is the desired number of server pods. Setting it to 0 stops the server. terdut-server has not been
+	// tested with more than one pod. Defaults to 1.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=10
@@ -57,48 +57,50 @@ type TerdutServerSpec struct {
 
 	ServerPod `json:",inline"`
 
-	// takeOver set to Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
-	// have the name of this TerdutServer. When not set, such objects are a NameConflict.
-	// It may be removed after the adoption.
+	// takeOver, when set to Helm, adopts the Deployment, Service and HTTPRoute of an existing Helm release if they have
+	// the same name as this TerdutServer. If it is not set, the operator reports a NameConflict for such objects. You
+	// can remove the field after the adoption.
 	// +optional
 	TakeOver TakeOver `json:"takeOver,omitempty"`
-	// networking says how the server is reached.
+	// networking configures the hostname, port and route through which the server is reached.
 	// +optional
 	// +kubebuilder:default={}
 	Networking ServerNetworking `json:"networking,omitempty"`
-	// database is an existing PostgreSQL database. Required unless external is set.
+	// database is the existing PostgreSQL database that the server uses. It is required unless external is set.
 	// +optional
 	Database ServerDatabase `json:"database,omitzero"`
-	// sweeper resolves and archives old alerts.
+	// sweeper configures when the server resolves stale alerts and archives old ones.
 	// +optional
 	Sweeper *ServerSweeper `json:"sweeper,omitempty"`
-	// deadman is the server's own dead man's switch.
+	// deadman configures the server's own dead man's switch, which opens an incident when an expected alert stops
+	// arriving.
 	// +optional
 	Deadman *ServerDeadman `json:"deadman,omitempty"`
-	// notify says where pages are sent.
+	// notify configures the ntfy server through which pages are sent.
 	// +optional
 	Notify *ServerNotify `json:"notify,omitempty"`
-	// oidc is single sign-on.
+	// oidc configures single sign-on with OpenID Connect.
 	// +optional
 	OIDC *ServerOIDC `json:"oidc,omitempty"`
-	// passwordLogin allows people to sign in with a password. Default true.
+	// passwordLogin allows users to sign in with a password. Defaults to true.
 	// +optional
 	// +kubebuilder:default=true
 	PasswordLogin *bool `json:"passwordLogin,omitempty"`
-	// bootstrap is for the first start of the server.
+	// bootstrap configures the initial setup of the server: how the operator gets its first API key, and which user is
+	// created first.
 	// +optional
 	Bootstrap *ServerBootstrap `json:"bootstrap,omitempty"`
-	// credentials configures API keys: the operator's, and those of teams.
+	// credentials configures the rotation of the operator's API key, and which API keys teams receive.
 	// +optional
 	Credentials *ServerCredentials `json:"credentials,omitempty"`
-	// allowedTeams says which other namespaces may have TerdutTeams on this server.
-	// The server's own namespace always may.
+	// allowedTeams defines which other namespaces may create TerdutTeams on this server. The server's own namespace is
+	// always allowed. By default, no other namespace is.
 	// +optional
 	// +kubebuilder:default={}
 	AllowedTeams AllowedTeams `json:"allowedTeams,omitempty"`
 }
 
-// TakeOver names the tool whose objects the operator adopts.
+// TakeOver names the deployment tool whose existing objects the operator adopts.
 //
 // +kubebuilder:validation:Enum=Helm
 type TakeOver string
@@ -106,187 +108,193 @@ type TakeOver string
 // TakeOverHelm adopts the objects of a Helm release.
 const TakeOverHelm TakeOver = "Helm"
 
-// ServerExternal is a terdut-server that the operator does not deploy. The operator never
-// bootstraps it: anyone who knows the URL of a new server could become its administrator.
+// ServerExternal describes a terdut-server that the operator does not deploy. The operator never bootstraps an external
+// server. The first caller of a new server becomes its administrator, so anyone who knew the URL could take control of
+// it.
 //
 // +kubebuilder:validation:XValidation:rule="self.url.matches('^https://[^/?#@]+(/[^?#@]*)?$') || self.url.matches('^http://[a-z0-9]([-a-z0-9]*[a-z0-9])?[.][a-z0-9]([-a-z0-9]*[a-z0-9])?[.]svc([.][-a-z0-9.]+)?(:[0-9]+)?(/[^?#@]*)?$')",fieldPath=".url",message="url must be https://host[:port][/prefix], or http:// to a Service such as http://terdut.oncall.svc:8080, without user, query and fragment"
 type ServerExternal struct {
-	// url of the server: https, or http to a Service of this cluster by its name
-	// <service>.<namespace>.svc.
+	// url is the base URL of the server. It must use https, unless the host is a Service in this cluster with a name of
+	// the form <service>.<namespace>.svc.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	URL string `json:"url"`
-	// caSecretRef is the certificate authority of the server's certificate; the
-	// system's when not set. Its key is "ca.crt" when empty.
+	// caSecretRef selects the Secret that contains the CA certificate for verifying the server's certificate. The key
+	// defaults to "ca.crt". If the field is not set, the system's CA certificates are used.
 	// +optional
 	CASecretRef *SecretKeyRef `json:"caSecretRef,omitempty"`
-	// adminKeySecretRef is an API key of an administrator. Its key is "key" when empty.
+	// adminKeySecretRef selects the Secret that contains an administrator's API key for the server. The key within the
+	// Secret defaults to "key".
 	AdminKeySecretRef SecretKeyRef `json:"adminKeySecretRef"`
 }
 
-// ServerNetworking says how the server is reached.
+// ServerNetworking configures the hostname, port and route through which a terdut-server is reached.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.gatewayListener) || self.gatewayListener == \"\" || (has(self.hostname) && self.hostname != \"\")",message="gatewayListener needs hostname, which is what the Gateway routes: set both"
 type ServerNetworking struct {
-	// hostname under which people reach the server. The server uses it in links. Empty:
-	// reachable in the cluster only.
+	// hostname is the public hostname of the server, which the server also uses in links. If it is empty, the server is
+	// only reachable from inside the cluster.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$')",message="hostname is a name in lower case without https://, port and path, such as terdut.example.com"
 	Hostname string `json:"hostname,omitempty"`
-	// servicePort is the port of the Service and of the container. Default 8080.
+	// servicePort is the port of both the Service and the container. Defaults to 8080.
 	// +optional
 	// +kubebuilder:default=8080
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	ServicePort int32 `json:"servicePort,omitempty"`
-	// gatewayListener is the listener that routes hostname to the server: the name of a
-	// listener of the operator's default Gateway, such as https, or <namespace>/<gateway>,
-	// or <namespace>/<gateway>/<listener>. The HTTPRoute is created after the server is
-	// bootstrapped, because an empty server makes its first caller administrator. Empty:
-	// no HTTPRoute.
+	// gatewayListener is the Gateway listener that routes hostname to the server. Use the name of a listener on the
+	// operator's default Gateway, such as https, or the form <namespace>/<gateway> or <namespace>/<gateway>/<listener>.
+	// If it is empty, no HTTPRoute is created. The operator creates the HTTPRoute only after it has bootstrapped the
+	// server, because the first caller of an empty server becomes its administrator.
 	// +optional
 	// +kubebuilder:validation:MaxLength=571
 	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?/[a-z0-9]([-a-z0-9.]*[a-z0-9])?(/[a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$') || self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')",message="gatewayListener is <listener>, <namespace>/<gateway> or <namespace>/<gateway>/<listener>, such as https or gateways/public/https"
 	GatewayListener string `json:"gatewayListener,omitempty"`
 }
 
-// ServerSweeper resolves and archives old alerts.
+// ServerSweeper configures when terdut-server resolves stale alerts and archives old ones.
 type ServerSweeper struct {
-	// staleAfter is the time after which an alert that was not repeated is resolved. The
-	// server's default when not set.
+	// staleAfter is how long the server waits for an alert to be sent again before it considers the alert resolved. If
+	// it is not set, the server's own default applies.
 	// +optional
 	StaleAfter Duration `json:"staleAfter,omitempty"`
-	// archiveAfter is the time after which a resolved alert is archived. The server's
-	// default when not set.
+	// archiveAfter is how long the server waits before it archives a resolved alert. If it is not set, the server's own
+	// default applies.
 	// +optional
 	ArchiveAfter Duration `json:"archiveAfter,omitempty"`
 }
 
-// ServerDeadman is the server's own dead man's switch.
+// ServerDeadman configures the server's own dead man's switch, which opens an incident when an expected alert stops
+// arriving.
 type ServerDeadman struct {
-	// matchers of the alert that must keep arriving: label=value pairs separated by
-	// commas, such as alertname=Watchdog.
+	// matchers selects the alert that is expected to keep arriving. It consists of comma-separated label=value pairs,
+	// such as alertname=Watchdog.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self == \"\" || self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matchers are label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod"
 	// +kubebuilder:validation:XValidation:rule="!self.matches(r'^([^\"]*,)? *(alertname=[^ ,\"]+ +[a-zA-Z0-9_]+|[^\"]*[^ ,\"] +alertname)=') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="a comma is missing between two pairs, as in alertname=Watchdog,cluster=prod"
 	Matchers string `json:"matchers,omitempty"`
-	// timeout is the time without a matching alert after which an incident opens.
+	// timeout is how long the server waits for a matching alert before it opens an incident.
 	// +optional
 	Timeout Duration `json:"timeout,omitempty"`
-	// severity of that incident, such as critical.
+	// severity is the severity of the incident that the dead man's switch opens, such as critical.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-zA-Z0-9_-]*$`
 	Severity string `json:"severity,omitempty"`
 }
 
-// ServerNotify says where pages are sent. The rules of ntfyURL stand here for the same
-// reason as those of the DSN.
+// ServerNotify configures the ntfy server through which terdut-server sends pages.
+//
+// The validation rules for ntfyURL are declared on this type rather than on the field. When a rule on a field fails,
+// the API server includes the field's value in the error, and a rejected URL may contain a password.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.ntfyURL) || !self.ntfyURL.matches('^[^/]*//[^/?#]*@')",fieldPath=".ntfyURL",message="ntfyURL is visible to everybody and must not contain a user or password: put an access token into a Secret and name that in tokenSecretRef"
 // +kubebuilder:validation:XValidation:rule="!has(self.ntfyURL) || self.ntfyURL == \"\" || (isURL(self.ntfyURL) && url(self.ntfyURL).getScheme() in ['http', 'https'] && url(self.ntfyURL).getHostname() != \"\")",fieldPath=".ntfyURL",message="ntfyURL must be an http or https URL, such as https://ntfy.example.com"
 type ServerNotify struct {
-	// ntfyURL is the base URL of the ntfy server.
+	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, nobody is paged.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	NtfyURL string `json:"ntfyURL,omitempty"`
-	// fallbackTopic is the ntfy topic, such as oncall-fallback, that is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as oncall-fallback.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	// +kubebuilder:validation:Pattern=`^[-_A-Za-z0-9]*$`
 	FallbackTopic string `json:"fallbackTopic,omitempty"`
-	// repeatEvery is the time between two pages for one open incident.
+	// repeatEvery is the interval between repeated pages for an open incident. If it is not set, the server's own
+	// default applies.
 	// +optional
 	RepeatEvery Duration `json:"repeatEvery,omitempty"`
-	// tokenSecretRef is the access token for the ntfy server. Its key is "token" when
-	// empty.
+	// tokenSecretRef selects the Secret that contains the access token for the ntfy server. The key defaults to
+	// "token".
 	// +optional
 	TokenSecretRef *SecretKeyRef `json:"tokenSecretRef,omitempty"`
 }
 
-// ServerOIDC is single sign-on.
+// ServerOIDC configures single sign-on with OpenID Connect.
 //
 // +kubebuilder:validation:XValidation:rule="!self.enabled || (has(self.issuer) && self.issuer != \"\" && has(self.clientID) && self.clientID != \"\" && has(self.clientSecretRef) && has(self.clientSecretRef.name) && self.clientSecretRef.name != \"\")",message="oidc.enabled needs issuer, clientID and clientSecretRef: set all three, or enabled: false"
 type ServerOIDC struct {
-	// enabled turns single sign-on on. Default false.
+	// enabled turns on single sign-on. It requires issuer, clientID and clientSecretRef. Defaults to false.
 	// +optional
 	// +kubebuilder:default=false
 	Enabled bool `json:"enabled"`
-	// issuer is the URL of the identity provider.
+	// issuer is the issuer URL of the identity provider.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self == \"\" || (isURL(self) && url(self).getScheme() in ['http', 'https'] && url(self).getHostname() != \"\")",message="issuer must be an http or https URL, such as https://sso.example.com"
 	Issuer string `json:"issuer,omitempty"`
-	// clientID of the server at the identity provider.
+	// clientID is the server's client ID at the identity provider.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	ClientID string `json:"clientID,omitempty"`
-	// clientSecretRef is the client's secret. Its key is "client-secret" when empty.
+	// clientSecretRef selects the Secret that contains the OIDC client secret. The key defaults to "client-secret".
 	// +optional
 	ClientSecretRef *SecretKeyRef `json:"clientSecretRef,omitempty"`
-	// name on the sign-in button. Default SSO.
+	// name is the name that is shown on the sign-in button. Defaults to SSO.
 	// +optional
 	// +kubebuilder:default=SSO
 	// +kubebuilder:validation:MaxLength=100
 	Name string `json:"name,omitempty"`
-	// scopes to request, separated by spaces. Default "openid profile email".
+	// scopes lists the OIDC scopes to request, separated by spaces. Defaults to "openid profile email".
 	// +optional
 	// +kubebuilder:default="openid profile email"
 	// +kubebuilder:validation:MaxLength=255
 	Scopes string `json:"scopes,omitempty"`
-	// allowedGroups may sign in, such as engineering. Empty: everybody may.
+	// allowedGroups lists the groups whose members may sign in, such as engineering. If it is empty, everyone may sign
+	// in.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=100
 	// +kubebuilder:validation:items:MaxLength=200
 	// +kubebuilder:validation:items:Pattern=`^[^,]+$`
 	AllowedGroups []string `json:"allowedGroups,omitempty"`
-	// adminGroup is the group of the administrators of the server.
+	// adminGroup is the identity provider group whose members are administrators of the server.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	AdminGroup string `json:"adminGroup,omitempty"`
-	// sessionMaxAge is how long a session lasts. Default 12h.
+	// sessionMaxAge is how long a session lasts. Defaults to 12h.
 	// +optional
 	// +kubebuilder:default="12h"
 	SessionMaxAge Duration `json:"sessionMaxAge,omitempty"`
 }
 
-// ServerBootstrap is for the first start of the server.
+// ServerBootstrap configures the initial setup of a terdut-server.
 type ServerBootstrap struct {
-	// adminKeySecretRef is an API key of an administrator, for a server that has users
-	// already, such as one with an existing database. Its key is "key" when empty.
+	// adminKeySecretRef selects the Secret that contains an administrator's API key. Set it if the server already has
+	// users, for example because it uses an existing database. The key within the Secret defaults to "key".
 	// +optional
 	AdminKeySecretRef *SecretKeyRef `json:"adminKeySecretRef,omitempty"`
-	// firstUser is created after each bootstrap of an empty server, so that somebody can sign in. Name and
-	// password are in the Secret <server>-first-user. A server that has other users
-	// already is left alone.
+	// firstUser is a user that the operator creates whenever it has bootstrapped an empty server, so that someone can
+	// sign in. The username and password are stored in the Secret <server>-first-user. The user is not created if the
+	// server already has other users.
 	// +optional
 	FirstUser *FirstUser `json:"firstUser,omitempty"`
 }
 
-// FirstUser is a person.
+// FirstUser describes the first user account to create on a new terdut-server.
 type FirstUser struct {
-	// username to sign in with.
+	// username is the name that the user signs in with.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
 	Username string `json:"username"`
-	// email of the person.
+	// email is the user's email address.
 	// +kubebuilder:validation:MinLength=3
 	// +kubebuilder:validation:MaxLength=254
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[^@ ]+@[^@ ]+$')",message="email must be an address such as alice@example.com"
 	Email string `json:"email"`
 }
 
-// AllowedTeams says which other namespaces may have TerdutTeams on this server.
+// AllowedTeams defines which other namespaces may create TerdutTeams on a server.
 type AllowedTeams struct {
-	// namespaces whose TerdutTeams may refer to this server.
+	// namespaces selects the other namespaces whose TerdutTeams may refer to this server.
 	// +optional
 	// +kubebuilder:default={from: None}
 	Namespaces AllowedNamespaces `json:"namespaces,omitempty"`
-	// adopt permits namespaces to take over existing teams of the server that no
-	// TerdutTeam has, with everything on them. The server's own namespace needs no entry.
+	// adopt permits namespaces to take over existing teams on the server that no TerdutTeam manages. The namespace then
+	// controls everything in those teams. The server's own namespace does not need an entry.
 	// +optional
 	// +listType=map
 	// +listMapKey=namespace
@@ -294,14 +302,15 @@ type AllowedTeams struct {
 	Adopt []AdoptionGrant `json:"adopt,omitempty"`
 }
 
-// AdoptionGrant permits one namespace to take over existing teams.
+// AdoptionGrant permits one namespace to take over existing teams on the server.
 type AdoptionGrant struct {
-	// namespace of the TerdutTeams, such as payments.
+	// namespace is the namespace whose TerdutTeams may adopt teams, such as payments.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Namespace string `json:"namespace"`
-	// names of the teams. Empty: every team that no TerdutTeam has.
+	// names lists the teams that the namespace may adopt. If it is empty, the namespace may adopt any team that no
+	// TerdutTeam manages.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=100
@@ -310,88 +319,89 @@ type AdoptionGrant struct {
 	Names []string `json:"names,omitempty"`
 }
 
-// FromNamespaces selects namespaces.
+// FromNamespaces determines which namespaces, in addition to its own, may use a TerdutServer.
 //
 // +kubebuilder:validation:Enum=None;Same;All;Selector
 type FromNamespaces string
 
 const (
-	// FromNone is no other namespace.
+	// FromNone allows only the server's own namespace.
 	FromNone FromNamespaces = "None"
-	// FromSame is no other namespace, too.
+	// FromSame allows only the server's own namespace, and is equivalent to FromNone.
 	FromSame FromNamespaces = "Same"
-	// FromAll is every namespace.
+	// FromAll allows every namespace.
 	FromAll FromNamespaces = "All"
-	// FromSelector is the namespaces with certain labels.
+	// FromSelector allows the namespaces that match a label selector.
 	FromSelector FromNamespaces = "Selector"
 )
 
-// AllowedNamespaces selects namespaces.
+// AllowedNamespaces selects the namespaces that may use a TerdutServer.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.selector) == (has(self.from) && self.from == 'Selector')",message="selector is required with from: Selector and has no meaning otherwise: set both or neither"
 type AllowedNamespaces struct {
-	// from is None (default), Same (no other namespace either), All or Selector. With
-	// Selector, anyone who may label Namespaces decides; the label
-	// kubernetes.io/metadata.name cannot be changed.
+	// from determines which other namespaces are allowed. None, the default, and Same both allow only the server's own
+	// namespace. All allows every namespace, and Selector allows those that match selector. With Selector, anyone who
+	// can label a Namespace can grant it access, unless you select by the immutable label kubernetes.io/metadata.name.
 	// +optional
 	// +kubebuilder:default=None
 	From FromNamespaces `json:"from,omitempty"`
-	// selector for the labels of Namespaces.
+	// selector selects the allowed Namespaces by their labels. It is required if from is Selector, and must not be set
+	// otherwise.
 	// +optional
 	Selector *metav1.LabelSelector `json:"selector,omitempty"`
 }
 
 // TerdutServerStatus is the observed state of a TerdutServer.
 type TerdutServerStatus struct {
-	// conditions are Ready, DatabaseReady, Available and Bootstrapped; RouteReady with a
-	// gatewayListener; Reconciling, Stalled, Paused and Degraded only while they are True.
+	// conditions contains Ready, DatabaseReady, Available and Bootstrapped. RouteReady is present if gatewayListener is
+	// set. Reconciling, Stalled, Paused and Degraded are present only while they are True.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the last generation that was applied; -1 before the first.
+	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+	// generation has been applied.
 	// +optional
 	// +kubebuilder:default=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-	// was handled.
+	// reconciled is the last value of the terdut.ryuvia.com/reconcile annotation that the operator has handled.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reconciled string `json:"reconciled,omitempty"`
-	// serviceName is the Service of the server.
+	// serviceName is the name of the server's Service. It is empty for an external server.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	ServiceName string `json:"serviceName,omitempty"`
-	// operatorCredentialsSecretRef is the Secret with the operator's API key.
+	// operatorCredentialsSecretRef refers to the Secret that contains the operator's API key for this server.
 	// +optional
 	OperatorCredentialsSecretRef *LocalRef `json:"operatorCredentialsSecretRef,omitempty"`
-	// url is the address of the server for people.
+	// url is the address at which users reach the server.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	URL string `json:"url,omitempty"`
-	// image that the server's pods run.
+	// image is the container image in the server's Deployment. It is empty for an external server.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image,omitempty"`
 	// attachedTeams is the number of TerdutTeams that have a team on this server.
 	// +optional
 	AttachedTeams int32 `json:"attachedTeams"`
-	// database describes the password of the database.
+	// database describes where the database password is stored, and which pods still use an old password.
 	// +optional
 	Database *ServerDatabaseStatus `json:"database,omitempty"`
-	// credentials describes the operator's key and its copies.
+	// credentials describes the operator's API key and its copies in the namespaces of teams.
 	// +optional
 	Credentials *ServerCredentialsStatus `json:"credentials,omitempty"`
-	// capabilities are the optional parts of the server's API that the operator has tried.
+	// capabilities lists the optional API features that the operator has checked, and whether the server supports them.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Capabilities []ServerCapability `json:"capabilities,omitempty"`
-	// children are the objects that were created for this server.
+	// children lists the Kubernetes objects that the operator created for this server.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	// +listType=map
 	// +listMapKey=kind
@@ -406,5 +416,6 @@ type TerdutServerStatus struct {
 type TerdutServerList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	Items           []TerdutServer `json:"items"`
+	// Items contains the TerdutServers.
+	Items []TerdutServer `json:"items"`
 }

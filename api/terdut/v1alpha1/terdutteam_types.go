@@ -4,8 +4,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// TerdutTeam is one team on a TerdutServer. The server may be in another namespace if
-// its allowedTeams permit that.
+// TerdutTeam is a team on a TerdutServer. The TerdutServer may be in another namespace, provided that its allowedTeams
+// field permits the namespace of the TerdutTeam.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -22,9 +22,9 @@ type TerdutTeam struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the desired state.
+	// spec is the desired state of the team.
 	Spec TerdutTeamSpec `json:"spec"`
-	// status is the observed state.
+	// status is the state of the team as last observed by the operator.
 	// +optional
 	// +kubebuilder:default={}
 	Status TerdutTeamStatus `json:"status,omitempty"`
@@ -32,66 +32,67 @@ type TerdutTeam struct {
 
 // TerdutTeamSpec is the desired state of a TerdutTeam.
 type TerdutTeamSpec struct {
-	// serverRef names the TerdutServer of the team. It can be corrected until the team is on a server.
+	// serverRef names the TerdutServer of the team. It cannot be changed once the team exists on a server.
 	ServerRef ServerRef `json:"serverRef"`
-	// displayName is the team's name on the server, such as Payments, unique there. A change renames it.
+	// displayName is the team's name on the server, such as Payments. It must be unique on that server. Changing it
+	// renames the team.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	DisplayName string `json:"displayName"`
-	// oidc maps groups of the identity provider to the team. A group that is not set here
-	// is removed from the team on the server.
+	// oidc maps groups of the identity provider to the team's members and owners. If a group is not set here, the
+	// operator removes it from the team on the server.
 	// +optional
 	OIDC *TeamOIDC `json:"oidc,omitempty"`
-	// adoptionPolicy says whether an existing team of this name that no TerdutTeam has is
-	// adopted. Auto (default): in the server's own namespace, and elsewhere if its
-	// allowedTeams.adopt permits it. Never: such a team is a NameConflict.
+	// adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
+	// managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, or if the
+	// server's allowedTeams.adopt permits it. Never reports a NameConflict instead. Defaults to Auto.
 	// +optional
 	// +kubebuilder:default=Auto
 	AdoptionPolicy AdoptionPolicy `json:"adoptionPolicy,omitempty"`
-	// deletionPolicy is what happens to the team on the server when this TerdutTeam is
-	// deleted: Delete (default) deletes it with everything on it, Orphan keeps it. The team's
-	// own API key is revoked in both cases. A TerdutTeam of this namespace that waits for the
-	// same displayName takes the team over instead.
+	// deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Delete removes
+	// the team and everything in it, and Orphan keeps the team. The team's own API key is revoked in both cases. If
+	// another TerdutTeam in this namespace is waiting for the same displayName, it takes over the team instead.
+	// Defaults to Delete.
 	// +optional
 	// +kubebuilder:default=Delete
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 
-// AdoptionPolicy says whether an existing team is adopted.
+// AdoptionPolicy determines whether a TerdutTeam adopts an existing team on the server.
 //
 // +kubebuilder:validation:Enum=Auto;Never
 type AdoptionPolicy string
 
 const (
-	// AdoptionAuto adopts it where that is permitted.
+	// AdoptionAuto adopts an existing team if the TerdutServer permits it.
 	AdoptionAuto AdoptionPolicy = "Auto"
-	// AdoptionNever adopts no team.
+	// AdoptionNever never adopts an existing team.
 	AdoptionNever AdoptionPolicy = "Never"
 )
 
-// ServerRef names a TerdutServer.
+// ServerRef refers to a TerdutServer.
 type ServerRef struct {
-	// name of the TerdutServer, such as terdut.
+	// name is the name of the TerdutServer, such as terdut.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// namespace of the TerdutServer, such as oncall; the team's own when empty. Another one must be
-	// permitted by allowedTeams of that server.
+	// namespace is the namespace of the TerdutServer, such as oncall. Defaults to the namespace of the TerdutTeam. A
+	// server in another namespace must permit the team's namespace in its allowedTeams field.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$`
 	Namespace string `json:"namespace,omitempty"`
 }
 
-// TeamOIDC maps groups of the identity provider to a team.
+// TeamOIDC maps groups of the identity provider to the members and owners of a team.
 type TeamOIDC struct {
-	// memberGroup is the group of the team's members.
+	// memberGroup is the identity provider group whose users are members of the team.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	MemberGroup string `json:"memberGroup,omitempty"`
-	// ownerGroup is the group of the team's owners.
+	// ownerGroup is the identity provider group whose users are owners of the team.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	OwnerGroup string `json:"ownerGroup,omitempty"`
@@ -100,46 +101,46 @@ type TeamOIDC struct {
 // TerdutTeamStatus is the observed state of a TerdutTeam.
 type TerdutTeamStatus struct {
 	RemoteStatus `json:",inline"`
-	// teamID is the server-side ID of the team.
+	// teamID is the ID of the team on the server.
 	// +optional
 	TeamID int64 `json:"teamID,omitempty"`
-	// adoptable is the existing team of this name that is adopted as soon as
-	// allowedTeams.adopt of the TerdutServer permits it.
+	// adoptable identifies an existing team on the server with the same displayName. The operator adopts that team as
+	// soon as the TerdutServer's allowedTeams.adopt permits it.
 	// +optional
 	Adoptable *AdoptableTeam `json:"adoptable,omitempty"`
 	// credentials describes the team's own API key.
 	// +optional
 	Credentials *TeamCredentials `json:"credentials,omitempty"`
-	// retiring are replaced objects on the server that are still to be deleted.
+	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=2
 	Retiring []RetiringObject `json:"retiring,omitempty"`
 }
 
-// AdoptableTeam is a team on the server that no TerdutTeam has.
+// AdoptableTeam identifies a team on the server that no TerdutTeam manages.
 type AdoptableTeam struct {
-	// id is its server-side ID.
+	// id is the ID of the existing team on the server.
 	ID int64 `json:"id"`
-	// name is the displayName that found it.
+	// name is the displayName under which the operator found the team.
 	// +kubebuilder:validation:MaxLength=200
 	Name string `json:"name"`
 }
 
-// TeamCredentials describes the API key of a team, without its value.
+// TeamCredentials describes the API key of a team. It never contains the key itself.
 type TeamCredentials struct {
-	// secretName is the Secret with the key, in the namespace of the TerdutTeam.
+	// secretName is the name of the Secret that contains the key, in the namespace of the TerdutTeam.
 	// +kubebuilder:validation:MaxLength=253
 	SecretName string `json:"secretName"`
 	// account is the name of the service account that the key belongs to.
 	// +kubebuilder:validation:MaxLength=200
 	Account string `json:"account"`
-	// accountID is its server-side ID.
+	// accountID is the ID of the team's service account on the server.
 	// +optional
 	AccountID int64 `json:"accountID,omitempty"`
-	// keyID is the server-side ID of the key.
+	// keyID is the ID of the key on the server.
 	// +optional
 	KeyID int64 `json:"keyID,omitempty"`
 }
@@ -150,5 +151,6 @@ type TeamCredentials struct {
 type TerdutTeamList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	Items           []TerdutTeam `json:"items"`
+	// Items contains the TerdutTeams.
+	Items []TerdutTeam `json:"items"`
 }
