@@ -4,8 +4,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// App is a sandbox for one idea: a namespace with a network perimeter, a quota and a budget,
-// and a reviewed way to production.
+// App is a sandbox for trying out an idea. It provides a namespace with network policies, a quota and a budget. The
+// service in the sandbox can be promoted to production through a reviewed pull request.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -26,9 +26,9 @@ type App struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec is the desired state.
+	// spec is the desired state of the App.
 	Spec AppSpec `json:"spec"`
-	// status is the observed state.
+	// status is the state of the App as last observed by the operator.
 	// +optional
 	// +kubebuilder:default={}
 	Status AppStatus `json:"status,omitempty"`
@@ -40,7 +40,8 @@ type App struct {
 type AppList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	Items           []App `json:"items"`
+	// Items contains the Apps.
+	Items []App `json:"items"`
 }
 
 // AppSpec is the desired state of an App.
@@ -50,121 +51,127 @@ type AppList struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.promotion) || has(self.dataScopes) && size(self.dataScopes) > 0",message="a promotion needs dataScopes",reason=FieldValueRequired,fieldPath=".dataScopes"
 // +kubebuilder:validation:XValidation:rule="!has(self.promotion) || has(self.purpose)",message="a promotion needs a purpose",reason=FieldValueRequired,fieldPath=".purpose"
 type AppSpec struct {
-	// classRef names the AppClass with the rules of the platform team. Changing it keeps the namespace and its data.
-	// An admission policy of the chart allows that only with the verb administer.
+	// classRef names the AppClass that contains the platform team's rules for this sandbox. Changing it keeps the
+	// namespace and its data. An admission policy in the Helm chart only allows the change for users who have the RBAC
+	// verb administer.
 	ClassRef Ref `json:"classRef"`
-	// requestedBy is who created the App. An admission policy of the chart sets it.
+	// requestedBy is the user who created the App. An admission policy in the Helm chart sets it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	RequestedBy string `json:"requestedBy,omitempty"`
-	// owner may use the sandbox. Default: who created the App.
+	// owner is the user, and optionally the group, that may use the sandbox. Defaults to the user in requestedBy.
 	// +optional
 	Owner *Owner `json:"owner,omitempty"`
-	// expiry is when the sandbox is suspended: a time, or a date for its beginning in UTC. It can be changed at any time.
+	// expiry is the time at which the sandbox is suspended. A date without a time means the start of that day in UTC.
+	// You can change it at any time. By default, the sandbox does not expire.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[-0-9]{10}(T|$)') && timestamp(size(self) == 10 ? self + 'T00:00:00Z' : self) > timestamp('1970-01-01T00:00:00Z')",message="expiry is a time such as 2027-03-31T12:00:00Z, or a date such as 2027-03-31"
 	Expiry *metav1.Time `json:"expiry,omitempty"`
-	// purpose is what the App is for. A person must say it: there is no default.
+	// purpose describes what the App is for. It has no default, because a person must provide it. It is required for a
+	// promotion.
 	// +optional
 	Purpose *Purpose `json:"purpose,omitempty"`
-	// dataScopes are the data that the App works with.
+	// dataScopes lists the data sets that the App works with. At least one is required for a promotion.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=32
 	DataScopes []DataScope `json:"dataScopes,omitempty"`
-	// resourceCaps are limits of the sandbox. Default: those of the AppClass.
+	// resourceCaps sets the resource limits and the budget of the sandbox. Each value defaults to the one in the
+	// AppClass, which is also the maximum.
 	// +optional
 	ResourceCaps *Caps `json:"resourceCaps,omitempty"`
-	// suspended stops everything that runs in the sandbox.
+	// suspended stops everything that runs in the sandbox. Persistent volumes are kept. Defaults to false.
 	// +optional
 	Suspended bool `json:"suspended,omitempty"`
-	// promotion asks for a way to production. It needs owner, expiry, purpose and dataScopes.
+	// promotion requests a pull request that adds the sandbox's service to the production repository. It requires
+	// owner, expiry, purpose and dataScopes.
 	// +optional
 	Promotion *PromotionRequest `json:"promotion,omitempty"`
-	// deletionPolicy is what happens to the namespace when the App is deleted.
+	// deletionPolicy determines what happens to the sandbox's namespace when the App is deleted. Retain keeps the
+	// namespace, and Delete removes it with all its data. Defaults to Retain.
 	// +optional
 	// +kubebuilder:default=Retain
 	// +kubebuilder:validation:Enum=Retain;Delete
 	DeletionPolicy string `json:"deletionPolicy,omitempty"`
 }
 
-// Values of deletionPolicy.
+// These are the values of AppSpec.DeletionPolicy.
 const (
 	Retain = "Retain"
 	Delete = "Delete"
 )
 
-// Ref names a cluster-scoped object.
+// Ref refers to a cluster-scoped object.
 type Ref struct {
-	// name of the object.
+	// name is the name of the referenced object.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 }
 
-// Owner is a person, and perhaps a group.
+// Owner identifies the user, and optionally the group, that may use a sandbox.
 type Owner struct {
-	// user as the API server knows them.
+	// user is the Kubernetes username of the owner.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	User string `json:"user"`
-	// group as the API server knows it.
+	// group is a Kubernetes group whose members get the same access as the owner.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Group string `json:"group,omitempty"`
 }
 
-// Purpose is what an App is for.
+// Purpose describes what an App is for.
 type Purpose struct {
-	// summary in a sentence.
+	// summary describes the purpose of the App in one sentence.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=500
 	Summary string `json:"summary"`
-	// decisionsAboutPeople is true if the App takes part in decisions about people.
+	// decisionsAboutPeople states whether the App is involved in making decisions about people.
 	DecisionsAboutPeople *bool `json:"decisionsAboutPeople"`
 }
 
-// DataScope is a set of data, as the data gateway names it.
+// DataScope is a data set that an App accesses through the data gateway of its AppClass.
 type DataScope struct {
-	// name of the data, such as invoices.
+	// name is the name of the data set at the data gateway, such as invoices.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// access to the data.
+	// access is the level of access that the App needs to the data set. Defaults to ReadOnly.
 	// +optional
 	// +kubebuilder:default=ReadOnly
 	// +kubebuilder:validation:Enum=ReadOnly;ReadWrite
 	Access string `json:"access,omitempty"`
 }
 
-// Caps are limits of a sandbox.
+// Caps contains the resource limits and the budget of a sandbox.
 type Caps struct {
-	// cpu of all pods together.
+	// cpu limits the total CPU of all pods in the sandbox.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
 	// +kubebuilder:validation:XValidation:rule="type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="cpu is a number of cores such as 4, \"0.5\" or 500m"
 	CPU string `json:"cpu,omitempty"`
-	// memory of all pods together.
+	// memory limits the total memory of all pods in the sandbox.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('1Mi')) || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="memory is a size such as 512Mi or 8Gi: 512m is half a byte, and a number without a unit counts bytes"
 	Memory string `json:"memory,omitempty"`
-	// storage of all volumes together.
+	// storage limits the total size of all persistent volumes in the sandbox.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('0'))",message="storage is a size such as 20Gi"
 	Storage string `json:"storage,omitempty"`
-	// pods is the number of pods.
+	// pods limits the number of pods in the sandbox.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
 	Pods int32 `json:"pods,omitempty"`
-	// monthlyCost is the budget for a calendar month, in the currency of OpenCost.
+	// monthlyCost is the budget for a calendar month, in the currency that OpenCost uses.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16
 	// +kubebuilder:validation:XIntOrString
@@ -173,237 +180,253 @@ type Caps struct {
 	MonthlyCost string `json:"monthlyCost,omitempty"`
 }
 
-// PromotionRequest asks for a way to production.
+// PromotionRequest requests a pull request that adds a sandbox's service to the production repository.
 type PromotionRequest struct {
-	// request is any text or integer. Another one is a new request, with the latest build.
+	// request identifies the promotion request with any string or integer. Changing it starts a new request, which uses
+	// the latest build.
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:Type=""
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Request string `json:"request"`
-	// image is promoted in place of the latest build: one from any CI, or an earlier one. The AppClass must
-	// list its registry. Another image is a new request.
+	// image is an image to promote instead of the latest build, for example one from another CI system or an earlier
+	// version. Its registry must be listed in production.registries of the AppClass. Changing it starts a new request.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$') && !self.contains('..')",message="image needs its digest, such as registry.example.com/shop@sha256:<64 hex digits>"
 	Image string `json:"image,omitempty"`
-	// requestedBy is who asked. An admission policy of the chart sets it.
+	// requestedBy is the user who requested the promotion. An admission policy in the Helm chart sets it.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	RequestedBy string `json:"requestedBy,omitempty"`
 }
 
-// State of an App on its way to production.
+// State describes how far an App has progressed toward production.
 type State string
 
 const (
-	StateSandbox  State = "Sandbox"
+	// StateSandbox means that the App has not been promoted, or that its last promotion no longer applies.
+	StateSandbox State = "Sandbox"
+	// StateInReview means that the pull request of a promotion is open.
 	StateInReview State = "InReview"
+	// StatePromoted means that the pull request was merged with the proposed files.
 	StatePromoted State = "Promoted"
+	// StateRejected means that the pull request was closed, or was merged with other changes in the App's folder.
 	StateRejected State = "Rejected"
 )
 
 // AppStatus is the observed state of an App.
 type AppStatus struct {
-	// conditions are Ready, those of the parts of the sandbox, Running, Build, Promotion and
-	// CostKnown.
+	// conditions contains Ready, Running, Build, Promotion and CostKnown, and a condition for each part of the sandbox.
 	// +optional
 	// +listType=map
 	// +listMapKey=type
 	// +kubebuilder:validation:MaxItems=16
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
-	// observedGeneration is the last generation that was applied; -1 before the first.
+	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+	// generation has been applied.
 	// +optional
 	// +kubebuilder:default=-1
 	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
-	// reconciled is the last value of the annotation tendtech.io/reconcile that was handled.
+	// reconciled is the last value of the tendtech.io/reconcile annotation that the operator has handled.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	Reconciled string `json:"reconciled,omitempty"`
-	// state is Sandbox, InReview, Promoted or Rejected.
+	// state shows how far the App has progressed toward production: Sandbox, InReview, Promoted or Rejected.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	State State `json:"state,omitempty"`
-	// url is where the idea runs.
+	// url is the address of the service in the sandbox, taken from the first HTTPRoute or Ingress that has a hostname.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	URL string `json:"url,omitempty"`
-	// sandboxArtifact is the last successful build.
+	// sandboxArtifact describes the latest successful build of the App.
 	// +optional
 	SandboxArtifact *Artifact `json:"sandboxArtifact,omitempty"`
-	// attestationRefs are the attestations of the last build.
+	// attestationRefs lists the attestations of the latest build.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=512
 	AttestationRefs []string `json:"attestationRefs,omitempty"`
-	// promotion is the last request that was accepted.
+	// promotion describes the last promotion request that the operator accepted, and its outcome.
 	// +optional
 	Promotion *Promotion `json:"promotion,omitempty"`
-	// production is what the base branch had when it was last read. It is not read during a review.
+	// production describes the App's folder on the base branch of the production repository, as the operator last read
+	// it. It is not updated while a pull request is in review.
 	// +optional
 	Production *Production `json:"production,omitempty"`
-	// costStatus is what the sandbox costs.
+	// costStatus describes the cost of the sandbox in relation to its budget.
 	// +optional
 	CostStatus *CostStatus `json:"costStatus,omitempty"`
-	// suspension is why and since when nothing runs in the sandbox.
+	// suspension describes why and since when the sandbox has been suspended. It is only present during a suspension.
 	// +optional
 	Suspension *Suspension `json:"suspension,omitempty"`
-	// expiryWarning is the last warning, in days before the expiry.
+	// expiryWarning records the most recent warning about the upcoming expiry, as the number of days before the expiry
+	// at which that warning was due.
 	// +optional
 	ExpiryWarning int32 `json:"expiryWarning,omitempty"`
 }
 
-// Artifact is the result of a build.
+// Artifact describes the result of a build.
 type Artifact struct {
-	// image with its digest.
+	// image is the container image, including its digest.
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image"`
-	// attestation is the digest of the attestation.
+	// attestation is the digest of the build's attestation.
 	// +kubebuilder:validation:MaxLength=512
 	Attestation string `json:"attestation"`
 	// promptHash is the hash of the prompt that the App was generated from.
 	// +kubebuilder:validation:MaxLength=512
 	PromptHash string `json:"promptHash"`
-	// model that generated the App.
+	// model is the name of the model that generated the App.
 	// +kubebuilder:validation:MaxLength=512
 	Model string `json:"model"`
-	// startedAt is when the build began. The build that began last is the latest.
+	// startedAt is when the build started. If there are several builds, the one that started last counts as the latest.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// builtAt is when the build ended. A declared image has none.
+	// builtAt is when the build finished. It is not set for an image that was specified in spec.promotion.image.
 	// +optional
 	BuiltAt metav1.Time `json:"builtAt,omitzero"`
 }
 
-// Answers are what an approver accepts, apart from the image.
+// Answers contains the purpose and the data scopes of an App, which a reviewer approves together with the image.
 type Answers struct {
-	// purpose is what the App is for.
+	// purpose describes what the App is for.
 	// +optional
 	Purpose *Purpose `json:"purpose,omitempty"`
-	// dataScopes are the data that the App works with.
+	// dataScopes lists the data sets that the App works with.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	DataScopes []DataScope `json:"dataScopes,omitempty"`
 }
 
-// Production is what the folder of an App has on the base branch.
+// Production describes the contents of an App's folder on the base branch of the production repository.
 type Production struct {
-	// image is that of the Application, or that of the evidence if there is no Application.
+	// image is the image in the folder's Application manifest. If the folder has no manifest, it is the image in the
+	// evidence file, which records the last promotion.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image,omitempty"`
-	// answersDigest identifies the purpose and the data scopes in the evidence.
+	// answersDigest is a hash of the purpose and the data scopes in the evidence file, which records the last
+	// promotion.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	AnswersDigest string `json:"answersDigest,omitempty"`
 }
 
-// Promotion is a request that was accepted, and what became of it.
+// Promotion describes a promotion request that the operator accepted, and its outcome.
 type Promotion struct {
-	// request is that of the spec.
+	// request is the value of spec.promotion.request that the operator accepted.
 	// +kubebuilder:validation:MaxLength=63
 	Request string `json:"request"`
-	// requestedBy is who asked.
+	// requestedBy is the user who requested the promotion.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	RequestedBy string `json:"requestedBy,omitempty"`
-	// requestedAt is when the request was accepted.
+	// requestedAt is when the operator accepted the request.
 	RequestedAt metav1.Time `json:"requestedAt"`
-	// snapshot is the build that is promoted. A later build does not change it.
+	// snapshot describes the build that is being promoted. Later builds do not change it.
 	Snapshot Artifact `json:"snapshot"`
-	// declaredImage is spec.promotion.image of the request.
+	// declaredImage is the value that spec.promotion.image had when the request was accepted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	DeclaredImage string `json:"declaredImage,omitempty"`
-	// snapshotRef is the commit with the evidence.
+	// snapshotRef is the Git commit that contains the proposed files, including the evidence file for reviewers.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	SnapshotRef string `json:"snapshotRef,omitempty"`
-	// branch of the commit.
+	// branch is the Git branch that contains the proposed commit.
 	// +kubebuilder:validation:MaxLength=128
 	Branch string `json:"branch"`
-	// answers are those of the spec when the request was accepted.
+	// answers contains the purpose and the data scopes that the spec had when the request was accepted.
 	// +optional
 	Answers *Answers `json:"answers,omitempty"`
-	// repository of the branch.
+	// repository is the Git repository that contains the promotion branch.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	Repository string `json:"repository,omitempty"`
-	// path is the folder that the commit changes.
+	// path is the folder in the repository that the promotion changes.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1200
 	Path string `json:"path,omitempty"`
-	// digest identifies the proposed files. Any commit with these files counts.
+	// digest is a hash of the proposed files. Any commit that contains the same files counts as the proposed change.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	Digest string `json:"digest,omitempty"`
-	// warning says what the pull request leaves out, which other files were merged with it, and what the operator
-	// did not do in Git.
+	// warning describes changes that the pull request does not include, other files that were merged with it, and any
+	// Git operations that the operator did not carry out.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	Warning string `json:"warning,omitempty"`
-	// number of the pull request.
+	// number is the number of the pull request.
 	// +optional
 	Number int64 `json:"number,omitempty"`
-	// url of the pull request.
+	// url is the address of the pull request.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	URL string `json:"url,omitempty"`
-	// approverGroup is the team that was asked for a review.
+	// approverGroup is the team from which the operator requested a review.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	ApproverGroup string `json:"approverGroup,omitempty"`
-	// approvedBy are the people who approved the proposed files.
+	// approvedBy lists the reviewers who approved the proposed files.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=1000
 	// +kubebuilder:validation:items:MaxLength=253
 	ApprovedBy []string `json:"approvedBy,omitempty"`
-	// decision is Merged, Closed or EvidenceChanged; empty during the review.
+	// decision is the outcome of the review: Merged, Closed, or EvidenceChanged if the pull request was merged with
+	// changes that the operator did not propose. It is empty during the review.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Decision string `json:"decision,omitempty"`
-	// decidedBy is who merged.
+	// decidedBy is the user who merged the pull request.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	DecidedBy string `json:"decidedBy,omitempty"`
-	// decidedAt is when it was merged or closed.
+	// decidedAt is when the pull request was merged or closed.
 	// +optional
 	DecidedAt *metav1.Time `json:"decidedAt,omitempty"`
 }
 
-// Values of decision.
+// These are the values of Promotion.Decision.
 const (
 	Merged          = "Merged"
 	Closed          = "Closed"
 	EvidenceChanged = "EvidenceChanged"
 )
 
-// CostState is how the cost of a month relates to the budget.
+// CostState describes how the cost of a sandbox in the current month compares to its budget.
 type CostState string
 
 const (
-	CostUnknown   CostState = "unknown"
-	CostNormal    CostState = "normal"
+	// CostUnknown means that the current cost could not be read from OpenCost.
+	CostUnknown CostState = "unknown"
+	// CostNormal means that less than 75% of the budget has been spent.
+	CostNormal CostState = "normal"
+	// CostWarning75 means that at least 75% of the budget has been spent.
 	CostWarning75 CostState = "warning-75"
+	// CostWarning90 means that at least 90% of the budget has been spent.
 	CostWarning90 CostState = "warning-90"
-	// CostExceeded is over budget, but nothing is suspended for it.
-	CostExceeded  CostState = "exceeded"
+	// CostExceeded means that the budget has been used up, but the sandbox has not been suspended because of it.
+	CostExceeded CostState = "exceeded"
+	// CostSuspended means that the sandbox has been suspended because it used up its budget.
 	CostSuspended CostState = "suspended"
 )
 
-// CostStatus is what a sandbox costs.
+// CostStatus describes the cost of a sandbox in relation to its budget.
 type CostStatus struct {
-	// state is normal, warning-75, warning-90, exceeded, suspended or unknown.
+	// state shows how the month's cost compares to the budget: normal, warning-75, warning-90, exceeded, suspended or
+	// unknown.
 	// +kubebuilder:validation:MaxLength=32
 	State CostState `json:"state"`
-	// month that the cost is for, such as 2026-12.
+	// month is the calendar month that the cost refers to, such as 2026-12.
 	// +optional
 	// +kubebuilder:validation:MaxLength=7
 	Month string `json:"month,omitempty"`
-	// spent in this month.
+	// spent is the amount that the sandbox has cost so far in this month.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Spent string `json:"spent,omitempty"`
@@ -411,16 +434,16 @@ type CostStatus struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Limit string `json:"limit,omitempty"`
-	// warning75At is when 75 % of the budget were spent.
+	// warning75At is when the month's cost reached 75% of the budget.
 	// +optional
 	Warning75At *metav1.Time `json:"warning75At,omitempty"`
-	// warning90At is when 90 % of the budget were spent.
+	// warning90At is when the month's cost reached 90% of the budget.
 	// +optional
 	Warning90At *metav1.Time `json:"warning90At,omitempty"`
-	// exceededAt is when the budget was spent for the first time.
+	// exceededAt is when the month's cost first reached the full budget.
 	// +optional
 	ExceededAt *metav1.Time `json:"exceededAt,omitempty"`
-	// days are the last days with their cost, the latest one first.
+	// days lists the cost of each recent day, with the most recent day first.
 	// +optional
 	// +listType=map
 	// +listMapKey=date
@@ -428,33 +451,33 @@ type CostStatus struct {
 	Days []Day `json:"days,omitempty"`
 }
 
-// Day is what a sandbox cost on a day.
+// Day contains the cost of a sandbox on one day.
 type Day struct {
-	// date in UTC, such as 2026-12-17.
+	// date is the day in UTC, such as 2026-12-17.
 	// +kubebuilder:validation:MaxLength=10
 	Date string `json:"date"`
-	// amount in the currency of OpenCost.
+	// amount is the cost of the sandbox on that day, in the currency that OpenCost uses.
 	// +kubebuilder:validation:MaxLength=32
 	Amount string `json:"amount"`
-	// others is what all other namespaces cost on that day, once it is closed.
+	// others is the total cost of all other namespaces on that day. It is set once the day is closed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Others string `json:"others,omitempty"`
-	// closed is true if the amount was read after the end of the day.
+	// closed is true if the amount was read after the day had ended.
 	// +optional
 	Closed bool `json:"closed,omitempty"`
 }
 
-// Suspension is why and since when nothing runs in a sandbox.
+// Suspension describes why and since when a sandbox has been suspended.
 type Suspension struct {
-	// reason is Requested, Expired or BudgetExceeded.
+	// reason is the cause of the suspension: Requested, Expired or BudgetExceeded.
 	// +kubebuilder:validation:MaxLength=32
 	Reason string `json:"reason"`
-	// since is when it began.
+	// since is when the suspension began.
 	Since metav1.Time `json:"since"`
 }
 
-// StatusFields returns what all kinds have in their status.
+// StatusFields returns pointers to the status fields that are common to all of the operator's custom resources.
 func (a *App) StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string) {
 	return &a.Status.Conditions, &a.Status.ObservedGeneration, &a.Status.Reconciled
 }

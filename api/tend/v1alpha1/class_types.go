@@ -5,7 +5,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// AppClass has the rules of a platform team for Apps.
+// AppClass contains the platform team's rules for sandboxes, such as their network policies, limits and budget. Each
+// App refers to one AppClass.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Cluster,shortName=tclass
@@ -16,7 +17,7 @@ type AppClass struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// spec has the rules.
+	// spec contains the rules for the Apps of this class.
 	Spec AppClassSpec `json:"spec"`
 }
 
@@ -26,94 +27,102 @@ type AppClass struct {
 type AppClassList struct {
 	metav1.TypeMeta `json:",inline"`
 	metav1.ListMeta `json:"metadata,omitempty"`
-	Items           []AppClass `json:"items"`
+	// Items contains the AppClasses.
+	Items []AppClass `json:"items"`
 }
 
-// AppClassSpec has the rules of an AppClass.
+// AppClassSpec contains the rules for the Apps of an AppClass.
 type AppClassSpec struct {
-	// policies are the network perimeter of each sandbox.
+	// policies lists the network policies that the operator creates in each sandbox.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=map
 	// +listMapKey=kind
 	// +listMapKey=name
 	Policies []Policy `json:"policies"`
-	// caps are the limits of a sandbox, and the highest that an App may ask for.
+	// caps sets the default and maximum resource limits of a sandbox. An App can lower them in spec.resourceCaps, but
+	// cannot exceed them.
 	Caps ClassCaps `json:"caps"`
-	// extraCaps are further limits of each sandbox, by their names in a ResourceQuota, such as
+	// extraCaps sets additional limits for each sandbox. The keys are the resource names of a ResourceQuota, such as
 	// {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=24
 	ExtraCaps map[string]Limit `json:"extraCaps,omitempty"`
-	// priorityClasses that pods may have, such as low-priority; with an empty list, none. If the cluster has a default
-	// class, list it. Default: all.
+	// priorityClasses lists the PriorityClasses that pods in a sandbox may use, such as low-priority. An empty list
+	// allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, all
+	// classes are allowed.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=63
 	// +kubebuilder:validation:items:Pattern=`^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$`
 	PriorityClasses *[]string `json:"priorityClasses,omitempty"`
-	// quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
-	// With Limits, a container that requests more than 500m or 512Mi must have a limit.
+	// quotaOn determines what the CPU and memory caps apply to. Limits applies them to both limits and requests, and
+	// Requests applies them to requests only. With Limits, a container that requests more than 500m CPU or 512Mi memory
+	// must set its own limit. Defaults to Limits.
 	// +optional
 	// +kubebuilder:validation:Enum=Limits;Requests
 	QuotaOn string `json:"quotaOn,omitempty"`
-	// domain under which sandboxes route, such as __APP__.apps.example.com, in which __APP__ stands for the name of the
-	// App. An admission policy of the chart refuses other host names. Default: any host name.
+	// domain is the DNS domain in which sandboxes may route hostnames, such as __APP__.apps.example.com. __APP__ is
+	// replaced with the name of the App. An admission policy in the Helm chart rejects hostnames outside this domain.
+	// By default, any hostname is allowed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:Pattern=`^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	Domain string `json:"domain,omitempty"`
-	// data is where the pods of a sandbox find their data.
+	// data configures the gateway through which the pods in a sandbox access their data sets. Its URL is published in
+	// the ConfigMap tend-sandbox-data in each sandbox.
 	// +optional
 	Data *DataGateway `json:"data,omitempty"`
-	// pullSecretRef is a Secret with which the pods of all sandboxes pull their images. Each
-	// sandbox gets a copy.
+	// pullSecretRef refers to an image pull Secret for the pods of all sandboxes. The operator copies it into each
+	// sandbox.
 	// +optional
 	PullSecretRef *NamespacedRef `json:"pullSecretRef,omitempty"`
-	// build is where images are built.
+	// build selects the Tekton pipelines that build the images of Apps.
 	// +optional
 	Build *Build `json:"build,omitempty"`
-	// git is the repository of what runs in production. Without it, there are no promotions.
+	// git configures the repository that contains the production manifests. If it is not set, promotions are disabled.
 	// +optional
 	Git *Git `json:"git,omitempty"`
-	// production has the rules for what is promoted.
+	// production sets which images may be promoted, and how a sandbox's Application is adapted for production.
 	// +optional
 	Production *ProductionRules `json:"production,omitempty"`
-	// argoCD is what deploys into sandboxes. Without it, the operator expects nothing else to
-	// start again what it stops.
+	// argoCD configures the Argo CD installation that deploys into sandboxes, so that the operator can block syncs
+	// during a suspension. If it is not set, the operator assumes that no other tool restarts the workloads that it
+	// stops.
 	// +optional
 	ArgoCD *ArgoCD `json:"argoCD,omitempty"`
-	// cost is where costs are read, and what happens over budget.
+	// cost configures where the operator reads costs, and what happens when a sandbox exceeds its budget.
 	// +optional
 	Cost *Cost `json:"cost,omitempty"`
 }
 
-// QuotaOnRequests is the value of quotaOn with which containers need no limits.
+// QuotaOnRequests is the value of quotaOn that applies the caps to requests only, so that containers do not need
+// limits.
 const QuotaOnRequests = "Requests"
 
-// Policy is a network policy of each sandbox.
+// Policy is the template for a network policy that the operator creates in each sandbox.
 type Policy struct {
-	// kind is NetworkPolicy, or CiliumNetworkPolicy where Cilium is installed.
+	// kind is the kind of policy to create. CiliumNetworkPolicy requires Cilium.
 	// +kubebuilder:validation:Enum=NetworkPolicy;CiliumNetworkPolicy
 	Kind string `json:"kind"`
-	// name of the policy.
+	// name is the name of the policy in each sandbox.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// spec of the policy, in which __APP_NAMESPACE__ stands for the namespace of the sandbox.
+	// spec is the spec of the network policy. __APP_NAMESPACE__ is replaced with the namespace of the sandbox.
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Spec runtime.RawExtension `json:"spec"`
 }
 
-// ClassCaps are the limits of a sandbox. All are required but the budget.
+// ClassCaps contains the default and maximum limits of a sandbox. All fields except monthlyCost are required.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.cpu) && has(self.memory) && has(self.storage) && has(self.pods)",message="caps needs cpu, memory, storage and pods"
 type ClassCaps struct {
 	Caps `json:",inline"`
 }
 
-// Limit is a number or a size, such as 20 or 10Gi.
+// Limit is a quota value: a number or a size, such as 20 or 10Gi.
 //
 // +kubebuilder:validation:MaxLength=32
 // +kubebuilder:validation:XIntOrString
@@ -122,33 +131,34 @@ type ClassCaps struct {
 // +kubebuilder:validation:XValidation:rule="!string(self).startsWith('-')",message="a limit is a number or a size, such as 0, 20 or 10Gi"
 type Limit string
 
-// DataGateway is where pods find their data.
+// DataGateway describes the service through which the pods in a sandbox access their data sets.
 type DataGateway struct {
-	// url of the gateway.
+	// url is the address of the data gateway.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	URL string `json:"url"`
 }
 
-// NamespacedRef names an object in a namespace.
+// NamespacedRef refers to an object in a specific namespace.
 type NamespacedRef struct {
-	// namespace of the object.
+	// namespace is the namespace of the referenced object.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace"`
-	// name of the object.
+	// name is the name of the referenced object.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
 }
 
-// Build is where images are built.
+// Build selects the Tekton pipelines that build the images of Apps.
 type Build struct {
-	// namespace of the PipelineRuns. Who may create one there may report a build.
+	// namespace is the namespace in which the operator looks for PipelineRuns. Anyone who can create a PipelineRun
+	// there can report a build.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace"`
-	// pipelines whose results count.
+	// pipelines lists the Tekton pipelines whose results the operator accepts as builds.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=253
@@ -156,94 +166,104 @@ type Build struct {
 	Pipelines []string `json:"pipelines"`
 }
 
-// Values of provider.
+// These are the values of Git.Provider.
 const (
 	Gitea  = "Gitea"
 	GitHub = "GitHub"
 	GitLab = "GitLab"
 )
 
-// Git is a repository on a Git server.
+// Git describes the repository in which promotions open their pull requests.
 //
 // +kubebuilder:validation:XValidation:rule="self.repository.matches('^[^/]+/[^/]+$') || has(self.provider) && self.provider == 'GitLab'",message="repository is owner/name: only provider GitLab has subgroups"
 type Git struct {
-	// provider is Gitea (default), GitHub or GitLab.
+	// provider is the type of Git server: Gitea, GitHub or GitLab. Defaults to Gitea.
 	// +optional
 	// +kubebuilder:validation:Enum=Gitea;GitHub;GitLab
 	Provider string `json:"provider,omitempty"`
-	// url of the server, such as https://github.com.
+	// url is the address of the Git server, such as https://github.com.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^https?://[^/]+`
 	URL string `json:"url"`
-	// repository as owner/name, such as platform/apps, or group/subgroup/name on GitLab.
+	// repository is the production repository in the form owner/name, such as platform/apps. On GitLab, it may also
+	// have the form group/subgroup/name.
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:Pattern=`^[^/]+(/[^/]+)+$`
 	Repository string `json:"repository"`
-	// baseBranch that pull requests are for.
+	// baseBranch is the branch that promotion pull requests target. Defaults to main.
 	// +optional
 	// +kubebuilder:default=main
 	// +kubebuilder:validation:MaxLength=100
 	BaseBranch string `json:"baseBranch,omitempty"`
-	// path of the folder for an App, in which __APP__ stands for its name.
+	// path is the folder in the repository that contains the files of an App. __APP__ is replaced with the name of the
+	// App. Defaults to apps/__APP__.
 	// +optional
 	// +kubebuilder:default="apps/__APP__"
 	// +kubebuilder:validation:MaxLength=200
 	Path string `json:"path,omitempty"`
-	// namespace in which the Application runs in production, in which __APP__ stands for the name of the App.
-	// Without __APP__, all Apps of the class share the namespace, and so its Secrets.
+	// namespace is the namespace in which a promoted Application runs in production. __APP__ is replaced with the name
+	// of the App. Without __APP__, all Apps of the class share one namespace, and can therefore use each other's
+	// Secrets. If it is not set, the choice of namespace is left to your GitOps tool.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(([a-z0-9]|__APP__|[$][{][^}]+[}])(-*([a-z0-9]|__APP__|[$][{][^}]+[}]))*)?$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="namespace is the name of a namespace, such as app-__APP__: use lower case letters, digits, '-' and __APP__"
 	Namespace string `json:"namespace,omitempty"`
-	// tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
-	// the server has a private CA.
+	// tokenSecretRef refers to the Secret with the credentials for the Git server. Its key token must contain an access
+	// token with write access to the repository. If the server uses a private CA, put the CA certificate in the key
+	// ca.crt.
 	TokenSecretRef NamespacedRef `json:"tokenSecretRef"`
-	// approverGroup is the team that is asked for a review; on GitLab, the path of a group.
+	// approverGroup is the team from which the operator requests a review of each pull request. On GitLab, it is the
+	// path of a group.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	ApproverGroup string `json:"approverGroup,omitempty"`
 }
 
-// ProductionRules are the rules for what is promoted.
+// ProductionRules sets which images may be promoted, and how a sandbox's Application is adapted for production.
 type ProductionRules struct {
-	// registries from which an App may declare an image, each a host or a path below one, such as ghcr.io/org. __APP__
-	// stands for the name of the App. Default: only builds are promoted.
+	// registries lists the registries that an App may use in spec.promotion.image. Each entry is a host, optionally
+	// followed by a path, such as ghcr.io/org. __APP__ is replaced with the name of the App. By default, only images
+	// from the class's build pipelines can be promoted.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=253
 	// +kubebuilder:validation:items:Pattern=`^[a-z0-9][-a-z0-9.]*(:[0-9]+)?(/[-a-zA-Z0-9._]+)*$`
 	Registries []string `json:"registries,omitempty"`
-	// replacements turn the values of a sandbox's Application into those of production, in this order.
+	// replacements lists text substitutions that adapt the values in a sandbox's Application for production. They are
+	// applied in the listed order.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	Replacements []Replacement `json:"replacements,omitempty"`
 }
 
-// Replacement replaces a text in the values of an Application. __APP__ stands for the name of the App.
+// Replacement substitutes text in the values of a promoted Application. In from and to, __APP__ is replaced with the
+// name of the App.
 type Replacement struct {
-	// field limits it to a part of the spec, such as route.listener. Default: all values.
+	// field restricts the replacement to one part of the Application's spec, such as route.listener. By default, it
+	// applies to all values.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	Field string `json:"field,omitempty"`
-	// from is the text in the sandbox.
+	// from is the text to find in the sandbox's Application.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	From string `json:"from"`
-	// to is the text in production.
+	// to is the text to use in production instead.
 	// +kubebuilder:validation:MaxLength=512
 	To string `json:"to"`
 }
 
-// ArgoCD is what deploys into sandboxes.
+// ArgoCD describes the Argo CD installation that deploys into sandboxes.
 type ArgoCD struct {
-	// namespace of Argo CD. It gets an AppProject for each App, to which all Argo CD Applications
-	// that deploy into its sandbox must belong.
+	// namespace is the namespace of Argo CD. The operator creates an AppProject there for each App. Every Argo CD
+	// Application that deploys into the App's sandbox must belong to that project.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Namespace string `json:"namespace"`
-	// sourceRepos that may be deployed. Default: all.
+	// sourceRepos lists the repositories from which Argo CD may deploy into a sandbox. By default, all repositories are
+	// allowed.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=512
@@ -251,18 +271,19 @@ type ArgoCD struct {
 	SourceRepos []string `json:"sourceRepos,omitempty"`
 }
 
-// Cost is where costs are read, and what happens over budget.
+// Cost configures where the operator reads costs, and what happens when a sandbox exceeds its budget.
 type Cost struct {
-	// url of OpenCost, such as http://opencost.opencost:9003.
+	// url is the address of OpenCost, such as http://opencost.opencost:9003.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^https?://[^/]+`
 	URL string `json:"url"`
-	// onExceeded is Notify, or Suspend to stop a sandbox that is over budget.
+	// onExceeded determines what happens when a sandbox exceeds its budget. Notify only warns the owner, and Suspend
+	// also stops the sandbox. Defaults to Notify.
 	// +optional
 	// +kubebuilder:default=Notify
 	// +kubebuilder:validation:Enum=Notify;Suspend
 	OnExceeded string `json:"onExceeded,omitempty"`
 }
 
-// Suspend is the value of onExceeded that stops a sandbox.
+// Suspend is the value of onExceeded that suspends a sandbox when it exceeds its budget.
 const Suspend = "Suspend"

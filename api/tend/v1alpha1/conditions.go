@@ -1,7 +1,7 @@
 package v1alpha1
 
-// Condition types. Ready is computed from the others: it says whether the sandbox can be used.
-// Reconciling, Stalled, Paused and Degraded are present only while they are True.
+// These are the condition types of an App. Ready is computed from the other conditions, and reports whether the sandbox
+// can be used. Reconciling, Stalled, Paused and Degraded are present only while they are True.
 const (
 	ConditionReady       = "Ready"
 	ConditionReconciling = "Reconciling"
@@ -9,8 +9,11 @@ const (
 	ConditionPaused      = "Paused"
 	ConditionDegraded    = "Degraded"
 
-	// ConditionClassReady names the AppClass that applies. The definition keeps classRef fixed while a status lacks it:
-	// definitions are upgraded first, and before 0.7 no admission policy kept owners from changing the class.
+	// ConditionClassReady reports which AppClass applies to the App.
+	//
+	// The CRD rejects a change to spec.classRef until the status contains this condition. This protects Apps during an
+	// upgrade: the CRDs are upgraded first, and before operator version 0.7 there was no admission policy that
+	// prevented owners from changing their class.
 	ConditionClassReady     = "ClassReady"
 	ConditionNamespaceReady = "NamespaceReady"
 	ConditionPerimeterReady = "PerimeterReady"
@@ -19,42 +22,43 @@ const (
 	// ConditionRunning is False while the sandbox is suspended.
 	ConditionRunning = "Running"
 
-	// These do not count for Ready.
+	// ConditionBuild, ConditionPromotion and ConditionCostKnown do not affect Ready.
 	ConditionBuild     = "Build"
 	ConditionPromotion = "Promotion"
 	ConditionCostKnown = "CostKnown"
 )
 
-// IsAdvisory reports whether a condition of an App never counts for Ready.
+// IsAdvisory reports whether a condition type is purely informational, and never affects the Ready condition of an App.
 func IsAdvisory(conditionType string) bool {
 	return conditionType == ConditionBuild || conditionType == ConditionPromotion || conditionType == ConditionCostKnown
 }
 
-// Reasons of conditions. docs/troubleshooting.md has an entry for each.
+// These are the reasons of an App's conditions. docs/troubleshooting.md explains each reason that indicates a problem.
 const (
 	ReasonReady       = "Ready"
 	ReasonProgressing = "Progressing"
 	ReasonApplyFailed = "ApplyFailed"
-	// ReasonClassNotFound: the AppClass does not exist.
+	// ReasonClassNotFound means that the App's AppClass does not exist.
 	ReasonClassNotFound = "ClassNotFound"
-	// ReasonNamespaceTaken: the namespace exists and belongs to another App, or to none.
+	// ReasonNamespaceTaken means that the sandbox's namespace already exists and does not belong to this App.
 	ReasonNamespaceTaken         = "NamespaceTaken"
 	ReasonDependencyNotInstalled = "DependencyNotInstalled"
-	// ReasonNameConflict: an object in the sandbox has the name of one that the operator makes.
+	// ReasonNameConflict means that an existing object in the sandbox has a name that the operator needs for one of its
+	// own objects.
 	ReasonNameConflict = "NameConflict"
-	// ReasonForeignPolicy: there is a policy in the sandbox that the operator has not made.
+	// ReasonForeignPolicy means that the sandbox contains a network policy that the operator did not create.
 	ReasonForeignPolicy = "ForeignPolicy"
 	ReasonCapsTooHigh   = "CapsTooHigh"
 	ReasonOwnerUnknown  = "OwnerUnknown"
-	// ReasonForeignHostname: a route in the sandbox is outside of the domain of the AppClass.
+	// ReasonForeignHostname means that a route in the sandbox uses a hostname outside the domain of the AppClass.
 	ReasonForeignHostname = "ForeignHostname"
-	// ReasonSecretNotFound: the pull secret or the token of the AppClass does not exist.
+	// ReasonSecretNotFound means that the pull Secret or the Git token Secret of the AppClass does not exist.
 	ReasonSecretNotFound = "SecretNotFound"
-	// ReasonPauseNotHeld: Argo CD would sync into a suspended sandbox.
+	// ReasonPauseNotHeld means that Argo CD could still sync into a suspended sandbox and undo the suspension.
 	ReasonPauseNotHeld  = "PauseNotHeld"
 	ReasonDeletionStuck = "DeletionStuck"
 
-	// Of the condition Promotion.
+	// These are reasons of the Promotion condition.
 	ReasonInReview          = "InReview"
 	ReasonPromoted          = "Promoted"
 	ReasonRejected          = "Rejected"
@@ -71,21 +75,22 @@ const (
 	ReasonUnreachable       = "Unreachable"
 	ReasonMergeConflict     = "MergeConflict"
 
-	// Of the condition Build.
+	// These are reasons of the Build condition.
 	ReasonRunIgnored     = "RunIgnored"
 	ReasonResultsMissing = "ResultsMissing"
 
-	// Of the condition CostKnown.
+	// These are reasons of the CostKnown condition.
 	ReasonTelemetryMissing = "TelemetryMissing"
 	ReasonPricingSuspect   = "PricingSuspect"
 
-	// Of the condition Running, with Expired.
+	// These reasons describe a suspended sandbox. The Running condition reports ReasonBudgetExceeded, ReasonRequested
+	// or ReasonExpired as the cause. For a requested suspension, Ready reports ReasonSuspended.
 	ReasonBudgetExceeded = "BudgetExceeded"
 	ReasonRequested      = "Requested"
 	ReasonSuspended      = "Suspended"
 )
 
-// Reasons of Events.
+// These are the reasons of the Events that the operator records for an App.
 const (
 	EventDriftCorrected     = "DriftCorrected"
 	EventFieldConflict      = "FieldConflict"

@@ -1,5 +1,10 @@
-// Package v1alpha1 has the custom resources of module tend: an App is a governed sandbox with
-// a reviewed way to production, and an AppClass has the rules of a platform team for Apps.
+// Package v1alpha1 defines the custom resources of the tend module. An App is a sandbox: a restricted namespace whose
+// service can be promoted to production through a reviewed pull request. An AppClass contains the platform team's rules
+// for Apps.
+//
+// The comments on the API types become the descriptions in the CRDs, and the kubectl plugin builds its validation
+// advice from them. It quotes the first sentence for a missing field, and takes an example value from "such as X", "[a,
+// b]" or "{k: v}".
 //
 // +kubebuilder:object:generate=true
 // +kubebuilder:ac:generate=true

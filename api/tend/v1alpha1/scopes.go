@@ -5,16 +5,18 @@ import (
 	"encoding/json"
 )
 
-// ReadOnly is the default access of a data scope.
+// ReadOnly is the default value of DataScope.Access.
 const ReadOnly = "ReadOnly"
 
-// EventScopesConverted is the reason of an Event of earlier releases.
+// EventScopesConverted is the reason of an Event that earlier operator versions recorded.
 //
-// Deprecated: the operator does not convert scopes. The update that gives a stored App its class does.
+// Deprecated: the operator does not convert data scopes. A user converts them in the same update that adds classRef to
+// an existing App.
 const EventScopesConverted = "ScopesConverted"
 
-// UnmarshalJSON also reads a scope that was stored as a bare name, whose access is then empty.
-// Otherwise one such App would fail each list of all Apps.
+// UnmarshalJSON decodes a DataScope from either an object or a plain string. A string is used as the name, and leaves
+// Access empty. Existing Apps may still be stored in that form, and a single undecodable App would make every request
+// to list Apps fail.
 func (s *DataScope) UnmarshalJSON(data []byte) error {
 	*s = DataScope{}
 	if bytes.HasPrefix(data, []byte(`"`)) {
