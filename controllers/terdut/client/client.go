@@ -136,7 +136,7 @@ func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Serv
 // operator has no API key for the server. The TerdutServer controller uses this method, so that its health probe is not
 // delayed by the requests of the team reconciles.
 func (c *Clients) Unthrottled(ctx context.Context, server *v1alpha1.TerdutServer) (*Server, error) {
-	one, err := c.connection(ctx, server)
+	conn, err := c.connection(ctx, server)
 	if err != nil {
 		return nil, err
 	}
@@ -148,28 +148,28 @@ func (c *Clients) Unthrottled(ctx context.Context, server *v1alpha1.TerdutServer
 	if err != nil || key == "" {
 		return nil, err
 	}
-	one.limits.key.Store(&key)
-	return &Server{connection: one, Object: server}, nil
+	conn.limits.key.Store(&key)
+	return &Server{connection: conn, Object: server}, nil
 }
 
 // With returns an API client that authenticates with the given key instead of the operator's stored key. If key is
 // empty, the client sends no credentials. It is used to test, create and revoke keys.
 func (c *Clients) With(ctx context.Context, server *v1alpha1.TerdutServer, key string) (*terdutapi.Client, error) {
-	one, err := c.connection(ctx, server)
+	conn, err := c.connection(ctx, server)
 	if err != nil {
 		return nil, err
 	}
-	return one.client(callTimeout, func() string { return key })
+	return conn.client(callTimeout, func() string { return key })
 }
 
 // ForBootstrap returns an API client for the bootstrap request, which creates the first administrator of a new server.
 // The client sends no credentials and uses a longer timeout than other clients.
 func (c *Clients) ForBootstrap(ctx context.Context, server *v1alpha1.TerdutServer) (*terdutapi.Client, error) {
-	one, err := c.connection(ctx, server)
+	conn, err := c.connection(ctx, server)
 	if err != nil {
 		return nil, err
 	}
-	return one.client(bootstrapTimeout, func() string { return "" })
+	return conn.client(bootstrapTimeout, func() string { return "" })
 }
 
 // keyFrom reads the operator's API key for a server from the credentials Secret. It returns "" if no key is stored, or
@@ -205,30 +205,30 @@ func (c *Clients) connection(ctx context.Context, server *v1alpha1.TerdutServer)
 		ca = external.CASecretRef.Name + "/" + external.CASecretRef.Key
 	}
 	c.mu.Lock()
-	one := c.connections[name]
+	conn := c.connections[name]
 	c.mu.Unlock()
-	if one != nil && one.base == BaseURL(server) && one.ca == ca && !one.limits.untrusted.Load() {
-		return one, nil
+	if conn != nil && conn.base == BaseURL(server) && conn.ca == ca && !conn.limits.untrusted.Load() {
+		return conn, nil
 	}
 	roots, err := c.roots(ctx, server)
 	if err != nil {
 		return nil, err
 	}
 	transport := logging.Changes("terdut-server", measured(name, c.network(roots)))
-	one = &connection{base: BaseURL(server), ca: ca, limits: c.newLimits(server, transport)}
-	if one.api, err = one.client(callTimeout, func() string { return *one.limits.key.Load() }); err != nil {
+	conn = &connection{base: BaseURL(server), ca: ca, limits: c.newLimits(server, transport)}
+	if conn.api, err = conn.client(callTimeout, func() string { return *conn.limits.key.Load() }); err != nil {
 		return nil, err
 	}
-	one.lists = newLists(one.api, c.Resync, c.Now)
+	conn.lists = newLists(conn.api, c.Resync, c.Now)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.connections[name] = one
-	return one, nil
+	c.connections[name] = conn
+	return conn, nil
 }
 
-func (one *connection) client(timeout time.Duration, key terdutapi.KeyFunc) (*terdutapi.Client, error) {
-	bounded := &http.Client{Transport: one.limits, Timeout: timeout}
-	return terdutapi.New(one.base, terdutapi.WithHTTPClient(bounded), terdutapi.WithKey(key), terdutapi.WithUserAgent(v1alpha1.ManagedBy))
+func (conn *connection) client(timeout time.Duration, key terdutapi.KeyFunc) (*terdutapi.Client, error) {
+	bounded := &http.Client{Transport: conn.limits, Timeout: timeout}
+	return terdutapi.New(conn.base, terdutapi.WithHTTPClient(bounded), terdutapi.WithKey(key), terdutapi.WithUserAgent(v1alpha1.ManagedBy))
 }
 
 // roots returns the certificate pool from the Secret in spec.external.caSecretRef. If that field is not set, it returns

@@ -31,20 +31,20 @@ import (
 
 // stub is a server in place of the network. It counts its requests.
 type stub struct {
-	answer func(r *http.Request) (*http.Response, error)
-	mu     sync.Mutex
-	calls  int
+	respond func(r *http.Request) (*http.Response, error)
+	mu      sync.Mutex
+	calls   int
 }
 
 func (w *stub) RoundTrip(r *http.Request) (*http.Response, error) {
 	w.mu.Lock()
 	w.calls++
 	w.mu.Unlock()
-	return w.answer(r)
+	return w.respond(r)
 }
 
-// says returns an answer with a JSON body, or with text if it does not begin as one.
-func says(code int, body string) func(*http.Request) (*http.Response, error) {
+// respondWith returns an answer with a JSON body, or with text if it does not begin as one.
+func respondWith(code int, body string) func(*http.Request) (*http.Response, error) {
 	return func(r *http.Request) (*http.Response, error) {
 		rec := httptest.NewRecorder()
 		rec.Header().Set("Content-Type", "text/html")
@@ -56,13 +56,13 @@ func says(code int, body string) func(*http.Request) (*http.Response, error) {
 		}
 		rec.WriteHeader(code)
 		_, err := io.WriteString(rec, body)
-		answer := rec.Result()
-		answer.Request = r
-		return answer, err
+		response := rec.Result()
+		response.Request = r
+		return response, err
 	}
 }
 
-func fails(err error) func(*http.Request) (*http.Response, error) {
+func failWith(err error) func(*http.Request) (*http.Response, error) {
 	return func(*http.Request) (*http.Response, error) { return nil, err }
 }
 
@@ -94,7 +94,7 @@ func connect(t *testing.T, c *Clients) *Server {
 
 func TestCircuitBreaker(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		down := &stub{answer: says(503, "down")}
+		down := &stub{respond: respondWith(503, "down")}
 		c := clients(down)
 		at := connect(t, c)
 		var messages []string
@@ -114,9 +114,9 @@ func TestCircuitBreaker(t *testing.T) {
 			t.Errorf("says %q, then %q", messages[0], messages[9])
 		}
 		<-time.After(probePause + time.Millisecond)
-		down.answer = func(r *http.Request) (*http.Response, error) {
+		down.respond = func(r *http.Request) (*http.Response, error) {
 			<-time.After(time.Second)
-			return says(200, "[]")(r)
+			return respondWith(200, "[]")(r)
 		}
 		down.calls = 0
 		go func() { _, _ = at.API().ListTeams(t.Context()) }() // the probe
@@ -134,11 +134,11 @@ func TestCircuitBreaker(t *testing.T) {
 
 // One team whose routes fail does not take the server from all others.
 func TestCircuitBreakerOfTeams(t *testing.T) {
-	w := &stub{answer: func(r *http.Request) (*http.Response, error) {
+	w := &stub{respond: func(r *http.Request) (*http.Response, error) {
 		if strings.HasPrefix(r.URL.Path, "/api/teams/7/") {
-			return says(502, "bad gateway")(r)
+			return respondWith(502, "bad gateway")(r)
 		}
-		return says(200, "[]")(r)
+		return respondWith(200, "[]")(r)
 	}}
 	at := connect(t, clients(w))
 	for range 2 * failures {
@@ -177,8 +177,8 @@ func TestRequests(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, answer := range []func(*http.Request) (*http.Response, error){says(200, "[]"), says(200, "[]"), says(403, "{}"), fails(io.ErrUnexpectedEOF)} {
-		w.answer = answer
+	for _, respond := range []func(*http.Request) (*http.Response, error){respondWith(200, "[]"), respondWith(200, "[]"), respondWith(403, "{}"), failWith(io.ErrUnexpectedEOF)} {
+		w.respond = respond
 		_, _ = api.ListTeams(t.Context()) // only the metric matters
 	}
 	if got := codes(); !slices.Equal(got, []string{"200 2", "403 1", "none 1"}) {
@@ -192,15 +192,15 @@ func TestRequests(t *testing.T) {
 
 func TestRejectedKey(t *testing.T) {
 	for live, want := range map[string]error{"new": nil, "wrong": terdutapi.ErrUnauthorized} {
-		w := &stub{answer: func(r *http.Request) (*http.Response, error) {
+		w := &stub{respond: func(r *http.Request) (*http.Response, error) {
 			if r.Header.Get("Authorization") != "Bearer new" {
-				return says(401, `{"error":"who?"}`)(r)
+				return respondWith(401, `{"error":"who?"}`)(r)
 			}
 			body, err := io.ReadAll(r.Body)
 			if err != nil {
 				return nil, err
 			}
-			return says(201, fmt.Sprintf(`{"id":7,"name":%q}`, body))(r)
+			return respondWith(201, fmt.Sprintf(`{"id":7,"name":%q}`, body))(r)
 		}}
 		c := clients(w)
 		c.Reader, c.Live = withKey("old", "pager.ns.svc"), withKey(live, "pager.ns.svc")
@@ -216,7 +216,7 @@ func TestRejectedKey(t *testing.T) {
 
 // A 429 delays the object whose call it was, and nothing else.
 func TestRetryAfter(t *testing.T) {
-	w := &stub{answer: says(429, `{"error":"slow down"}`)}
+	w := &stub{respond: respondWith(429, `{"error":"slow down"}`)}
 	c := clients(w)
 	at := connect(t, c)
 	_, err := at.CreateTeam(t.Context(), "ops")
@@ -224,14 +224,14 @@ func TestRetryAfter(t *testing.T) {
 	if !errors.As(err, &known) || known.After != 7*time.Second || known.Outage {
 		t.Errorf("is %+v", err)
 	}
-	w.answer = says(200, "[]")
+	w.respond = respondWith(200, "[]")
 	if _, err = connect(t, c).Teams(t.Context(), true); err != nil {
 		t.Errorf("the next call: %v", err)
 	}
 }
 
 func TestFor(t *testing.T) {
-	w := &stub{answer: says(200, "[]")}
+	w := &stub{respond: respondWith(200, "[]")}
 	c := clients(w)
 	c.Reader, c.Live = withKey("k", "elsewhere.example.com"), withKey("k", "elsewhere.example.com")
 	var known *status.Error
@@ -254,7 +254,7 @@ func TestFor(t *testing.T) {
 // A reconcile keeps its turn through a short wait for the rate limiter.
 func TestForWaitsBriefly(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		c := clients(&stub{answer: says(200, "[]")})
+		c := clients(&stub{respond: respondWith(200, "[]")})
 		c.Now = time.Now
 		c.QPS = 2
 		c.Burst = 1
@@ -289,9 +289,9 @@ func TestAddresses(t *testing.T) {
 		"10.0.0.1:8080": "", "10.96.0.10:8080": "", "192.168.1.1:443": "", "[fd00::2]:6443": "", "93.184.216.34:443": "",
 	} {
 		got := ""
-		var refused *addressRefused
-		if errors.As(c.dialer().ControlContext(t.Context(), "tcp", address, nil), &refused) {
-			got = refused.what
+		var blocked *blockedAddressError
+		if errors.As(c.dialer().ControlContext(t.Context(), "tcp", address, nil), &blocked) {
+			got = blocked.what
 		}
 		if got != want {
 			t.Errorf("%s: refused as %q, want %q", address, got, want)
@@ -307,28 +307,28 @@ func TestExplain(t *testing.T) {
 		return &net.OpError{Op: "dial", Addr: &net.TCPAddr{IP: net.IPv4(10, 9, 8, 7), Port: 8080}, Err: err}
 	}
 	for name, c := range map[string]struct {
-		answer          func(*http.Request) (*http.Response, error)
+		respond         func(*http.Request) (*http.Response, error)
 		reason, message string
 		stalled, outage bool
 	}{
-		"404":          {says(404, `{"error":"no team"}`), v1alpha1.ReasonUnexpectedAnswer, "do it: PUT /api/teams/{}: not found (404): no team", false, false},
-		"409":          {says(409, `{"error":"exists"}`), v1alpha1.ReasonNameConflict, "in use on the server: exists", true, false},
-		"422":          {says(422, `{"error":"bad name"}`), v1alpha1.ReasonInvalid, "refuses it: bad name", true, false},
-		"400":          {says(400, `{"error":"bad"}`), v1alpha1.ReasonInvalid, "refuses it: bad", true, false},
-		"401":          {says(401, `{"error":"secret"}`), v1alpha1.ReasonKeyRejected, "rejects the operator's key", false, true},
-		"403":          {says(403, `{"error":"no admin"}`), v1alpha1.ReasonUnexpectedAnswer, "(403): no admin", false, false},
-		"429":          {says(429, `{"error":"secret"}`), v1alpha1.ReasonRateLimited, "asks to wait", false, false},
-		"500":          {says(500, `{"error":"x"}`), v1alpha1.ReasonServerUnreachable, "fails (500)", false, false},
-		"502":          {says(502, "<h1>secret</h1>"), v1alpha1.ReasonServerUnreachable, "it is unavailable", false, true},
-		"page":         {says(200, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "PUT /api/teams/{}: the server does not have this route (200)", false, false},
-		"page for 404": {says(404, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "unexpected answer (404)", false, false},
-		"refused":      {fails(dial(syscall.ECONNREFUSED)), v1alpha1.ReasonServerUnreachable, "connection failed", false, true},
-		"no name":      {fails(dial(&net.DNSError{Name: "x", Server: "10.0.0.10"})), v1alpha1.ReasonServerUnreachable, "its name cannot be resolved", false, true},
-		"time-out":     {fails(dial(context.DeadlineExceeded)), v1alpha1.ReasonServerUnreachable, "time-out", false, true},
-		"address":      {fails(dial(&addressRefused{"a loopback address"})), v1alpha1.ReasonAddressRefused, "leads to a loopback address", true, false},
+		"404":          {respondWith(404, `{"error":"no team"}`), v1alpha1.ReasonUnexpectedAnswer, "do it: PUT /api/teams/{}: not found (404): no team", false, false},
+		"409":          {respondWith(409, `{"error":"exists"}`), v1alpha1.ReasonNameConflict, "in use on the server: exists", true, false},
+		"422":          {respondWith(422, `{"error":"bad name"}`), v1alpha1.ReasonInvalid, "refuses it: bad name", true, false},
+		"400":          {respondWith(400, `{"error":"bad"}`), v1alpha1.ReasonInvalid, "refuses it: bad", true, false},
+		"401":          {respondWith(401, `{"error":"secret"}`), v1alpha1.ReasonKeyRejected, "rejects the operator's key", false, true},
+		"403":          {respondWith(403, `{"error":"no admin"}`), v1alpha1.ReasonUnexpectedAnswer, "(403): no admin", false, false},
+		"429":          {respondWith(429, `{"error":"secret"}`), v1alpha1.ReasonRateLimited, "asks to wait", false, false},
+		"500":          {respondWith(500, `{"error":"x"}`), v1alpha1.ReasonServerUnreachable, "fails (500)", false, false},
+		"502":          {respondWith(502, "<h1>secret</h1>"), v1alpha1.ReasonServerUnreachable, "it is unavailable", false, true},
+		"page":         {respondWith(200, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "PUT /api/teams/{}: the server does not have this route (200)", false, false},
+		"page for 404": {respondWith(404, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "unexpected answer (404)", false, false},
+		"refused":      {failWith(dial(syscall.ECONNREFUSED)), v1alpha1.ReasonServerUnreachable, "connection failed", false, true},
+		"no name":      {failWith(dial(&net.DNSError{Name: "x", Server: "10.0.0.10"})), v1alpha1.ReasonServerUnreachable, "its name cannot be resolved", false, true},
+		"time-out":     {failWith(dial(context.DeadlineExceeded)), v1alpha1.ReasonServerUnreachable, "time-out", false, true},
+		"address":      {failWith(dial(&blockedAddressError{"a loopback address"})), v1alpha1.ReasonAddressRefused, "leads to a loopback address", true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			api, err := clients(&stub{answer: c.answer}).With(t.Context(), server, "k")
+			api, err := clients(&stub{respond: c.respond}).With(t.Context(), server, "k")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -352,7 +352,7 @@ func TestExplain(t *testing.T) {
 
 // A probe that woke the TerdutServer each time would have it reconciled without a pause.
 func TestRejectedProbeWakesOnce(t *testing.T) {
-	w := &stub{answer: says(401, `{"error":"invalid API key"}`)}
+	w := &stub{respond: respondWith(401, `{"error":"invalid API key"}`)}
 	c := clients(w)
 	at := connect(t, c)
 	for range 3 {
@@ -363,7 +363,7 @@ func TestRejectedProbeWakesOnce(t *testing.T) {
 	if woken := len(c.Outages()); woken != 1 {
 		t.Errorf("the TerdutServer was woken %d times", woken)
 	}
-	w.answer, w.calls = says(200, "[]"), 0
+	w.respond, w.calls = respondWith(200, "[]"), 0
 	if err := errors.Join(at.Probe(t.Context(), false), at.Probe(t.Context(), false)); err != nil || w.calls != 1 {
 		t.Errorf("once the key is accepted: %v after %d calls", err, w.calls)
 	}

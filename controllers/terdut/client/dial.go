@@ -10,16 +10,16 @@ import (
 	"syscall"
 )
 
-// addressRefused is the error for a connection that the dialer blocked, because the address cannot belong to a
+// blockedAddressError is the error for a connection that the dialer blocked, because the address cannot belong to a
 // terdut-server. The dialer checks the IP address after DNS resolution, not the host name.
-type addressRefused struct{ what string }
+type blockedAddressError struct{ what string }
 
 // Error implements error. The message omits the resolved IP address, because a user who may set the server's URL is not
 // necessarily allowed to learn that address.
-func (e *addressRefused) Error() string { return "the server's name leads to " + e.what }
+func (e *blockedAddressError) Error() string { return "the server's name leads to " + e.what }
 
-// metadata lists the addresses of cloud metadata services that are outside the link-local ranges.
-var metadata = []netip.Addr{
+// metadataAddresses lists the addresses of cloud metadata services that are outside the link-local ranges.
+var metadataAddresses = []netip.Addr{
 	netip.MustParseAddr("fd00:ec2::254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("192.0.0.192"),
 }
 
@@ -34,10 +34,10 @@ func (c *Clients) dialer() *net.Dialer {
 				return fmt.Errorf("read the address to dial: %w", err)
 			}
 			if what := checkAddress(at.Addr().Unmap(), c.AllowLoopback); what != "" {
-				return &addressRefused{what}
+				return &blockedAddressError{what}
 			}
 			if c.isAPIServer(ctx, at) {
-				return &addressRefused{"the API server"}
+				return &blockedAddressError{"the API server"}
 			}
 			return nil
 		},
@@ -56,7 +56,7 @@ func checkAddress(addr netip.Addr, allowLoopback bool) string {
 		return "a link-local address"
 	case addr.IsMulticast():
 		return "a multicast address"
-	case slices.Contains(metadata, addr):
+	case slices.Contains(metadataAddresses, addr):
 		return "a cloud metadata service"
 	}
 	return ""

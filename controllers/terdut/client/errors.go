@@ -18,39 +18,39 @@ import (
 // cancellations and existing status.Errors unchanged.
 func Explain(err error, doing string) error {
 	var known *status.Error
-	var answer *terdutapi.Error
+	var response *terdutapi.Error
 	switch {
 	case err == nil, errors.As(err, &known), errors.Is(err, context.Canceled):
 		return err
-	case errors.As(err, &answer):
-		return explainAnswer(answer, sentWith(err), doing)
+	case errors.As(err, &response):
+		return explainResponse(response, sentWith(err), doing)
 	case errors.Is(err, ErrNoEffect):
 		return unexpected(doing, err).Because(err)
 	}
-	return explainSilence(err, doing)
+	return explainNoResponse(err, doing)
 }
 
-// explainSilence converts the error from a request that received no response into a status.Error.
-func explainSilence(err error, doing string) *status.Error {
-	var refused *addressRefused
+// explainNoResponse converts the error from a request that received no response into a status.Error.
+func explainNoResponse(err error, doing string) *status.Error {
+	var blocked *blockedAddressError
 	switch {
-	case errors.As(err, &refused):
+	case errors.As(err, &blocked):
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonAddressRefused,
-			"%s: %s, which the operator never calls: correct the server's URL", doing, refused).Because(err)
+			"%s: %s, which the operator never calls: correct the server's URL", doing, blocked).Because(err)
 	case errors.Is(err, terdutapi.ErrCertificate):
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
 			"%s: the server's certificate is not trusted: "+
 				"name its certificate authority in spec.external.caSecretRef, or correct the certificate", doing).Because(err)
 	}
 	e := status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
-		"the server does not answer: %s", silence(err)).Because(err)
+		"the server does not answer: %s", noResponseCause(err)).Because(err)
 	e.Outage = true
 	return e
 }
 
-// silence describes why a request received no response. The description omits ports and addresses, because they change
+// noResponseCause describes why a request received no response. The description omits ports and addresses, because they change
 // from one attempt to the next.
-func silence(err error) string {
+func noResponseCause(err error) string {
 	var dns *net.DNSError
 	var timeout net.Error
 	switch {
@@ -64,12 +64,12 @@ func silence(err error) string {
 	return "connection failed"
 }
 
-// explainAnswer converts an error response from the server into a status.Error.
-func explainAnswer(e *terdutapi.Error, sent content, doing string) *status.Error {
+// explainResponse converts an error response from the server into a status.Error.
+func explainResponse(e *terdutapi.Error, sent specContent, doing string) *status.Error {
 	var out *status.Error
 	switch {
 	case errors.Is(e, terdutapi.ErrConflict), errors.Is(e, terdutapi.ErrInvalid), errors.Is(e, terdutapi.ErrForbidden):
-		out = explainRefusal(e, sent, doing)
+		out = explainRejection(e, sent, doing)
 	case errors.Is(e, terdutapi.ErrUnauthorized):
 		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyRejected,
 			"%s: the server rejects the operator's key: see the TerdutServer", doing)
@@ -78,7 +78,7 @@ func explainAnswer(e *terdutapi.Error, sent content, doing string) *status.Error
 		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonRateLimited, "%s: the server asks to wait", doing)
 		out.After = 30 * time.Second
 	case e.Status >= http.StatusBadGateway && e.Status <= http.StatusGatewayTimeout:
-		out = explainSilence(errUnavailable, doing)
+		out = explainNoResponse(errUnavailable, doing)
 	case errors.Is(e, terdutapi.ErrUnavailable):
 		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
 			"%s: %s %s: the server fails (%d): see its log", doing, e.Method, e.Path, e.Status)
@@ -100,15 +100,15 @@ func unexpected(doing string, err error) *status.Error {
 // normally means that an object was not found. It counts as a missing endpoint only if the request path contains no
 // object ID.
 func NotOffered(err error) bool {
-	var answer *terdutapi.Error
-	return errors.As(err, &answer) && (answer.RouteMissing || answer.Status == http.StatusNotImplemented ||
-		errors.Is(err, terdutapi.ErrNotFound) && !strings.Contains(answer.Path, "{}"))
+	var response *terdutapi.Error
+	return errors.As(err, &response) && (response.RouteMissing || response.Status == http.StatusNotImplemented ||
+		errors.Is(err, terdutapi.ErrNotFound) && !strings.Contains(response.Path, "{}"))
 }
 
 // Unreadable reports whether the server returned a success status with a response body that the client cannot use.
 func Unreadable(err error) bool {
-	var answer *terdutapi.Error
-	return errors.As(err, &answer) && errors.Is(answer, terdutapi.ErrUnexpectedAnswer) && answer.Status < http.StatusMultipleChoices
+	var response *terdutapi.Error
+	return errors.As(err, &response) && errors.Is(response, terdutapi.ErrUnexpectedAnswer) && response.Status < http.StatusMultipleChoices
 }
 
 // ErrTeamMissing indicates that the server returned its list of teams, and the expected team was not in it. A 404

@@ -115,15 +115,15 @@ func (l *limits) RoundTrip(req *http.Request) (*http.Response, error) {
 		breaker = l.team
 	}
 	var unavailable *http.Response
-	answer, err := breaker.Execute(func() (*http.Response, error) {
-		answer, err := l.send(req)
-		if err == nil && answer.StatusCode >= http.StatusBadGateway && answer.StatusCode <= http.StatusGatewayTimeout {
-			unavailable, err = answer, errUnavailable
+	response, err := breaker.Execute(func() (*http.Response, error) {
+		response, err := l.send(req)
+		if err == nil && response.StatusCode >= http.StatusBadGateway && response.StatusCode <= http.StatusGatewayTimeout {
+			unavailable, err = response, errUnavailable
 		}
 		if err != nil {
 			l.last.Store(&err)
 		}
-		return answer, err
+		return response, err
 	})
 	if errors.Is(err, gobreaker.ErrOpenState) || errors.Is(err, gobreaker.ErrTooManyRequests) {
 		// Return a dial error, which tells the caller that the request was never sent.
@@ -132,35 +132,35 @@ func (l *limits) RoundTrip(req *http.Request) (*http.Response, error) {
 	if unavailable != nil {
 		return unavailable, nil
 	}
-	return answer, err
+	return response, err
 }
 
 // send sends a request, and retries it once if the server rejects the operator's API key. Before the retry, it reads
 // the key directly from the Secret, because the cache may still contain the key from before a rotation. A single 401
 // response is therefore not enough to report the key as rejected.
 func (l *limits) send(req *http.Request) (*http.Response, error) {
-	answer, err := l.next.RoundTrip(req)
+	response, err := l.next.RoundTrip(req)
 	var cert *tls.CertificateVerificationError
 	if errors.As(err, &cert) {
 		l.untrusted.Store(true)
 	}
-	if err != nil || answer.StatusCode != http.StatusUnauthorized || req.Header.Get("Authorization") != "Bearer "+*l.key.Load() {
-		return answer, err
+	if err != nil || response.StatusCode != http.StatusUnauthorized || req.Header.Get("Authorization") != "Bearer "+*l.key.Load() {
+		return response, err
 	}
 	key, err := l.latest(req.Context())
 	if err != nil || key == "" {
-		return answer, nil //nolint:nilerr // the answer stands
+		return response, nil //nolint:nilerr // the answer stands
 	}
 	l.key.Store(&key)
 	again, err := resend(req, key)
-	if err = errors.Join(err, answer.Body.Close()); err != nil {
+	if err = errors.Join(err, response.Body.Close()); err != nil {
 		return nil, err
 	}
-	answer, err = l.next.RoundTrip(again)
-	if err == nil && answer.StatusCode == http.StatusUnauthorized && !l.suspect.Swap(true) {
+	response, err = l.next.RoundTrip(again)
+	if err == nil && response.StatusCode == http.StatusUnauthorized && !l.suspect.Swap(true) {
 		l.wake()
 	}
-	return answer, err
+	return response, err
 }
 
 // resend returns a copy of an already sent request that authenticates with the given key.

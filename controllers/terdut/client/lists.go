@@ -17,10 +17,10 @@ import (
 // would rarely overlap, because the server responds so quickly.
 const sharingInterval = 50 * time.Millisecond
 
-// justNow is how long a list response is accepted as evidence that a name is unused, while several teams are being
+// recentResponseAge is how long a list response is accepted as evidence that a name is unused, while several teams are being
 // reconciled. A newer response would not be a guarantee either, because another client can take the name immediately
 // after any response.
-const justNow = time.Second
+const recentResponseAge = time.Second
 
 // list caches one list from a terdut-server, such as its teams. The list is requested once per resync period for all
 // custom resources, and the operator's own writes are applied to the cached copy in between. The items are shared
@@ -44,10 +44,10 @@ type list[T any] struct {
 	// writes counts the operator's own changes to the list. If the count changes while a request is in flight, the
 	// response may not include those changes, so it is not cached.
 	writes int
-	// answered is the time at which the last request was sent, or zero if that request failed.
-	answered time.Time
-	// answer contains the items from the last successful response. It is only set if sharers is not nil.
-	answer []T
+	// lastSuccess is the time at which the last request was sent, or zero if that request failed.
+	lastSuccess time.Time
+	// lastResponse contains the items from the last successful response. It is only set if sharers is not nil.
+	lastResponse []T
 	// next is the pending request that has not been sent yet. New callers share its result.
 	next *request[T]
 }
@@ -112,32 +112,32 @@ func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	defer l.mu.Unlock()
 	if r.err != nil {
 		// Expire the cache, so that the next caller requests the list again.
-		l.answered, l.at = time.Time{}, time.Time{}
+		l.lastSuccess, l.at = time.Time{}, time.Time{}
 		return
 	}
-	l.answered = at
+	l.lastSuccess = at
 	if l.sharers != nil {
-		l.answer = r.items
+		l.lastResponse = r.items
 	}
 	if writes == l.writes {
 		l.items, l.at = r.items, at
 	}
 }
 
-// lackedJustNow reports whether a very recent response shows that the list contains no matching item. It returns true
+// recentlyHadNoMatch reports whether a very recent response shows that the list contains no matching item. It returns true
 // only if all of the following hold:
 //   - At least two running reconciles share the list.
-//   - The cache is valid, and the last response is less than justNow old.
+//   - The cache is valid, and the last response is less than recentResponseAge old.
 //   - No item matches, either in that response or among the items that the operator has written since.
-func (l *list[T]) lackedJustNow(match func(*T) bool) bool {
+func (l *list[T]) recentlyHadNoMatch(match func(*T) bool) bool {
 	l.mu.Lock()
-	answer, items := l.answer, l.items
-	isRecent := !l.at.IsZero() && l.now().Sub(l.answered) < justNow
+	lastResponse, items := l.lastResponse, l.items
+	isRecent := !l.at.IsZero() && l.now().Sub(l.lastSuccess) < recentResponseAge
 	l.mu.Unlock()
 	if !isRecent || l.sharers.Load() < 2 {
 		return false
 	}
-	for _, all := range [][]T{answer, items} {
+	for _, all := range [][]T{lastResponse, items} {
 		for i := range all {
 			if match(&all[i]) {
 				return false
@@ -151,7 +151,7 @@ func (l *list[T]) lackedJustNow(match func(*T) bool) bool {
 func (l *list[T]) age() time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.now().Sub(l.answered)
+	return l.now().Sub(l.lastSuccess)
 }
 
 // invalidate expires the cached list, so that the next caller requests it from the server.

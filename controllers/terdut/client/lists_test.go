@@ -148,11 +148,11 @@ func TestListShowsOwnWrites(t *testing.T) {
 	s.wrote(nil, add(2))
 	s.want(t, "after a write", false, 0, 1, 2)
 
-	answer := s.begin(true)
+	finish := s.begin(true)
 	<-s.begun
 	s.wrote(nil, add(3))
 	s.end <- true
-	answer()
+	finish()
 	s.want(t, "after a write during a request", false, 0, 1, 2, 3)
 
 	s.server = []int{4}
@@ -167,16 +167,16 @@ func TestListLackedJustNow(t *testing.T) {
 	}{
 		"it was absent":         {func(*served) {}, true},
 		"nobody shares":         {func(s *served) { s.sharers.Store(1) }, false},
-		"the answer is old":     {func(s *served) { s.clock = s.clock.Add(justNow) }, false},
+		"the answer is old":     {func(s *served) { s.clock = s.clock.Add(recentResponseAge) }, false},
 		"we have written it":    {func(s *served) { s.wrote(nil, add(2)) }, false},
 		"a write may have done": {func(s *served) { s.wrote(errors.New("no answer"), nil) }, false},
 		"only an answer that was overtaken by our write has it": {func(s *served) {
 			s.server = []int{1, 2}
-			answer := s.begin(true)
+			finish := s.begin(true)
 			<-s.begun
 			s.wrote(nil, add(3))
 			s.end <- true
-			answer()
+			finish()
 		}, false},
 	} {
 		s := newServed(1)
@@ -184,7 +184,7 @@ func TestListLackedJustNow(t *testing.T) {
 		s.want(t, "first", false, 1, 1)
 		s.sharers.Store(2)
 		c.then(s)
-		if got := s.lackedJustNow(func(n *int) bool { return *n == 2 }); got != c.want {
+		if got := s.recentlyHadNoMatch(func(n *int) bool { return *n == 2 }); got != c.want {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
 	}

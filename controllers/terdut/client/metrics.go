@@ -26,11 +26,11 @@ func measured(server types.NamespacedName, next http.RoundTripper) http.RoundTri
 	requests := Requests.MustCurryWith(labelsOf(server))
 	return promhttp.RoundTripperFunc(func(req *http.Request) (*http.Response, error) {
 		begin, code := time.Now(), "none"
-		answer, err := next.RoundTrip(req)
+		response, err := next.RoundTrip(req)
 		if err == nil {
-			code = strconv.Itoa(answer.StatusCode)
+			code = strconv.Itoa(response.StatusCode)
 		}
 		requests.WithLabelValues(code).Observe(time.Since(begin).Seconds())
-		return answer, err
+		return response, err
 	})
 }

@@ -8,7 +8,7 @@ import (
 
 func TestCircuitBreakerOptions(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		down := &stub{answer: says(503, "down")}
+		down := &stub{respond: respondWith(503, "down")}
 		c := clients(down)
 		c.Failures, c.ProbePause = 5, time.Minute
 		at := connect(t, c)

@@ -43,7 +43,7 @@ func (c *Clients) Ping(ctx context.Context, server *v1alpha1.TerdutServer) error
 		return err
 	}
 	err = api.Health(ctx)
-	if _, answered := errors.AsType[*terdutapi.Error](err); answered && !errors.Is(err, terdutapi.ErrUnavailable) {
+	if _, responded := errors.AsType[*terdutapi.Error](err); responded && !errors.Is(err, terdutapi.ErrUnavailable) {
 		return nil
 	}
 	return explain(err, "check the server's health")
@@ -107,7 +107,7 @@ func explainProbe(err error) error {
 // original error.
 func (s *Server) diagnose(ctx context.Context, err error, format string, args ...any) error {
 	explained := explain(err, format, args...)
-	if _, answered := errors.AsType[*terdutapi.Error](err); !answered || IsOutage(explained) {
+	if _, responded := errors.AsType[*terdutapi.Error](err); !responded || IsOutage(explained) {
 		return explained
 	}
 	_, probeErr := s.Teams(ctx, true)

@@ -25,7 +25,7 @@ func (s *Server) Teams(ctx context.Context, fresh bool) ([]terdutapi.Team, error
 // HadNoTeamJustNow reports whether a list of teams from less than a second ago contains no matching team. It always
 // returns false unless several reconciles are sharing that list (see Share).
 func (s *Server) HadNoTeamJustNow(match func(*terdutapi.Team) bool) bool {
-	return s.teams.lackedJustNow(match)
+	return s.teams.recentlyHadNoMatch(match)
 }
 
 // Team returns the team with the given ID, or nil if the server's list of teams does not contain it.
@@ -117,7 +117,7 @@ func (s *Server) keepTeam(err error, team *terdutapi.Team) {
 // Switches returns the dead man's switches of a team.
 func (s *Server) Switches(ctx context.Context, team int64, fresh bool) ([]terdutapi.DeadmanSwitch, error) {
 	all, err := s.switchesOf(team).get(ctx, fresh)
-	return all, s.explainBelow(ctx, team, err, "list the dead man's switches of team %d", team)
+	return all, s.explainTeamRequest(ctx, team, err, "list the dead man's switches of team %d", team)
 }
 
 // CreateSwitch creates a dead man's switch, and reads it back to verify that it matches the request. If the switch was
@@ -135,7 +135,7 @@ func (s *Server) CreateSwitch(ctx context.Context, team int64, r terdutapi.Deadm
 			made = &got
 		}
 	}
-	return made, s.explainBelow(ctx, team, sending(nameOfSpec, err), "create the dead man's switch")
+	return made, s.explainTeamRequest(ctx, team, sending(nameOfSpec, err), "create the dead man's switch")
 }
 
 // DeleteSwitch deletes a dead man's switch. It succeeds if the switch does not exist.
@@ -143,7 +143,7 @@ func (s *Server) DeleteSwitch(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteDeadmanSwitch(ctx, team, id)
 	isDeleted := func(d *terdutapi.DeadmanSwitch) bool { return d.ID == id }
 	err = confirmDeleted(ctx, s.switchesOf(team), wire.DeleteDeadmanSwitch, err, isDeleted)
-	return ignoreMissingTeam(s.explainBelow(ctx, team, err, "delete dead man's switch %d", id))
+	return ignoreMissingTeam(s.explainTeamRequest(ctx, team, err, "delete dead man's switch %d", id))
 }
 
 func (s *Server) switchesOf(team int64) *list[terdutapi.DeadmanSwitch] {
@@ -153,7 +153,7 @@ func (s *Server) switchesOf(team int64) *list[terdutapi.DeadmanSwitch] {
 // Integrations returns the integrations of a team.
 func (s *Server) Integrations(ctx context.Context, team int64, fresh bool) ([]terdutapi.Integration, error) {
 	all, err := s.integrationsOf(team).get(ctx, fresh)
-	return all, s.explainBelow(ctx, team, err, "list the integrations of team %d", team)
+	return all, s.explainTeamRequest(ctx, team, err, "list the integrations of team %d", team)
 }
 
 // CreateIntegration creates an integration for a team. The result contains the integration's key, which the server
@@ -165,7 +165,7 @@ func (s *Server) CreateIntegration(ctx context.Context, team int64, kind, name s
 			ID: made.ID, TeamID: made.TeamID, Kind: made.Kind, Name: made.Name, CreatedAt: made.CreatedAt,
 		})
 	})
-	return made, s.explainBelow(ctx, team, err, "create integration %q", name)
+	return made, s.explainTeamRequest(ctx, team, err, "create integration %q", name)
 }
 
 // RenameIntegration renames an integration, and reads it back to verify the change. The integration's key does not
@@ -179,7 +179,7 @@ func (s *Server) RenameIntegration(ctx context.Context, team, id int64, name str
 	if err == nil && !remote.SameName(got.Name, name) {
 		err = noEffect(wire.RenameIntegration, wire.IntegrationName)
 	}
-	return got, s.explainBelow(ctx, team, sending(nameOfSpec, err), "rename integration %d to %q", id, name)
+	return got, s.explainTeamRequest(ctx, team, sending(nameOfSpec, err), "rename integration %d to %q", id, name)
 }
 
 // CheckKind returns an error if the kind that the server reports for an integration differs from the kind that was
@@ -194,7 +194,7 @@ func (s *Server) DeleteIntegration(ctx context.Context, team, id int64) error {
 	err := s.api.DeleteIntegration(ctx, team, id)
 	isDeleted := func(i *terdutapi.Integration) bool { return i.ID == id }
 	err = confirmDeleted(ctx, s.integrationsOf(team), wire.DeleteIntegration, err, isDeleted)
-	return ignoreMissingTeam(s.explainBelow(ctx, team, err, "delete integration %d", id))
+	return ignoreMissingTeam(s.explainTeamRequest(ctx, team, err, "delete integration %d", id))
 }
 
 func (s *Server) integrationsOf(team int64) *list[terdutapi.Integration] {
@@ -205,7 +205,7 @@ func (s *Server) integrationsOf(team int64) *list[terdutapi.Integration] {
 func (s *Server) Policy(ctx context.Context, team int64, fresh bool) (*terdutapi.EscalationPolicy, error) {
 	all, err := s.policyOf(team).get(ctx, fresh)
 	if err != nil {
-		return nil, s.explainBelow(ctx, team, err, "read the escalation policy of team %d", team)
+		return nil, s.explainTeamRequest(ctx, team, err, "read the escalation policy of team %d", team)
 	}
 	return &all[0], nil
 }
@@ -220,7 +220,7 @@ func (s *Server) SetPolicy(ctx context.Context, team int64, policy terdutapi.Esc
 	if err == nil {
 		err = noEffect(wire.PutEscalation, PolicyDiff(&policy, got)...)
 	}
-	return s.explainBelow(ctx, team, sending(valuesOfSpec, err), "set the escalation policy of team %d", team)
+	return s.explainTeamRequest(ctx, team, sending(valuesOfSpec, err), "set the escalation policy of team %d", team)
 }
 
 func (s *Server) policyOf(team int64) *list[terdutapi.EscalationPolicy] {
@@ -306,9 +306,9 @@ func confirmDeleted[T any](ctx context.Context, l *list[T], route string, err er
 	return err
 }
 
-// explainBelow converts the error from a request for a team's subresource into a status.Error. After a 404, it checks
+// explainTeamRequest converts the error from a request for a team's subresource into a status.Error. After a 404, it checks
 // whether the team itself still exists, and reports a missing team instead. It passes all other errors to diagnose.
-func (s *Server) explainBelow(ctx context.Context, team int64, err error, format string, args ...any) error {
+func (s *Server) explainTeamRequest(ctx context.Context, team int64, err error, format string, args ...any) error {
 	if !errors.Is(err, terdutapi.ErrNotFound) {
 		return s.diagnose(ctx, err, format, args...)
 	}

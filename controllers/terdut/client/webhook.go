@@ -74,11 +74,11 @@ func CanTryWebhook(address, key string) bool {
 // TryWebhook tests whether a server accepts a webhook key. Unlike the method of the same name on Server, it works even
 // if the operator has no API key for the server.
 func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer, address, key string) WebhookAnswer {
-	one, err := c.connection(ctx, server)
+	conn, err := c.connection(ctx, server)
 	if err != nil {
 		return WebhookUnknown
 	}
-	return one.TryWebhook(ctx, address, key)
+	return conn.TryWebhook(ctx, address, key)
 }
 
 // TryWebhook tests whether the server accepts a webhook key. It posts a notification that contains no alerts, which
@@ -87,7 +87,7 @@ func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer,
 // Tenants control both address and key, so the request is never sent to address itself. The address only determines
 // whether the test is possible (see CanTryWebhook). The request always goes to the expected webhook path on the
 // server's own URL. It does not include an API key, and redirects are not followed.
-func (one *connection) TryWebhook(ctx context.Context, address, key string) WebhookAnswer {
+func (conn *connection) TryWebhook(ctx context.Context, address, key string) WebhookAnswer {
 	if !CanTryWebhook(address, key) {
 		return WebhookUnknown
 	}
@@ -98,7 +98,7 @@ func (one *connection) TryWebhook(ctx context.Context, address, key string) Webh
 	ctx = logging.Silent(ctx)
 	// Try twice, so that a single lost response does not leave the key untested.
 	for range 2 {
-		switch err := one.api.SendAlerts(ctx, key, empty); {
+		switch err := conn.api.SendAlerts(ctx, key, empty); {
 		case err == nil, Unreadable(err):
 			return WebhookAccepted
 		case errors.Is(err, terdutapi.ErrUnauthorized):

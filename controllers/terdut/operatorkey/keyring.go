@@ -25,7 +25,7 @@ import (
 const (
 	// Data keys of the Secret that stores the operator's API key.
 	previousKey = "previous-key"
-	answerKey   = "bootstrap-answer"
+	responseKey = "bootstrap-answer"
 
 	// Annotations of the Secret that stores the operator's API key.
 	sourceAnnotation   = v1alpha1.Domain + "/key-source"
@@ -41,7 +41,7 @@ const (
 	// the bootstrap key, so that a crash cannot leave one without the other.
 	bootstrappedAnnotation = v1alpha1.Domain + "/bootstrapped-at"
 
-	attemptRefused = "refused"
+	attemptRejected = "refused"
 
 	// The possible sources of the operator's key. A Bootstrap key comes from the response to the bootstrap request. Its
 	// ID is unknown, so the operator replaces it immediately. A Minted key was created by the operator, and a Provided
@@ -86,15 +86,15 @@ type keyring struct {
 	previous string
 	// retiring lists the keys that have been replaced but not revoked yet.
 	retiring []v1alpha1.RetiringKey
-	// attempt is the time of the operator's first bootstrap request. It is attemptRefused if the server rejected that
+	// attempt is the time of the operator's first bootstrap request. It is attemptRejected if the server rejected that
 	// request because it already had users.
 	attempt string
 	// bootstrapped is the time of the operator's last successful bootstrap. Operator versions before 0.7 did not record
 	// it.
 	bootstrapped string
-	// answer is the raw response to a successful bootstrap request that the operator could not parse. problem describes
+	// response is the raw response to a successful bootstrap request that the operator could not parse. problem describes
 	// why parsing failed.
-	answer, problem string
+	response, problem string
 }
 
 func keyringName(server *v1alpha1.TerdutServer) types.NamespacedName {
@@ -122,7 +122,7 @@ func parseKeyring(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring
 		rotated:  a[rotatedAnnotation],
 		previous: string(secret.Data[previousKey]),
 		attempt:  a[attemptAnnotation],
-		answer:   string(secret.Data[answerKey]),
+		response: string(secret.Data[responseKey]),
 		problem:  a[problemAnnotation],
 
 		bootstrapped: a[bootstrappedAnnotation],
@@ -156,7 +156,7 @@ func (r *keyring) render() *corev1ac.SecretApplyConfiguration {
 	if raw, err := json.Marshal(r.retiring); err == nil && len(r.retiring) > 0 {
 		annotations[retiringAnnotation] = string(raw)
 	}
-	data := map[string][]byte{v1alpha1.KeyKey: []byte(r.key), previousKey: []byte(r.previous), answerKey: []byte(r.answer)}
+	data := map[string][]byte{v1alpha1.KeyKey: []byte(r.key), previousKey: []byte(r.previous), responseKey: []byte(r.response)}
 	maps.DeleteFunc(annotations, func(_, value string) bool { return value == "" })
 	maps.DeleteFunc(data, func(_ string, value []byte) bool { return len(value) == 0 })
 	return secrets.New(r.name).WithAnnotations(annotations).WithData(data)

@@ -21,8 +21,8 @@ import (
 // annotation changes. Every attempt would leave another administrator's key on the server that the operator cannot
 // revoke.
 func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, with string, user int64) (*apiKey, error) {
-	if refusal := earlierUnusableKey(w, server); refusal != nil {
-		return nil, refusal
+	if earlierErr := earlierUnusableKey(w, server); earlierErr != nil {
+		return nil, earlierErr
 	}
 	// Do not create a key based on a stale cache. The TerdutServer may have been deleted, or its `rotate` annotation
 	// may have changed.

@@ -158,7 +158,7 @@ func (k *Keeper) tryKnown(ctx context.Context, server *v1alpha1.TerdutServer, ri
 func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) error {
 	field, ref := adminKeyRef(server)
 	if ref == nil || ref.Name == "" {
-		return refusedBootstrap(server, ring, k.Now())
+		return cannotBootstrap(server, ring, k.Now())
 	}
 	given, err := k.readAdminKey(ctx, server, field, ref)
 	if err != nil {
@@ -204,13 +204,13 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	// If the very first attempt is rejected, the server had users before the operator contacted it. Record this, so
 	// that it is not mistaken for an earlier bootstrap whose response was lost.
 	case errors.Is(err, terdutapi.ErrForbidden) && first:
-		ring.attempt = attemptRefused
+		ring.attempt = attemptRejected
 		return false, k.write(ctx, server, ring)
 	case errors.Is(err, terdutapi.ErrForbidden):
 		return false, nil
 	case errors.As(err, &failure) && failure.BootstrapAnswer() != nil:
 		return false, k.replace(ctx, w, server, ring, &pendingKey{
-			apiKey: apiKey{source: sourceBootstrap}, answer: string(failure.BootstrapAnswer()), problem: err.Error(),
+			apiKey: apiKey{source: sourceBootstrap}, response: string(failure.BootstrapAnswer()), problem: err.Error(),
 		})
 	case err != nil:
 		return false, terdut.Explain(err, "bootstrap the server")
@@ -222,16 +222,16 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	})
 }
 
-// refusedBootstrap returns the status error for a server that already has users, and so cannot be bootstrapped, when
+// cannotBootstrap returns the status error for a server that already has users, and so cannot be bootstrapped, when
 // the operator has no key that the server accepts.
-func refusedBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time) error {
+func cannotBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time) error {
 	field, _ := adminKeyRef(server)
 	attempt, err := time.Parse(time.RFC3339, ring.attempt)
 	switch {
 	case ring.problem != "":
 		unreadable := status.Unknown(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
 			"%s. The whole answer is kept as %q in Secret %q: copy the administrator's key from it to %q in that Secret",
-			ring.problem, answerKey, ring.name.Name, v1alpha1.KeyKey)
+			ring.problem, responseKey, ring.name.Name, v1alpha1.KeyKey)
 		unreadable.Stalled = true
 		return unreadable
 	case ring.key != "":

@@ -30,8 +30,8 @@ const (
 	none fault = iota
 	crashBefore
 	crashAfter
-	answerLost
-	refused
+	responseLost
+	rejected
 )
 
 var errLost = errors.New("no answer")
@@ -76,7 +76,7 @@ func newWorld(t *testing.T, o refserver.Options) *world {
 }
 
 // call runs one call of the operator, or what the fault makes of it.
-func (w *world) call(refusal error, do func() error) error {
+func (w *world) call(rejection error, do func() error) error {
 	if w.crashed {
 		return errLost
 	}
@@ -84,27 +84,27 @@ func (w *world) call(refusal error, do func() error) error {
 		return do()
 	}
 	switch w.fault {
-	case crashAfter, answerLost:
+	case crashAfter, responseLost:
 		_ = do() // nobody hears of it
-	case refused:
-		return refusal
+	case rejected:
+		return rejection
 	}
-	w.crashed = w.fault != answerLost
+	w.crashed = w.fault != responseLost
 	return errLost
 }
 
-func (w *world) write(refusal error, do func() error) error {
+func (w *world) write(rejection error, do func() error) error {
 	w.writes = append(w.writes, w.calls+1)
-	return w.call(refusal, do)
+	return w.call(rejection, do)
 }
 
 // RoundTrip implements http.RoundTripper.
-func (w *world) RoundTrip(r *http.Request) (answer *http.Response, err error) {
+func (w *world) RoundTrip(r *http.Request) (response *http.Response, err error) {
 	call := w.write
 	if r.Method == http.MethodGet {
 		call = w.call
 	}
-	err = call(errLost, func() (err error) { answer, err = w.server.Transport().RoundTrip(r); return err })
+	err = call(errLost, func() (err error) { response, err = w.server.Transport().RoundTrip(r); return err })
 	if err != nil {
 		return nil, err
 	}
@@ -115,7 +115,7 @@ func (w *world) RoundTrip(r *http.Request) (answer *http.Response, err error) {
 			return nil, r.Context().Err()
 		}
 	}
-	return answer, nil
+	return response, nil
 }
 
 // secret returns the Secret with the operator's key.
@@ -229,7 +229,7 @@ var scenarios = []scenario{
 // nobody knows who has bootstrapped the server.
 func (s *scenario) mayLose(reason string, f fault) bool {
 	lost := []string{v1alpha1.ReasonBootstrapKeyLost, v1alpha1.ReasonAlreadyBootstrapped}
-	return slices.Contains(lost, reason) && f != none && (f != refused || slices.Contains(lost, s.want))
+	return slices.Contains(lost, reason) && f != none && (f != rejected || slices.Contains(lost, s.want))
 }
 
 // run plays a scenario with one fault, or none, and returns its calls, and those that change
@@ -248,7 +248,7 @@ func (s *scenario) run(t *testing.T, at int, f fault) (calls int, writes []int) 
 			return
 		}
 		// A key that was minted right before a crash stays.
-		if left := keys - s.keys; reason != s.want || left != 0 && (left != 1 || f == none || f == refused) {
+		if left := keys - s.keys; reason != s.want || left != 0 && (left != 1 || f == none || f == rejected) {
 			t.Errorf("%s with %d keys, want %s with %d", reason, keys, s.want, s.keys)
 		}
 		if key != "" && (w.server.KeyID(key) == 0 || secret.Annotations[v1alpha1.Domain+"/retiring-keys"] != "") {
@@ -265,8 +265,8 @@ func TestEnsure(t *testing.T) {
 		t.Run(s.name, func(t *testing.T) {
 			calls, writes := s.run(t, 0, none)
 			for at := 1; at <= calls; at++ {
-				for f := crashBefore; f <= refused; f++ {
-					if f == refused || slices.Contains(writes, at) {
+				for f := crashBefore; f <= rejected; f++ {
+					if f == rejected || slices.Contains(writes, at) {
 						s.run(t, at, f)
 					}
 					if t.Failed() {

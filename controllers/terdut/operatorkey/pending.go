@@ -19,9 +19,9 @@ import (
 // pendingKey is a new API key for the operator that has not been written to the Secret yet.
 type pendingKey struct {
 	apiKey
-	// answer and problem are set instead of the key if the bootstrap response could not be parsed. They contain the raw
+	// response and problem are set instead of the key if the bootstrap response could not be parsed. They contain the raw
 	// response and the parse error.
-	answer, problem string
+	response, problem string
 	// issuer is the server's host, and rotated is the value of the TerdutServer's `rotate` annotation, at the time when
 	// the key was created.
 	issuer, rotated string
@@ -119,7 +119,7 @@ func (r *keyring) with(next *pendingKey, now time.Time) keyring {
 	}
 	out.apiKey, out.previous = next.apiKey, cmp.Or(r.key, r.previous)
 	out.issuer, out.issued, out.rotated = next.issuer, now.UTC().Format(time.RFC3339), next.rotated
-	out.attempt, out.answer, out.problem = "", next.answer, next.problem
+	out.attempt, out.response, out.problem = "", next.response, next.problem
 	if next.source == sourceBootstrap {
 		out.bootstrapped = now.UTC().Format(time.RFC3339Nano)
 	}

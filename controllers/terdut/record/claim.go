@@ -44,11 +44,11 @@ func (r *Recorder) Claimant(ctx context.Context) (client.Object, error) {
 	if own == holding || Ready(r.Resource).Reason == "" {
 		return nil, nil
 	}
-	neighbours := InTeam(TeamOf(r.Resource))
+	candidates := InTeam(TeamOf(r.Resource))
 	if team, isTeam := r.Resource.(*v1alpha1.TerdutTeam); isTeam {
-		neighbours = OnServer(ServerOf(team))
+		candidates = OnServer(ServerOf(team))
 	}
-	others, err := r.others(ctx, neighbours, client.UnsafeDisableDeepCopy)
+	others, err := r.others(ctx, candidates, client.UnsafeDisableDeepCopy)
 	for _, other := range others {
 		if wantedName(other) == wantedName(r.Resource) && claimOf(other) > own {
 			return other, nil

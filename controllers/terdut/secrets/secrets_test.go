@@ -65,13 +65,13 @@ func TestOutboxHoldsAKeyUntilItIsStored(t *testing.T) {
 		"somebody wrote the Secret": {&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: name.Namespace, Name: name.Name}}, "1", 0},
 	} {
 		g := NewWithT(t)
-		refusal, writes := errors.New("exceeded quota"), 0
+		rejection, writes := errors.New("exceeded quota"), 0
 		cluster := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
 			Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
-				if refusal == nil {
+				if rejection == nil {
 					writes++
 				}
-				return refusal
+				return rejection
 			},
 		}).Build()
 		outbox := &Outbox{Client: cluster, Live: cluster, Condition: v1alpha1.ConditionSynced}
@@ -80,7 +80,7 @@ func TestOutboxHoldsAKeyUntilItIsStored(t *testing.T) {
 		err := outbox.WriteKey(t.Context(), owner, nil, New(name).WithData(APIKeyData(&v1alpha1.TerdutServer{}, "k")))
 		g.Expect(status.HasReason(err, v1alpha1.ReasonQuotaExceeded)).To(BeTrue(), "%s: %v", story, err)
 
-		refusal, owner.UID = nil, c.uid
+		rejection, owner.UID = nil, c.uid
 		if c.meanwhile != nil {
 			g.Expect(cluster.Create(t.Context(), c.meanwhile)).To(Succeed())
 		}

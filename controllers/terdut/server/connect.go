@@ -49,7 +49,7 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 	}
 	found.SetCondition(bootstrapped)
 	r.distributeKeys(ctx, w, server, found)
-	found.Add(unavailable(r.verify(ctx, w, server, !accepted || w.Forced() || returned(server, found))))
+	found.Add(unavailable(r.verify(ctx, w, server, !accepted || w.Forced() || hasRecovered(server, found))))
 }
 
 // observeAvailable sets the Available condition according to whether the server responds. If the server has just
@@ -65,9 +65,9 @@ func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.Terd
 	found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
 }
 
-// returned reports whether the server has just recovered: this reconcile found no errors, but the status does not show
+// hasRecovered reports whether the server has just recovered: this reconcile found no errors, but the status does not show
 // both Available and Bootstrapped as True yet.
-func returned(server *v1alpha1.TerdutServer, found *status.Findings) bool {
+func hasRecovered(server *v1alpha1.TerdutServer, found *status.Findings) bool {
 	was := server.Status.Conditions
 	wasUp := meta.IsStatusConditionTrue(was, v1alpha1.ConditionAvailable) && meta.IsStatusConditionTrue(was, v1alpha1.ConditionBootstrapped)
 	return found.Err == nil && !wasUp

@@ -19,9 +19,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// missingKindPause is the polling interval while the TerdutServer waits for something that may not be watched, such as
+// unwatchedPollInterval is the polling interval while the TerdutServer waits for something that may not be watched, such as
 // an object whose CRD is not installed yet.
-const missingKindPause = 30 * time.Second
+const unwatchedPollInterval = 30 * time.Second
 
 // clusterKind describes the custom resource with which a PostgreSQL operator represents a database cluster.
 type clusterKind struct {
@@ -83,7 +83,7 @@ func (r reader) database(ctx context.Context, server *v1alpha1.TerdutServer) (Da
 // operator may not be watching the database cluster yet, if its CRD was installed after the operator started.
 func databaseProblem(reason, format string, args ...any) *status.Error {
 	e := status.Waiting(v1alpha1.ConditionDatabaseReady, reason, format, args...)
-	e.After = missingKindPause
+	e.After = unwatchedPollInterval
 	return e
 }
 

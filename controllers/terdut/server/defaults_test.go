@@ -45,7 +45,7 @@ func TestUserOfZalandoComesFromItsSecret(t *testing.T) {
 	const (
 		inDSN      = "postgres://terdut@pg.oncall.svc:5432/terdut?sslmode=require"
 		fromSecret = "postgres://pg.oncall.svc:5432/terdut?sslmode=require"
-		name       = "terdut.pg" + clusterSecrets
+		name       = "terdut.pg" + zalandoSecretSuffix
 	)
 	for title, c := range map[string]struct {
 		user                       string

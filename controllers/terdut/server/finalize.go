@@ -38,14 +38,14 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 	if err := r.orphanChildren(ctx, server); err != nil {
 		return err
 	}
-	definitionDeleted, err := w.DefinitionDeleted(ctx)
+	crdDeleted, err := w.DefinitionDeleted(ctx)
 	if err != nil {
 		return err
 	}
 	if err = w.Refresh(ctx); err != nil {
 		return err
 	}
-	forced := definitionDeleted || v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan)
+	forced := crdDeleted || v1alpha1.IsOn(server, v1alpha1.AnnotationForceOrphan)
 	if err = r.detach(ctx, w, server, forced, unstored); err != nil {
 		return err
 	}

@@ -20,7 +20,8 @@ func TestFirstUserComesWithEachBootstrap(t *testing.T) {
 		f.Expect(f.Read(secret)).To(BeTrue())
 		return secret
 	}
-	asRelease06 := func(f *terduttest.Fixture) {
+	// asLegacyOperator changes the Secrets to the form in which operator version 0.6 wrote them.
+	asLegacyOperator := func(f *terduttest.Fixture) {
 		user, keys := secretOf(f, "pager-first-user"), secretOf(f, "pager-operator-credentials")
 		user.Annotations[doneAnnotation] = "true"
 		delete(keys.Annotations, v1alpha1.Domain+"/bootstrapped-at")
@@ -50,11 +51,11 @@ func TestFirstUserComesWithEachBootstrap(t *testing.T) {
 	}{
 		"nothing happens":                    {nil, true, false},
 		"the server is emptied":              {steps{empty}, true, true},
-		"it is emptied after an upgrade":     {steps{asRelease06, empty}, true, true},
+		"it is emptied after an upgrade":     {steps{asLegacyOperator, empty}, true, true},
 		"the operator ends before the user":  {steps{empty, failOnce("GET /api/users")}, true, true},
 		"the password cannot be set at once": {steps{empty, failOnce(setPassword)}, true, true},
 		"a person deletes the user":          {steps{deleteAlice}, false, false},
-		"that was before an upgrade":         {steps{deleteAlice, asRelease06}, false, false},
+		"that was before an upgrade":         {steps{deleteAlice, asLegacyOperator}, false, false},
 		"a person creates the user first": {steps{empty, failOnce("GET /api/users"), func(f *terduttest.Fixture) {
 			f.Expect(f.Remote.Admin().CreateUser(f.Context(), "alice", "alice@example.com")).NotTo(BeNil())
 		}}, true, false},

@@ -58,7 +58,7 @@ func revokeOperatorKeys(f *terduttest.Fixture) {
 }
 
 func TestLockedOutServerIsAvailableUnlessItRefusesAlerts(t *testing.T) {
-	const answers, refuses = "True Available", "False AlertsRefused"
+	const staysAvailable, rejectsAlerts = "True Available", "False AlertsRefused"
 	loseIntegration := func(f *terduttest.Fixture, source *v1alpha1.TerdutAlertSource) {
 		f.Must(f.Remote.Admin().DeleteIntegration(f.Context(), source.Status.Remote.TeamID, source.Status.IntegrationID))
 	}
@@ -67,27 +67,27 @@ func TestLockedOutServerIsAvailableUnlessItRefusesAlerts(t *testing.T) {
 		want   string
 		posts  int
 	}{
-		"only the key is revoked": {func(*terduttest.Fixture) {}, answers, maxWebhooks},
-		"the database is empty":   {func(f *terduttest.Fixture) { f.Must(f.Remote.Restore([]byte("{}"))) }, refuses, 1},
+		"only the key is revoked": {func(*terduttest.Fixture) {}, staysAvailable, maxWebhooks},
+		"the database is empty":   {func(f *terduttest.Fixture) { f.Must(f.Remote.Restore([]byte("{}"))) }, rejectsAlerts, 1},
 		"a backup lacks the newest webhook": {func(f *terduttest.Fixture) {
 			backup := f.Backup()
 			issueWebhook(f, "a-newest")
 			f.Must(f.Remote.Restore(backup))
-		}, refuses, 1},
+		}, rejectsAlerts, 1},
 		"the webhooks give no clear answer": {func(f *terduttest.Fixture) {
 			f.Remote.SetFault(refserver.On(wire.ReceiveAlertmanager, refserver.JSONError(http.StatusBadRequest, "no alerts")))
-		}, answers, 2 * maxWebhooks},
+		}, staysAvailable, 2 * maxWebhooks},
 		"a source that is being deleted has lost its webhook": {func(f *terduttest.Fixture) {
 			source := issueWebhook(f, "leaving")
 			f.Delete(source)
 			loseIntegration(f, source)
-		}, answers, maxWebhooks},
+		}, staysAvailable, maxWebhooks},
 		"a Secret has a key that was not issued": {func(f *terduttest.Fixture) {
 			secret := &corev1.Secret{ObjectMeta: terduttest.Meta("tenant", issueWebhook(f, "edited").WebhookSecret())}
 			f.Read(secret)
 			secret.Data[v1alpha1.KeyKey] = []byte("typo")
 			f.Update(secret)
-		}, answers, maxWebhooks - 1},
+		}, staysAvailable, maxWebhooks - 1},
 	} {
 		terduttest.Run(t, name, func(f *terduttest.Fixture) {
 			f.Server.Spec.External = &v1alpha1.ServerExternal{URL: "http://pager.home.svc:8080"}

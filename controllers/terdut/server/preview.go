@@ -123,7 +123,7 @@ func (p previewer) checkNames(ctx context.Context, server *v1alpha1.TerdutServer
 		case client.IgnoreNotFound(err) != nil && !apply.NotServed(err):
 			return err
 		case err == nil && !mayApply(server, live):
-			return refused(fmt.Errorf("%s %s: %w", live.GetKind(), live.GetName(), apply.ErrNotOwned))
+			return explainApplyError(fmt.Errorf("%s %s: %w", live.GetKind(), live.GetName(), apply.ErrNotOwned))
 		}
 	}
 	return nil

@@ -65,7 +65,7 @@ func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs
 	in.WrittenMatchers = keepsWrittenMatchers(live, &in)
 	if in.Spec.Database.CNPGClusterRef != nil {
 		// Poll, because a Secret that only the CloudNativePG Cluster refers to is not watched.
-		err = status.RetryAfter(err, missingKindPause)
+		err = status.RetryAfter(err, unwatchedPollInterval)
 	}
 	return in, err
 }
@@ -142,7 +142,7 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 	case u.optional:
 		return nil
 	// Do not advise creating a Secret that Zalando manages, because that would not create the database role.
-	case !exists && strings.HasSuffix(u.Secret, clusterSecrets):
+	case !exists && strings.HasSuffix(u.Secret, zalandoSecretSuffix):
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretNotFound,
 			"%s: Secret %q does not exist: add the user to spec.users of the postgresql object, and Zalando creates it. "+
 				"If Zalando names or places its Secrets differently, use dsn, and name a Secret of this namespace in passwordSecretRef",

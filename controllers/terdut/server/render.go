@@ -133,7 +133,7 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 	// The current defaults evict the pod from an unreachable node sooner than Kubernetes would, because no one is paged
 	// while the server is down.
 	if !in.OldDefaults {
-		template.WithAnnotations(map[string]string{v1alpha1.AnnotationDefaults: defaults04})
+		template.WithAnnotations(map[string]string{v1alpha1.AnnotationDefaults: currentDefaults})
 		template.Spec.WithTolerations(pods.LeaveLostNode(in.Spec.Tolerations)...)
 	}
 	return appsv1ac.Deployment(in.Name, in.Namespace).

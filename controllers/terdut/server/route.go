@@ -59,14 +59,14 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 		}
 		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonCRDNotInstalled,
 			"networking.gatewayListener needs the Gateway API, which is not installed: install it, or clear the field")
-		e.After = missingKindPause
+		e.After = unwatchedPollInterval
 		found.Add(e)
 		return
 	}
 	listener := gatewayListener(server, r.DefaultGateway)
 	if problem := route.NotAccepted(object); problem != "" {
 		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonRouteNotAccepted, "Gateway %s: %s", listener, problem)
-		e.After = missingKindPause
+		e.After = unwatchedPollInterval
 		found.Add(e)
 		return
 	}

@@ -169,7 +169,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alph
 		}
 		// A missing Gateway API CRD is not an error here, because observeRoute reports it.
 		if err != nil && !apply.NotServed(err) {
-			return refused(err)
+			return explainApplyError(err)
 		}
 	}
 	if err = r.prune(ctx, w, server, children); err != nil {
@@ -211,12 +211,12 @@ func (r *Reconciler) prune(
 	for i := range pruned {
 		pruned[i].Tell(w)
 	}
-	return refused(err)
+	return explainApplyError(err)
 }
 
-// refused converts an apply error into an error for the Available condition, if the API server rejected the object or
+// explainApplyError converts an apply error into an error for the Available condition, if the API server rejected the object or
 // an object with the same name belongs to another owner. It returns other errors unchanged.
-func refused(err error) error {
+func explainApplyError(err error) error {
 	if errors.Is(err, apply.ErrNotOwned) {
 		return status.Conflict(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,
 			"%s: delete or rename that object, or choose another name for this TerdutServer", status.Shorten(err.Error())).Because(err)

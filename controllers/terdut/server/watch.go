@@ -114,7 +114,7 @@ func (r *Reconciler) serversOfSecret(ctx context.Context, secret *metav1.Partial
 	// Two kinds of Secret do not appear in any spec, so match them by name: the credentials that Zalando generates for
 	// a database cluster, and the Secret with the operator's own key.
 	for _, server := range r.servers(ctx, client.InNamespace(secret.Namespace)) {
-		if secret.Name == v1alpha1.CredentialsSecretName(server.Name) || strings.HasSuffix(secret.Name, clusterSecrets) {
+		if secret.Name == v1alpha1.CredentialsSecretName(server.Name) || strings.HasSuffix(secret.Name, zalandoSecretSuffix) {
 			requests = append(requests, server)
 		}
 	}

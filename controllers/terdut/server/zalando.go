@@ -22,9 +22,9 @@ var zalando = clusterKind{
 	field:            "spec.database.postgresClusterRef", operator: "the Zalando postgres-operator",
 }
 
-// clusterSecrets is the name suffix of the Secrets that the Zalando postgres-operator creates for each database user.
+// zalandoSecretSuffix is the name suffix of the Secrets that the Zalando postgres-operator creates for each database user.
 // The full name is {username}.{cluster}.credentials.postgresql.acid.zalan.do.
-const clusterSecrets = ".credentials.postgresql.acid.zalan.do"
+const zalandoSecretSuffix = ".credentials.postgresql.acid.zalan.do"
 
 // syncFailed is the state of a Zalando cluster whose last periodic sync ended with an error.
 const syncFailed = "SyncFailed"
@@ -51,7 +51,7 @@ func zalandoLogin(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClus
 			name, state, cluster.GetNamespace()).AtFirst()
 	}
 	database, user, err := databaseAndUser(cluster, ref, inUse)
-	return login{service: name, database: database, user: user, passwordSecret: strings.ReplaceAll(user, "_", "-") + "." + name + clusterSecrets}, err
+	return login{service: name, database: database, user: user, passwordSecret: strings.ReplaceAll(user, "_", "-") + "." + name + zalandoSecretSuffix}, err
 }
 
 // zalandoDatabaseInUse returns the name of the database that the server's Deployment currently uses in the Zalando

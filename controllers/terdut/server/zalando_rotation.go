@@ -30,7 +30,7 @@ import (
 func readZalandoUser(in *Inputs, secret *corev1.Secret) {
 	const key = "username"
 	user := string(secret.Data[key])
-	if user == "" || !strings.HasSuffix(secret.Name, clusterSecrets) {
+	if user == "" || !strings.HasSuffix(secret.Name, zalandoSecretSuffix) {
 		return
 	}
 	inDSN, _ := cutUser(in.Database.DSN)
@@ -136,7 +136,7 @@ func zalandoClusterName(spec *v1alpha1.ServerDatabase) string {
 	if spec.PasswordSecretRef == nil {
 		return ""
 	}
-	userAndCluster, isZalandos := strings.CutSuffix(spec.PasswordSecretRef.Name, clusterSecrets)
+	userAndCluster, isZalandos := strings.CutSuffix(spec.PasswordSecretRef.Name, zalandoSecretSuffix)
 	if !isZalandos {
 		return ""
 	}

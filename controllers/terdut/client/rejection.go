@@ -15,57 +15,57 @@ import (
 //   - a 408 or 429, which concern timing
 //   - a failure of the GET request that reads the object back
 func Refused(err error) bool {
-	answer, answered := errors.AsType[*terdutapi.Error](err)
-	if !answered || answer.Method == http.MethodGet {
+	response, responded := errors.AsType[*terdutapi.Error](err)
+	if !responded || response.Method == http.MethodGet {
 		return false
 	}
-	switch answer.Status {
+	switch response.Status {
 	case http.StatusUnauthorized, http.StatusRequestTimeout, http.StatusTooManyRequests:
 		return false
 	}
-	return answer.Status >= http.StatusBadRequest && answer.Status < http.StatusInternalServerError
+	return response.Status >= http.StatusBadRequest && response.Status < http.StatusInternalServerError
 }
 
-// content describes which data in a request came from the spec of a custom resource. If the server rejects the request,
+// specContent describes which data in a request came from the spec of a custom resource. If the server rejects the request,
 // this determines the advice in the status message.
-type content int
+type specContent int
 
 const (
-	nothingOfSpec content = iota
+	nothingOfSpec specContent = iota
 	valuesOfSpec
 	nameOfSpec
 )
 
-// refusal wraps the error from a rejected request, and records which data in the request came from the spec.
-type refusal struct {
+// rejection wraps the error from a rejected request, and records which data in the request came from the spec.
+type rejection struct {
 	error
-	sent content
+	sent specContent
 }
 
 // Unwrap returns the error response from the server.
-func (r refusal) Unwrap() error { return r.error }
+func (r rejection) Unwrap() error { return r.error }
 
 // sending annotates the error from a rejected write with the kind of spec data that the request contained. It returns
 // nil and all other errors unchanged.
-func sending(sent content, err error) error {
+func sending(sent specContent, err error) error {
 	if !Refused(err) {
 		return err
 	}
-	return refusal{err, sent}
+	return rejection{err, sent}
 }
 
 // sentWith returns the kind of spec data that sending attached to err, or nothingOfSpec if err has no such annotation.
-func sentWith(err error) content {
-	refused, _ := errors.AsType[refusal](err)
-	return refused.sent
+func sentWith(err error) specContent {
+	rejected, _ := errors.AsType[rejection](err)
+	return rejected.sent
 }
 
-// explainRefusal converts a 400, 403, 409 or 422 response into a status.Error. The message only suggests changing the
+// explainRejection converts a 400, 403, 409 or 422 response into a status.Error. The message only suggests changing the
 // spec if the request contained data from the spec.
-func explainRefusal(e *terdutapi.Error, sent content, doing string) *status.Error {
-	said := ""
+func explainRejection(e *terdutapi.Error, sent specContent, doing string) *status.Error {
+	detail := ""
 	if e.Message != "" {
-		said = ": " + e.Message
+		detail = ": " + e.Message
 	}
 	isInvalid := errors.Is(e, terdutapi.ErrInvalid)
 	switch {
@@ -73,15 +73,15 @@ func explainRefusal(e *terdutapi.Error, sent content, doing string) *status.Erro
 		return unexpected(doing, e)
 	case errors.Is(e, terdutapi.ErrConflict) && sent == nameOfSpec:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-			"%s: the name is in use on the server%s: choose another name", doing, said)
+			"%s: the name is in use on the server%s: choose another name", doing, detail)
 	case isInvalid && sent != nothingOfSpec:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid,
 			"%s: the server refuses it%s: remove the cause in the spec or on the server. The operator tries again at each resync, "+
 				"and when the annotation %s changes. The server may also expect another request. "+status.CheckServer,
-			doing, said, v1alpha1.AnnotationReconcile)
+			doing, detail, v1alpha1.AnnotationReconcile)
 	case isInvalid && e.Method != http.MethodDelete:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid,
-			"%s: the server refuses it%s. It may expect another request. "+status.CheckServer, doing, said)
+			"%s: the server refuses it%s. It may expect another request. "+status.CheckServer, doing, detail)
 	}
 	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
 		"%s: %v: remove the cause on the server. "+status.CheckServer, doing, e)

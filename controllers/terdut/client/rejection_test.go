@@ -12,7 +12,7 @@ func TestAdviceFitsTheCall(t *testing.T) {
 	for name, c := range map[string]struct {
 		method string
 		status int
-		sent   content
+		sent   specContent
 		want   string
 	}{
 		"a name is taken":       {"PUT", 409, nameOfSpec, "^NameConflict: .*choose another name"},
