@@ -82,5 +82,5 @@ func targets(level terdutapi.EscalationLevel) []string {
 func sameDuration(a, b string) bool {
 	x, errX := time.ParseDuration(a)
 	y, errY := time.ParseDuration(b)
-	return a == b || errX == nil && errY == nil && x == y
+	return a == b || (errX == nil && errY == nil && x == y)
 }

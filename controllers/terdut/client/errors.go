@@ -101,8 +101,11 @@ func unexpected(doing string, err error) *status.Error {
 // object ID.
 func NotOffered(err error) bool {
 	var response *terdutapi.Error
-	return errors.As(err, &response) && (response.RouteMissing || response.Status == http.StatusNotImplemented ||
-		errors.Is(err, terdutapi.ErrNotFound) && !strings.Contains(response.Path, "{}"))
+	if !errors.As(err, &response) {
+		return false
+	}
+	notFoundWithoutID := errors.Is(err, terdutapi.ErrNotFound) && !strings.Contains(response.Path, "{}")
+	return response.RouteMissing || response.Status == http.StatusNotImplemented || notFoundWithoutID
 }
 
 // Unreadable reports whether the server returned a success status with a response body that the client cannot use.

@@ -88,8 +88,8 @@ func (c *Clients) newLimits(server *v1alpha1.TerdutServer, next http.RoundTrippe
 func (l *limits) wake() {
 	select {
 	case l.outages <- l.about:
-	// If the channel is full, drop the event. The next resync detects the change.
 	default:
+		// The channel is full, so the event is dropped. The next resync detects the change.
 	}
 }
 

@@ -72,7 +72,10 @@ func readCapabilities(ctx context.Context, api *terdutapi.Client) ([]v1alpha1.Se
 	}
 	version, versionErr := api.Version(ctx)
 	if versionErr == nil && version.Capabilities != nil {
-		for _, name := range []string{v1alpha1.CapabilityChosenKeys, v1alpha1.CapabilityListKeys, v1alpha1.CapabilityMe, v1alpha1.CapabilityServiceAccounts} {
+		for _, name := range []string{
+			v1alpha1.CapabilityChosenKeys, v1alpha1.CapabilityListKeys,
+			v1alpha1.CapabilityMe, v1alpha1.CapabilityServiceAccounts,
+		} {
 			add(name, "version", slices.Contains(version.Capabilities, name))
 		}
 		add(v1alpha1.CapabilityVersion, "version", true)
@@ -81,7 +84,9 @@ func readCapabilities(ctx context.Context, api *terdutapi.Client) ([]v1alpha1.Se
 	_, meErr := api.Me(ctx)
 	_, accountsErr := api.FindServiceAccount(ctx, v1alpha1.ManagedBy)
 	for _, err := range []error{versionErr, meErr, accountsErr} {
-		if !NotOffered(err) && (errors.Is(err, terdutapi.ErrNoAnswer) || errors.Is(err, terdutapi.ErrUnavailable) || errors.Is(err, terdutapi.ErrRateLimited)) {
+		isTransient := errors.Is(err, terdutapi.ErrNoAnswer) || errors.Is(err, terdutapi.ErrUnavailable) ||
+			errors.Is(err, terdutapi.ErrRateLimited)
+		if isTransient && !NotOffered(err) {
 			return nil, err
 		}
 	}

@@ -172,7 +172,11 @@ func (r *keyring) isFor(server *v1alpha1.TerdutServer) bool {
 // controller, such as a tool that syncs it from a vault. The operator uses the key in a read-only Secret, but never
 // replaces it.
 func (r *keyring) readOnly() bool {
-	return r.live != nil && (ptr.Deref(r.live.Immutable, false) || metav1.GetControllerOf(r.live) != nil && !ownedByServer(r.live))
+	if r.live == nil {
+		return false
+	}
+	hasOtherController := metav1.GetControllerOf(r.live) != nil && !ownedByServer(r.live)
+	return ptr.Deref(r.live.Immutable, false) || hasOtherController
 }
 
 // read returns the operator's keys for a server. It reads the Secret from the cache, and falls back to the API server

@@ -157,8 +157,10 @@ func (k *Keeper) mirror(
 	ctx context.Context, w *status.Writer, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration,
 ) (*corev1.Secret, error) {
 	applied, err := apply.Secret(ctx, k.Client, live, want)
+	if status.IsNamespaceTerminating(err) {
+		return applied, nil
+	}
 	switch {
-	case status.IsNamespaceTerminating(err):
 	case live != nil && !ptr.Deref(live.Immutable, false):
 		return applied, err
 	case apierrors.IsConflict(err):

@@ -121,16 +121,16 @@ func (k *Keeper) obtain(ctx context.Context, w *status.Writer, server *v1alpha1.
 	if err := k.refresh(ctx, server, ring); err != nil {
 		return err
 	}
-	done, err := k.tryKnown(ctx, server, ring)
-	switch {
-	case done || err != nil:
-	case ring.readOnly():
-		return notWritable(ring)
-	case server.Spec.External == nil:
-		done, err = k.bootstrap(ctx, w, server, ring)
-	}
-	if done || err != nil {
+	if accepted, err := k.tryKnown(ctx, server, ring); accepted || err != nil {
 		return err
+	}
+	if ring.readOnly() {
+		return notWritable(ring)
+	}
+	if server.Spec.External == nil {
+		if done, err := k.bootstrap(ctx, w, server, ring); done || err != nil {
+			return err
+		}
 	}
 	return k.fromAdministrator(ctx, w, server, ring)
 }

@@ -82,13 +82,13 @@ func (k *Keeper) store(ctx context.Context, w *status.Writer, server *v1alpha1.T
 	if err := k.refresh(ctx, server, ring); err != nil {
 		return err
 	}
-	switch {
-	// An earlier attempt succeeded, but the API server's response was lost.
-	case next.key != "" && ring.key == next.key:
-	case next.source == sourceMinted && ring.key != "" && ring.key != next.replaces:
-		k.pending.Delete(ring.name)
-		return k.revoke(ctx, server, ring.key, next.retire(k.Now()))
-	default:
+	// The Secret already contains the key if an earlier attempt succeeded, but the API server's response was lost.
+	alreadyStored := next.key != "" && ring.key == next.key
+	if !alreadyStored {
+		if next.source == sourceMinted && ring.key != "" && ring.key != next.replaces {
+			k.pending.Delete(ring.name)
+			return k.revoke(ctx, server, ring.key, next.retire(k.Now()))
+		}
 		filled := ring.with(next, k.Now())
 		if err := k.write(ctx, server, &filled); err != nil {
 			return err
@@ -106,10 +106,11 @@ func (k *Keeper) store(ctx context.Context, w *status.Writer, server *v1alpha1.T
 func (r *keyring) with(next *pendingKey, now time.Time) keyring {
 	out := *r
 	out.retiring = slices.Clone(r.retiring)
+	hostChanged := r.issuer != "" && r.issuer != next.issuer
 	switch {
 	// After a bootstrap or a change of host, the operator is talking to a different database. The IDs of the keys that
 	// await revocation would refer to unrelated keys there, so drop them.
-	case next.source == sourceBootstrap || r.issuer != "" && r.issuer != next.issuer:
+	case next.source == sourceBootstrap || hostChanged:
 		out.retiring = nil
 	case next.rotation && r.id != 0 && r.source != sourceProvided:
 		out.retiring = append(out.retiring, r.retire(now.Add(next.grace)))

@@ -84,7 +84,7 @@ func (o *Outbox) Flush(ctx context.Context, owner client.Object) error {
 	if err != nil {
 		return err
 	}
-	unchanged := live == nil || held.replaces != nil && live.UID == held.replaces.UID && Key(live) == Key(held.replaces)
+	unchanged := live == nil || (held.replaces != nil && live.UID == held.replaces.UID && Key(live) == Key(held.replaces))
 	if held.owner == owner.GetUID() && unchanged {
 		return o.WriteKey(ctx, owner, live, held.want)
 	}

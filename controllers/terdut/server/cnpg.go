@@ -78,7 +78,7 @@ func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterR
 		passwordSecret: cmp.Or(app.Secret.Name, name+cnpgOwnerSuffix),
 		caSecret:       cmp.Or(cluster.Spec.Certificates.ServerCASecret, cluster.Status.Certificates.ServerCASecret, name+cnpgCASuffix),
 	}
-	if l.database == "" || l.database != app.Database && ref.User == "" {
+	if l.database == "" || (l.database != app.Database && ref.User == "") {
 		return login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
 			"spec.bootstrap of Cluster %q does not name this database and its owner: set both database and user in spec.database.cnpgClusterRef", name)
 	}

@@ -49,7 +49,8 @@ func (r *Reconciler) connect(ctx context.Context, w *status.Writer, server *v1al
 	}
 	found.SetCondition(bootstrapped)
 	r.distributeKeys(ctx, w, server, found)
-	found.Add(unavailable(r.verify(ctx, w, server, !accepted || w.Forced() || hasRecovered(server, found))))
+	reread := !accepted || w.Forced() || hasRecovered(server, found)
+	found.Add(unavailable(r.verify(ctx, w, server, reread)))
 }
 
 // observeAvailable sets the Available condition according to whether the server responds. If the server has just

@@ -88,7 +88,8 @@ func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alp
 	if err != nil {
 		return err
 	}
-	err = cmp.Or(unstored, r.Keys.Restore(ctx, w, server))
+	restoreErr := r.Keys.Restore(ctx, w, server)
+	err = cmp.Or(unstored, restoreErr)
 	if skip := (terminating || forced) && !apierrors.IsConflict(err); err != nil && !skip {
 		return err
 	}

@@ -128,6 +128,7 @@ func findUser(users []terdutapi.User, name string) (id int64, others bool) {
 	for i := range users {
 		switch users[i].Username {
 		case v1alpha1.ManagedBy:
+			// The operator's own user does not count.
 		case name:
 			id = users[i].ID
 		default:

@@ -58,5 +58,5 @@ func takeOver(
 // mayApply reports whether the operator may modify an existing object. Either the TerdutServer must control the object,
 // or the object must belong to a Helm release and spec.takeOver must allow adopting it.
 func mayApply(server *v1alpha1.TerdutServer, o client.Object) bool {
-	return apply.Controls(server, o) || takesOverFromHelm(server) && apply.HelmRelease(o) != ""
+	return apply.Controls(server, o) || (takesOverFromHelm(server) && apply.HelmRelease(o) != "")
 }

@@ -16,7 +16,9 @@ import (
 
 // observe reports the DatabaseReady and Available conditions from the state of the Deployment. running is true if at
 // least one pod is ready and all pods use the current pod template.
-func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings) (running bool, err error) {
+func (r *Reconciler) observe(
+	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, found *status.Findings,
+) (running bool, err error) {
 	settled := w.IsApplied() && meta.IsStatusConditionTrue(server.Status.Conditions, v1alpha1.ConditionReady)
 	defer func() {
 		// Update observedGeneration only if the pods could be checked. Until then, the Ready condition still describes
@@ -44,12 +46,15 @@ func (r *Reconciler) observe(ctx context.Context, w *status.Writer, server *v1al
 	}
 	running = d.Status.ReadyReplicas > 0 && pods.RolledOut(d)
 	if running {
-		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonConnected, "the pods that use the database are ready"))
+		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonConnected,
+			"the pods that use the database are ready"))
 	} else {
-		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "database and password are set; no ready pod uses them yet"))
+		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified,
+			"database and password are set; no ready pod uses them yet"))
 	}
 	if replicas(&server.Spec) == 0 {
-		found.Add(status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonScaledToZero, "spec.replicas is 0: nobody is paged. Set it to 1 to start the server"))
+		found.Add(status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonScaledToZero,
+			"spec.replicas is 0: nobody is paged. Set it to 1 to start the server"))
 		return running, nil
 	}
 	return running, r.observePods(ctx, d, found)

@@ -21,7 +21,9 @@ import (
 
 // Preview computes how the Service, Deployment and HTTPRoute of a TerdutServer would change if desired were applied.
 // stored is the TerdutServer that is currently in the cluster, or nil if it does not exist yet.
-func Preview(ctx context.Context, cluster *preview.Cluster, defaultGateway string, stored, desired *v1alpha1.TerdutServer) (changes []preview.Change, err error) {
+func Preview(
+	ctx context.Context, cluster *preview.Cluster, defaultGateway string, stored, desired *v1alpha1.TerdutServer,
+) (changes []preview.Change, err error) {
 	p := previewer{reader{cached: cluster, live: cluster, defaultGateway: defaultGateway}, cluster}
 	after, err := p.render(ctx, desired)
 	if err = cmp.Or(err, p.checkNames(ctx, desired, after)); err != nil {
@@ -162,8 +164,11 @@ func (p previewer) assumeDatabase(ctx context.Context, server *v1alpha1.TerdutSe
 	// The placeholder contains the fields of both CloudNativePG and Zalando, so it works for either kind.
 	cluster := &unstructured.Unstructured{Object: map[string]any{
 		"metadata": metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name},
-		"spec":     map[string]any{"databases": map[string]string{database: user}, "bootstrap": map[string]cnpgBootstrap{"initdb": {Database: database, Owner: user}}},
-		"status":   map[string]any{"PostgresClusterStatus": servingStates[0], "readyInstances": 1},
+		"spec": map[string]any{
+			"databases": map[string]string{database: user},
+			"bootstrap": map[string]cnpgBootstrap{"initdb": {Database: database, Owner: user}},
+		},
+		"status": map[string]any{"PostgresClusterStatus": servingStates[0], "readyInstances": 1},
 	}}
 	cluster.SetGroupVersionKind(kind.GroupVersionKind)
 	p.cluster.Assume(kind.GroupVersionKind, key, cluster)

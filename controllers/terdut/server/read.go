@@ -180,7 +180,10 @@ func secretUses(in *Inputs) []secretUse {
 	}
 	add(clientSecretKey(&in.Spec), secretUse{field: "spec.oidc.clientSecretRef", condition: v1alpha1.ConditionAvailable, trimmed: true})
 	add(tokenKey(&in.Spec), secretUse{field: "spec.notify.tokenSecretRef", condition: v1alpha1.ConditionAvailable, trimmed: true})
-	database := secretUse{field: "spec.database", condition: v1alpha1.ConditionDatabaseReady, noRestart: !in.Spec.Database.RestartsOnRotation()}
+	database := secretUse{
+		field: "spec.database", condition: v1alpha1.ConditionDatabaseReady,
+		noRestart: !in.Spec.Database.RestartsOnRotation(),
+	}
 	add(in.Database.Password, database)
 	add(in.Database.CA, database)
 	return slices.SortedFunc(maps.Values(uses), func(a, b secretUse) int {

@@ -136,6 +136,7 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 		template.WithAnnotations(map[string]string{v1alpha1.AnnotationDefaults: currentDefaults})
 		template.Spec.WithTolerations(pods.LeaveLostNode(in.Spec.Tolerations)...)
 	}
+	podSelector := cmp.Or(in.Selector, &metav1.LabelSelector{MatchLabels: selector(in.Name)})
 	return appsv1ac.Deployment(in.Name, in.Namespace).
 		WithLabels(labels(in.Name)).
 		WithSpec(appsv1ac.DeploymentSpec().
@@ -143,7 +144,7 @@ func deployment(in *Inputs) *appsv1ac.DeploymentApplyConfiguration {
 			// Use Recreate, because a rolling update would briefly run two servers on the same database, and both would
 			// send notifications.
 			WithStrategy(appsv1ac.DeploymentStrategy().WithType(appsv1.RecreateDeploymentStrategyType)).
-			WithSelector(apply.As[metav1ac.LabelSelectorApplyConfiguration](cmp.Or(in.Selector, &metav1.LabelSelector{MatchLabels: selector(in.Name)}))).
+			WithSelector(apply.As[metav1ac.LabelSelectorApplyConfiguration](podSelector)).
 			WithTemplate(template))
 }
 

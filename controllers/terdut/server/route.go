@@ -22,8 +22,14 @@ import (
 // is kept even while a key rotation is failing, because alert webhooks arrive through it.
 func routeWanted(server *v1alpha1.TerdutServer) bool {
 	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped)
-	return server.Spec.Networking.GatewayListener != "" && c != nil && (c.Status == metav1.ConditionTrue || server.Status.OperatorCredentialsSecretRef != nil ||
-		slices.Contains([]string{v1alpha1.ReasonAlreadyBootstrapped, v1alpha1.ReasonBootstrapKeyLost, v1alpha1.ReasonKeyRejected}, c.Reason))
+	if server.Spec.Networking.GatewayListener == "" || c == nil {
+		return false
+	}
+	hasHadKey := c.Status == metav1.ConditionTrue || server.Status.OperatorCredentialsSecretRef != nil
+	reasonsWithAdministrator := []string{
+		v1alpha1.ReasonAlreadyBootstrapped, v1alpha1.ReasonBootstrapKeyLost, v1alpha1.ReasonKeyRejected,
+	}
+	return hasHadKey || slices.Contains(reasonsWithAdministrator, c.Reason)
 }
 
 // gatewayListener returns spec.networking.gatewayListener in its fully qualified form. If the field contains only a

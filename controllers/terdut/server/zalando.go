@@ -51,7 +51,8 @@ func zalandoLogin(cluster *unstructured.Unstructured, ref *v1alpha1.DatabaseClus
 			name, state, cluster.GetNamespace()).AtFirst()
 	}
 	database, user, err := databaseAndUser(cluster, ref, inUse)
-	return login{service: name, database: database, user: user, passwordSecret: strings.ReplaceAll(user, "_", "-") + "." + name + zalandoSecretSuffix}, err
+	passwordSecret := strings.ReplaceAll(user, "_", "-") + "." + name + zalandoSecretSuffix
+	return login{service: name, database: database, user: user, passwordSecret: passwordSecret}, err
 }
 
 // zalandoDatabaseInUse returns the name of the database that the server's Deployment currently uses in the Zalando
