@@ -48,8 +48,8 @@ func explainNoResponse(err error, doing string) *status.Error {
 	return e
 }
 
-// noResponseCause describes why a request received no response. The description omits ports and addresses, because they change
-// from one attempt to the next.
+// noResponseCause describes why a request received no response. The description omits ports and addresses, because they
+// change from one attempt to the next.
 func noResponseCause(err error) string {
 	var dns *net.DNSError
 	var timeout net.Error

@@ -17,9 +17,9 @@ import (
 // would rarely overlap, because the server responds so quickly.
 const sharingInterval = 50 * time.Millisecond
 
-// recentResponseAge is how long a list response is accepted as evidence that a name is unused, while several teams are being
-// reconciled. A newer response would not be a guarantee either, because another client can take the name immediately
-// after any response.
+// recentResponseAge is how long a list response is accepted as evidence that a name is unused, while several teams are
+// being reconciled. A newer response would not be a guarantee either, because another client can take the name
+// immediately after any response.
 const recentResponseAge = time.Second
 
 // list caches one list from a terdut-server, such as its teams. The list is requested once per resync period for all
@@ -124,8 +124,8 @@ func (l *list[T]) send(ctx context.Context, r *request[T]) {
 	}
 }
 
-// recentlyHadNoMatch reports whether a very recent response shows that the list contains no matching item. It returns true
-// only if all of the following hold:
+// recentlyHadNoMatch reports whether a very recent response shows that the list contains no matching item. It returns
+// true only if all of the following hold:
 //   - At least two running reconciles share the list.
 //   - The cache is valid, and the last response is less than recentResponseAge old.
 //   - No item matches, either in that response or among the items that the operator has written since.

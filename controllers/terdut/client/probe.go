@@ -35,8 +35,8 @@ func (s *Server) Probe(ctx context.Context, fresh bool) error {
 	return err
 }
 
-// Ping checks that the server responds, without using an API key. An error response such as a 403 or 404 also counts as
-// success, because a proxy in front of the server may not expose /healthz.
+// Ping checks that the server responds, without using an API key. An error response other than a 5xx status also counts
+// as success, because a proxy in front of the server may not expose /healthz.
 func (c *Clients) Ping(ctx context.Context, server *v1alpha1.TerdutServer) error {
 	api, err := c.With(ctx, server, "")
 	if err != nil {

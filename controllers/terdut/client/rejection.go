@@ -26,8 +26,8 @@ func Refused(err error) bool {
 	return response.Status >= http.StatusBadRequest && response.Status < http.StatusInternalServerError
 }
 
-// specContent describes which data in a request came from the spec of a custom resource. If the server rejects the request,
-// this determines the advice in the status message.
+// specContent describes which data in a request came from the spec of a custom resource. If the server rejects the
+// request, this determines the advice in the status message.
 type specContent int
 
 const (

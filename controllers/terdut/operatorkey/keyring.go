@@ -92,8 +92,8 @@ type keyring struct {
 	// bootstrapped is the time of the operator's last successful bootstrap. Operator versions before 0.7 did not record
 	// it.
 	bootstrapped string
-	// response is the raw response to a successful bootstrap request that the operator could not parse. problem describes
-	// why parsing failed.
+	// response is the raw response to a successful bootstrap request that the operator could not parse. problem
+	// describes why parsing failed.
 	response, problem string
 }
 

@@ -19,8 +19,8 @@ import (
 // pendingKey is a new API key for the operator that has not been written to the Secret yet.
 type pendingKey struct {
 	apiKey
-	// response and problem are set instead of the key if the bootstrap response could not be parsed. They contain the raw
-	// response and the parse error.
+	// response and problem are set instead of the key if the bootstrap response could not be parsed. They contain the
+	// raw response and the parse error.
 	response, problem string
 	// issuer is the server's host, and rotated is the value of the TerdutServer's `rotate` annotation, at the time when
 	// the key was created.

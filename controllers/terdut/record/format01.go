@@ -38,9 +38,9 @@ func Migrate(ctx context.Context, w *status.Writer, resource Resource) error {
 	return w.Save(ctx)
 }
 
-// provisionalOfFormat01 returns the temporary name that operator version 0.1 saved in status.pendingCreate before
+// legacyProvisionalName returns the temporary name that operator version 0.1 saved in status.pendingCreate before
 // creating an object on the server. It returns "" if the status contains no such name.
-func provisionalOfFormat01(resource Resource) string {
+func legacyProvisionalName(resource Resource) string {
 	pending := resource.RemoteStatus().PendingCreate
 	if pending != nil && strings.HasSuffix(pending.Name, "-terdut-"+string(resource.GetUID())[:8]) {
 		return pending.Name
@@ -48,5 +48,5 @@ func provisionalOfFormat01(resource Resource) string {
 	return ""
 }
 
-// clearFormat01 removes status.pendingCreate, which only operator version 0.1 wrote.
-func clearFormat01(resource Resource) { resource.RemoteStatus().PendingCreate = nil }
+// clearLegacyPendingCreate removes status.pendingCreate, which only operator version 0.1 wrote.
+func clearLegacyPendingCreate(resource Resource) { resource.RemoteStatus().PendingCreate = nil }

@@ -135,7 +135,7 @@ func IsUnnamed(resource Resource) bool {
 }
 
 func provisionalName(resource Resource) string {
-	return cmp.Or(provisionalOfFormat01(resource), "new-"+string(resource.GetUID())[:8])
+	return cmp.Or(legacyProvisionalName(resource), "new-"+string(resource.GetUID())[:8])
 }
 
 // Load returns the server-side object that is recorded in the resource's status.
@@ -159,7 +159,7 @@ func (r *Recorder) Store(state remote.State) {
 		Server: r.Place.Server, TeamID: cmp.Or(r.Place.TeamID, object.ID),
 		ID: object.ID, CreatedAt: MetaTime(object.CreatedAt), Name: object.Name, OwnerUID: r.Resource.GetUID(),
 	}
-	clearFormat01(r.Resource)
+	clearLegacyPendingCreate(r.Resource)
 }
 
 // Holders returns the other resources of the same kind, in any namespace, whose status records the given server-side

@@ -11,9 +11,9 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// keyOwnerOfFormat01 returns the ID and creation time of the key's owner from the annotations that operator version 0.1
+// legacyKeyOwner returns the ID and creation time of the key's owner from the annotations that operator version 0.1
 // wrote on the Secret of an alert source or a team.
-func keyOwnerOfFormat01(secret *corev1.Secret) (id, created string) {
+func legacyKeyOwner(secret *corev1.Secret) (id, created string) {
 	a := secret.Annotations
 	return cmp.Or(a[v1alpha1.AnnotationIntegrationID], a[v1alpha1.AnnotationUserID]), a[v1alpha1.AnnotationIntegrationCreatedAt]
 }

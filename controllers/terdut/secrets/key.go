@@ -63,7 +63,7 @@ func KeyOwnerOf(secret *corev1.Secret) KeyOwner {
 	}
 	id, created := secret.Annotations[v1alpha1.AnnotationObjectID], secret.Annotations[v1alpha1.AnnotationObjectCreatedAt]
 	if id == "" {
-		id, created = keyOwnerOfFormat01(secret)
+		id, created = legacyKeyOwner(secret)
 	}
 	// A missing or invalid annotation yields the zero time, which means that the creation time is unknown.
 	createdAt, _ := time.Parse(time.RFC3339, created)

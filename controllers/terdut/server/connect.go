@@ -66,8 +66,8 @@ func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.Terd
 	found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
 }
 
-// hasRecovered reports whether the server has just recovered: this reconcile found no errors, but the status does not show
-// both Available and Bootstrapped as True yet.
+// hasRecovered reports whether the server has just recovered: this reconcile found no errors, but the status does not
+// show both Available and Bootstrapped as True yet.
 func hasRecovered(server *v1alpha1.TerdutServer, found *status.Findings) bool {
 	was := server.Status.Conditions
 	wasUp := meta.IsStatusConditionTrue(was, v1alpha1.ConditionAvailable) && meta.IsStatusConditionTrue(was, v1alpha1.ConditionBootstrapped)

@@ -19,8 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// unwatchedPollInterval is the polling interval while the TerdutServer waits for something that may not be watched, such as
-// an object whose CRD is not installed yet.
+// unwatchedPollInterval is the polling interval while the TerdutServer waits for something that may not be watched,
+// such as an object whose CRD is not installed yet.
 const unwatchedPollInterval = 30 * time.Second
 
 // clusterKind describes the custom resource with which a PostgreSQL operator represents a database cluster.

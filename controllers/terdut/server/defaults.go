@@ -13,9 +13,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
-// currentDefaults is the value of the `defaults` annotation on pod templates that use the defaults introduced in operator
-// version 0.4. With these defaults, a pod is evicted quickly from an unreachable node, and reads the user name for a
-// Zalando database from the password Secret. Earlier operator versions did not write the annotation.
+// currentDefaults is the value of the `defaults` annotation on pod templates that use the defaults introduced in
+// operator version 0.4. With these defaults, a pod is evicted quickly from an unreachable node, and reads the user name
+// for a Zalando database from the password Secret. Earlier operator versions did not write the annotation.
 const currentDefaults = "2"
 
 // keepsOldDefaults reports whether the pods should keep the defaults of operator versions before 0.4, to avoid a

@@ -16,9 +16,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// removeConditionsOfFormat01 removes the status conditions that only operator version 0.1 used, because they would
+// removeLegacyConditions removes the status conditions that only operator version 0.1 used, because they would
 // never be updated again.
-func removeConditionsOfFormat01(server *v1alpha1.TerdutServer) {
+func removeLegacyConditions(server *v1alpha1.TerdutServer) {
 	for _, condition := range []string{
 		v1alpha1.ConditionCredentialsExposed, v1alpha1.ConditionMirrorsIncomplete, v1alpha1.ConditionNamespaceNotWatched,
 		v1alpha1.ConditionAdoptionRequested, v1alpha1.ConditionDuplicateClaim, v1alpha1.ConditionCeded, v1alpha1.ConditionContested,
@@ -27,17 +27,18 @@ func removeConditionsOfFormat01(server *v1alpha1.TerdutServer) {
 	}
 }
 
-// withoutDriftOfFormat01 reports the first apply after an upgrade from operator version 0.1 as an update instead of a
+// withoutLegacyDrift reports the first apply after an upgrade from operator version 0.1 as an update instead of a
 // drift correction. That version stored the hash of each applied object in the TerdutServer's status. The objects
 // therefore lack the hash annotation, which would otherwise look like a manual edit.
-func withoutDriftOfFormat01(server *v1alpha1.TerdutServer, change *apply.Change) *apply.Change {
+func withoutLegacyDrift(server *v1alpha1.TerdutServer, change *apply.Change) *apply.Change {
 	if len(server.Status.Children) > 0 && change.Action == apply.Corrected {
 		change.Action, change.Drift = apply.Updated, nil
 	}
 	return change
 }
 
-func forgetChildrenOfFormat01(server *v1alpha1.TerdutServer) { server.Status.Children = nil }
+// clearLegacyChildren removes status.children, which only operator version 0.1 wrote.
+func clearLegacyChildren(server *v1alpha1.TerdutServer) { server.Status.Children = nil }
 
 func takesOverFromHelm(server *v1alpha1.TerdutServer) bool {
 	return server.Spec.TakeOver == v1alpha1.TakeOverHelm

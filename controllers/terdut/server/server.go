@@ -102,7 +102,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Keys.Restore(ctx, w, server); err != nil {
 		return w.Finish(ctx, err)
 	}
-	removeConditionsOfFormat01(server)
+	removeLegacyConditions(server)
 	found := &status.Findings{}
 	found.Add(access.CheckSelector(server))
 	if server.Spec.External != nil {
@@ -175,7 +175,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, server *v1alph
 	if err = r.prune(ctx, w, server, children); err != nil {
 		return err
 	}
-	forgetChildrenOfFormat01(server)
+	clearLegacyChildren(server)
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = server.Name, terdut.PublicURL(server), image(&server.Spec)
 	return r.observePassword(ctx, w, server, in.Database)
 }
@@ -196,7 +196,7 @@ func (r *Reconciler) applyChild(
 	}
 	change, err := batch.Apply(ctx, child, seen)
 	if err == nil && change != nil {
-		withoutDriftOfFormat01(server, change).Tell(w)
+		withoutLegacyDrift(server, change).Tell(w)
 	}
 	return err
 }
@@ -214,8 +214,8 @@ func (r *Reconciler) prune(
 	return explainApplyError(err)
 }
 
-// explainApplyError converts an apply error into an error for the Available condition, if the API server rejected the object or
-// an object with the same name belongs to another owner. It returns other errors unchanged.
+// explainApplyError converts an apply error into an error for the Available condition, if the API server rejected the
+// object or an object with the same name belongs to another owner. It returns other errors unchanged.
 func explainApplyError(err error) error {
 	if errors.Is(err, apply.ErrNotOwned) {
 		return status.Conflict(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,

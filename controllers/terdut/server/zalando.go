@@ -22,8 +22,8 @@ var zalando = clusterKind{
 	field:            "spec.database.postgresClusterRef", operator: "the Zalando postgres-operator",
 }
 
-// zalandoSecretSuffix is the name suffix of the Secrets that the Zalando postgres-operator creates for each database user.
-// The full name is {username}.{cluster}.credentials.postgresql.acid.zalan.do.
+// zalandoSecretSuffix is the name suffix of the Secrets that the Zalando postgres-operator creates for each database
+// user. The full name is {username}.{cluster}.credentials.postgresql.acid.zalan.do.
 const zalandoSecretSuffix = ".credentials.postgresql.acid.zalan.do"
 
 // syncFailed is the state of a Zalando cluster whose last periodic sync ended with an error.
