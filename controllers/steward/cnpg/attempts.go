@@ -10,22 +10,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/pods"
 )
 
-// CloudNativePG fills the claim of a new instance by initdb, a restore or a clone of the primary. Version 1.30 does that in a
-// Job, and calls the Cluster unrecoverable when the Job has failed. Version 1.31 does it in an init container, which the kubelet
-// restarts without end, and calls the Cluster unrecoverable from the first failure until the instance is ready.
+// To bootstrap a new instance, CloudNativePG fills its PersistentVolumeClaim by running initdb, restoring a backup or
+// cloning the primary. How a failure is reported depends on the version of CloudNativePG:
+//
+//   - Version 1.30 bootstraps in a Job. It marks the Cluster as unrecoverable only after the Job has failed.
+//   - Version 1.31 bootstraps in an init container, which the kubelet restarts indefinitely. It marks the Cluster as
+//     unrecoverable from the first failure until the instance is ready, even though a later attempt may succeed.
 
 const (
-	// bootstrapContainer is that init container.
+	// bootstrapContainer is the name of the init container in which CloudNativePG 1.31 bootstraps an instance.
 	bootstrapContainer = "bootstrap-instance"
-	// maxAttempts is the number of pods after which the Job of version 1.30 fails.
+	// maxAttempts is the number of failed pods after which the bootstrap Job of CloudNativePG 1.30 fails.
 	maxAttempts = 7
 
 	phaseUnrecoverable = "Cluster is unrecoverable and needs manual intervention"
-	// bootstrapFailed begins the reason of that phase if the init container has caused it.
+	// bootstrapFailed is the prefix of status.phaseReason when a Cluster is marked as unrecoverable because its
+	// bootstrap init container has failed.
 	bootstrapFailed = "Instance bootstrap failed"
 )
 
-// helpPhases are the phases in which a Cluster asks for a person.
+// helpPhases are the Cluster phases with which CloudNativePG reports that it needs manual intervention.
 var helpPhases = sets.New(
 	phaseUnrecoverable,
 	"Cluster has incomplete or invalid image catalog",
@@ -33,13 +37,20 @@ var helpPhases = sets.New(
 	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
 )
 
-// AsksForHelp reports whether the phase asks for a person. Only [HasGivenUp] knows whether the Cluster needs one.
+// AsksForHelp reports whether the Cluster is in a phase that calls for manual intervention. CloudNativePG may report
+// such a phase while a failed bootstrap is still being retried, so use [HasGivenUp] to find out whether intervention is
+// really needed.
 func (s *ClusterStatus) AsksForHelp() bool { return helpPhases.Has(s.Phase) }
 
-// HasGivenUp reports whether a Cluster gets no further without a person. members are its pods. An init container gets as many
-// attempts as a Job, and any number while the other instances accept writes.
+// HasGivenUp reports whether a Cluster cannot make progress without manual intervention. members are the pods of the
+// Cluster.
+//
+// Usually the phase of the Cluster decides this. The exception is a failed bootstrap init container, which the kubelet
+// keeps retrying. It is allowed as many attempts as a bootstrap Job would be, and an unlimited number while the other
+// instances accept writes.
 func HasGivenUp(cluster *Cluster, members []corev1.Pod) bool {
-	// The phase outlasts a deleted pod, which may have belonged to an earlier Cluster of the same name.
+	// The Cluster still reports a failed bootstrap after the failed pod has been deleted. That pod may even have
+	// belonged to a deleted Cluster with the same name, so wait for the next pod.
 	awaitsNextPod := len(members) == 0 && strings.HasPrefix(cluster.Status.PhaseReason, bootstrapFailed)
 	isRetried := awaitsNextPod || slices.ContainsFunc(members, triesAgain)
 	if cluster.Status.Phase != phaseUnrecoverable || !isRetried {
@@ -48,20 +59,23 @@ func HasGivenUp(cluster *Cluster, members []corev1.Pod) bool {
 	return FailedAttempts(OwnPods(cluster, members)) >= maxAttempts && !AcceptsWrites(cluster)
 }
 
-// triesAgain reports whether the kubelet restarts the bootstrap of a pod, or has got past it and PostgreSQL has not crashed since.
+// triesAgain reports whether a pod can still recover from a failed bootstrap. That is the case if the pod bootstraps in
+// an init container, which the kubelet retries, and its PostgreSQL container has never been restarted.
 func triesAgain(pod corev1.Pod) bool {
 	hasBootstrap := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == bootstrapContainer })
 	return hasBootstrap && pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer).RestartCount == 0
 }
 
-// OwnPods returns the pods without those that an earlier Cluster of the same name has left.
+// OwnPods returns the pods in members that are not older than the Cluster. Older pods are left over from a deleted
+// Cluster with the same name.
 func OwnPods(cluster *Cluster, members []corev1.Pod) []corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(members), func(pod corev1.Pod) bool {
 		return pod.CreationTimestamp.Before(&cluster.CreationTimestamp)
 	})
 }
 
-// FailedAttempts returns how often the filling of an instance has failed, or 0 if it has succeeded since.
+// FailedAttempts returns the number of failed attempts to bootstrap an instance. It counts either the failed pods of a
+// bootstrap Job or the failed runs of a bootstrap init container. It returns 0 if a later attempt has succeeded.
 func FailedAttempts(members []corev1.Pod) int {
 	phases := map[corev1.PodPhase]int{}
 	restarts := 0
@@ -75,7 +89,7 @@ func FailedAttempts(members []corev1.Pod) int {
 	return max(restarts, phases[corev1.PodFailed])
 }
 
-// failedRuns returns how often a container has failed, or 0 if its last run has succeeded.
+// failedRuns returns how many times a container has failed. It returns 0 if the last completed run succeeded.
 func failedRuns(container *corev1.ContainerStatus) int {
 	last := lastEnd(container)
 	switch {

@@ -14,31 +14,38 @@ import (
 )
 
 const (
-	// LabelCluster has the name of a Cluster, on all that CloudNativePG creates for it.
+	// LabelCluster is the label that CloudNativePG sets on every object that it creates for a Cluster. Its value is the
+	// name of the Cluster.
 	LabelCluster = "cnpg.io/cluster"
-	// AnnotationHibernation stops the pods of a Cluster while it is "on".
+	// AnnotationHibernation is the annotation that hibernates a Cluster. While its value is "on", CloudNativePG keeps
+	// the Cluster's pods stopped.
 	AnnotationHibernation = "cnpg.io/hibernation"
-	// AnnotationFenced lists the instances in which PostgreSQL is kept stopped.
+	// AnnotationFenced is the annotation that lists the fenced instances of a Cluster. CloudNativePG keeps PostgreSQL
+	// stopped in those instances.
 	AnnotationFenced = "cnpg.io/fencedInstances"
-	// PostgresUser is the user of CloudNativePG's images.
+	// PostgresUser is the user ID that CloudNativePG's PostgreSQL images run as.
 	PostgresUser = 26
 )
 
-// The values of dataDurability and of podAntiAffinityType.
+// Required and Preferred are the values of the dataDurability and podAntiAffinityType fields of a Cluster.
 const (
 	Required  = "required"
 	Preferred = "preferred"
 )
 
-// ImageTag matches images such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123.
+// ImageTag matches a PostgreSQL image reference such as postgresql:17.6-202509090953-minimal-trixie@sha256:0123. Its
+// named groups capture the repository ("postgresql"), the major version ("17") and the flavor ("-minimal-trixie").
 var ImageTag = regexp.MustCompile(`^(?P<repository>[^@]+):(?P<major>\d+)[\w.]*(?:-\d+)?(?P<flavor>-[\w.-]+)?(?:@.*)?$`)
 
-// Cluster is an existing Cluster.
+// Cluster is a CloudNativePG Cluster as read from the API server.
 type Cluster = kinds.Object[ClusterSpec, ClusterStatus]
 
-// ClusterSpec is the part of a CloudNativePG Cluster that is rendered.
+// ClusterSpec contains the fields of a CloudNativePG Cluster's spec that the operator sets.
 type ClusterSpec struct {
-	Instances       int32                       `json:"instances"`
+	// Instances is the number of PostgreSQL servers, including the primary.
+	Instances int32 `json:"instances"`
+	// ImageName is the PostgreSQL image. It is empty if the Cluster uses an image catalog or CloudNativePG's default
+	// image.
 	ImageName       string                      `json:"imageName,omitempty"`
 	ImageCatalogRef CatalogRef                  `json:"imageCatalogRef,omitzero"`
 	Resources       corev1.ResourceRequirements `json:"resources"`
@@ -57,9 +64,11 @@ type ClusterSpec struct {
 			ClientCheck     string `json:"client_connection_check_interval,omitempty"`
 		} `json:"parameters,omitzero"`
 	} `json:"postgresql,omitzero"`
-	EnablePDB           bool   `json:"enablePDB"`
+	// EnablePDB makes CloudNativePG create PodDisruptionBudgets for the instances.
+	EnablePDB bool `json:"enablePDB"`
+	// PrimaryUpdateMethod selects whether a rolling update restarts the primary or switches over to a standby.
 	PrimaryUpdateMethod string `json:"primaryUpdateMethod,omitempty"`
-	// SmartShutdownTimeout is the seconds for which an instance that stops waits for open connections.
+	// SmartShutdownTimeout is the number of seconds that a stopping instance waits for open connections to close.
 	SmartShutdownTimeout int      `json:"smartShutdownTimeout,omitempty"`
 	Affinity             Affinity `json:"affinity,omitzero"`
 	Probes               struct {
@@ -67,25 +76,30 @@ type ClusterSpec struct {
 			Type string `json:"type"`
 		} `json:"startup"`
 	} `json:"probes,omitzero"`
-	Plugins          []Plugin          `json:"plugins,omitempty"`
-	Bootstrap        bootstrap         `json:"bootstrap,omitzero"`
+	Plugins []Plugin `json:"plugins,omitempty"`
+	// Bootstrap specifies whether a new Cluster starts with an empty database or restores a backup.
+	Bootstrap bootstrap `json:"bootstrap,omitzero"`
+	// ExternalClusters lists other databases that the Cluster refers to. The operator uses one entry to name the
+	// archive that a restore reads.
 	ExternalClusters []externalCluster `json:"externalClusters,omitempty"`
-	// ServiceAccountName cannot change. Without it, CloudNativePG creates an account with the name of the Cluster.
+	// ServiceAccountName is the ServiceAccount of the instances, and is immutable. If it is empty, CloudNativePG
+	// creates a ServiceAccount with the same name as the Cluster.
 	ServiceAccountName     string                  `json:"serviceAccountName,omitempty"`
 	ServiceAccountTemplate *ServiceAccountTemplate `json:"serviceAccountTemplate,omitempty"`
 	ReplicationSlots       struct {
 		HighAvailability struct {
-			// Enabled gives each standby a slot. It defaults to true.
+			// Enabled makes CloudNativePG create a replication slot for each standby. It defaults to true.
 			Enabled *bool `json:"enabled"`
 		} `json:"highAvailability"`
 	} `json:"replicationSlots,omitzero"`
-	// Inherited is passed on to all that CloudNativePG creates for the Cluster.
+	// Inherited contains the labels that CloudNativePG copies to every object that it creates for the Cluster.
 	Inherited struct {
 		Labels map[string]string `json:"labels"`
 	} `json:"inheritedMetadata,omitzero"`
 }
 
-// ServiceAccountTemplate has the metadata of the account that CloudNativePG creates, such as its IAM role.
+// ServiceAccountTemplate contains the labels and annotations for the ServiceAccount that CloudNativePG creates, such as
+// the annotation that assigns an IAM role.
 type ServiceAccountTemplate struct {
 	Metadata struct {
 		Labels      map[string]string `json:"labels,omitempty"`
@@ -93,7 +107,7 @@ type ServiceAccountTemplate struct {
 	} `json:"metadata"`
 }
 
-// CatalogRef selects the image of a major version from a catalog.
+// CatalogRef refers to a CloudNativePG image catalog, and selects the image for one PostgreSQL major version from it.
 type CatalogRef struct {
 	APIGroup string `json:"apiGroup"`
 	Kind     string `json:"kind"`
@@ -101,65 +115,75 @@ type CatalogRef struct {
 	Major    int    `json:"major"`
 }
 
-// InitDB is how an empty database is created.
+// InitDB contains the locale settings with which CloudNativePG creates an empty database.
 type InitDB struct {
 	Collate string `json:"localeCollate"`
 	CType   string `json:"localeCType"`
 }
 
-// Synchronous configures synchronous replication.
+// Synchronous configures synchronous replication from the primary to its standbys.
 type Synchronous struct {
-	Method         string `json:"method"`
-	Number         int    `json:"number"`
+	Method string `json:"method"`
+	// Number is the number of standbys that must confirm a commit.
+	Number int `json:"number"`
+	// DataDurability is [Required] if commits block while no standby is available, and [Preferred] if they proceed.
 	DataDurability string `json:"dataDurability"`
-	FailoverQuorum bool   `json:"failoverQuorum,omitempty"`
+	// FailoverQuorum allows a failover only if CloudNativePG can verify that the new primary has every acknowledged
+	// commit.
+	FailoverQuorum bool `json:"failoverQuorum,omitempty"`
 }
 
-// Affinity chooses the nodes of the instances, and spreads the instances over nodes and zones.
+// Affinity selects the nodes on which a Cluster's instances may run, and spreads the instances across nodes and zones.
 type Affinity struct {
 	site.Placement `json:",inline"`
-	// Type says whether separate nodes are [Required] or [Preferred].
-	Type  string                                      `json:"podAntiAffinityType,omitempty"`
+	// Type specifies whether it is [Required] or only [Preferred] that the instances run on different nodes.
+	Type string `json:"podAntiAffinityType,omitempty"`
+	// Zones is an additional anti-affinity rule that spreads the instances across zones.
 	Zones *corev1ac.PodAntiAffinityApplyConfiguration `json:"additionalPodAntiAffinity,omitempty"`
 }
 
-// Database is an existing Database, which stands for one database within a Cluster.
+// Database is a CloudNativePG Database as read from the API server. It represents one logical database within a
+// Cluster.
 type Database = kinds.Object[struct{}, DatabaseStatus]
 
-// DatabaseStatus says whether a database exists with the extensions of a generation.
+// DatabaseStatus reports whether CloudNativePG has created a logical database and installed its extensions, and which
+// generation of the Database object that result applies to.
 type DatabaseStatus struct {
 	Applied            bool  `json:"applied"`
 	ObservedGeneration int64 `json:"observedGeneration"`
 }
 
-// NeedsOwnNodes reports whether an instance of a Cluster never shares its node with another.
+// NeedsOwnNodes reports whether the Cluster's anti-affinity requires each instance to run on a different node.
 func (s *ClusterSpec) NeedsOwnNodes() bool { return s.Affinity.Type == Required }
 
-// WaitsForStandby reports whether a commit is never acknowledged without a standby.
+// WaitsForStandby reports whether the primary acknowledges a commit only after a standby has received it, even if that
+// blocks writes while no standby is available.
 func (s *ClusterSpec) WaitsForStandby() bool {
 	return s.PostgreSQL.Synchronous.DataDurability == Required
 }
 
-// KeepsAllWAL reports whether nothing limits the WAL that is kept for a missing standby.
+// KeepsAllWAL reports whether the Cluster retains an unlimited amount of WAL for a standby that is down. That is the
+// case if it uses replication slots and max_slot_wal_keep_size sets no limit.
 func (s *ClusterSpec) KeepsAllWAL() bool {
 	limit := s.PostgreSQL.Parameters.MaxSlotWAL
 	return ptr.Deref(s.ReplicationSlots.HighAvailability.Enabled, true) && (limit == "" || limit == "-1")
 }
 
-// MaxConnections returns the parameter max_connections, or 0 if it is not set.
+// MaxConnections returns the value of the max_connections parameter. It returns 0 if the parameter is not set.
 func (s *ClusterSpec) MaxConnections() int32 {
 	number, _ := strconv.ParseInt(s.PostgreSQL.Parameters.MaxConnections, 10, 32)
 	return int32(number)
 }
 
-// SetMaxConnections sets the parameter, unless the number is 0.
+// SetMaxConnections sets the max_connections parameter. It does nothing if number is 0.
 func (s *ClusterSpec) SetMaxConnections(number int32) {
 	if number != 0 {
 		s.PostgreSQL.Parameters.MaxConnections = strconv.Itoa(int(number))
 	}
 }
 
-// Major returns the major version of PostgreSQL, or 0 if it is not known.
+// Major returns the PostgreSQL major version from the image tag or the catalog reference. It returns 0 if neither
+// specifies a version.
 func (s *ClusterSpec) Major() int {
 	major, _ := strconv.Atoi(ImageTag.ReplaceAllString(s.ImageName, "${major}"))
 	return cmp.Or(major, s.ImageCatalogRef.Major)

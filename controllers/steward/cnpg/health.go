@@ -8,23 +8,25 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// InstanceHealthy is the state of the instances that are ready.
+// InstanceHealthy is the key under which status.instancesStatus of a Cluster lists the ready instances.
 const InstanceHealthy = "healthy"
 
-// PhaseDiskFull is the phase of a Cluster while an instance has no room for WAL. CloudNativePG then neither grows a claim
-// nor fails over.
+// PhaseDiskFull is the phase of a Cluster while one of its instances has no disk space left for WAL files. In this
+// phase, CloudNativePG does not resize PersistentVolumeClaims and does not fail over.
 const PhaseDiskFull = "Not enough disk space"
 
-// phaseApplying is the phase of a Cluster whose new parameters need a restart. That begins once all instances are ready.
+// phaseApplying is the phase of a Cluster that must restart to apply changed PostgreSQL parameters. CloudNativePG
+// begins the restart only when all instances are ready.
 const phaseApplying = "Applying configuration"
 
-// restartPhases are the phases in which CloudNativePG restarts the primary. It goes on listing the primary as healthy.
+// restartPhases are the Cluster phases in which CloudNativePG restarts the primary. The status still lists the primary
+// as healthy during these phases.
 var restartPhases = sets.New(
 	"Primary instance is being restarted in-place",
 	"Primary instance is being restarted without a switchover",
 )
 
-// changePhases are the phases in which CloudNativePG brings a Cluster to a new spec.
+// changePhases are the Cluster phases in which CloudNativePG is creating the Cluster or rolling out a changed spec.
 var changePhases = restartPhases.Union(sets.New(
 	"Setting up primary",
 	"Creating a new replica",
@@ -33,33 +35,39 @@ var changePhases = restartPhases.Union(sets.New(
 	phaseApplying,
 ))
 
-// ClusterStatus is what is read from the status of a Cluster. Its condition Ready says little: it is False while a
-// standby restarts, and can stay True while a standby is not ready.
+// ClusterStatus contains the fields that the operator reads from the status of a CloudNativePG Cluster. The Ready
+// condition alone is not a reliable sign of health: it is False while a standby restarts, and it can stay True while a
+// standby is not ready.
 type ClusterStatus struct {
 	Conditions     []metav1.Condition `json:"conditions"`
 	Phase          string             `json:"phase"`
 	Instances      int                `json:"instances"`
 	ReadyInstances int                `json:"readyInstances"`
 	CurrentPrimary string             `json:"currentPrimary"`
-	TargetPrimary  string             `json:"targetPrimary"`
-	PhaseReason    string             `json:"phaseReason"`
-	// PrimarySince is when the current primary was promoted. A restart does not change it.
+	// TargetPrimary is the instance that should be the primary. It differs from CurrentPrimary during a switchover or
+	// failover.
+	TargetPrimary string `json:"targetPrimary"`
+	PhaseReason   string `json:"phaseReason"`
+	// PrimarySince is the time at which the current primary was promoted. Restarting the primary does not change it.
 	PrimarySince metav1.Time `json:"currentPrimaryTimestamp"`
-	// InstanceNames has the instances that have a claim, with or without a pod.
+	// InstanceNames lists every instance that has a PersistentVolumeClaim, whether or not its pod exists.
 	InstanceNames []string `json:"instanceNames"`
-	// InstancesStatus has the names of the instances that have a pod, by their state.
+	// InstancesStatus lists the names of the instances whose pod exists, grouped by state, such as "healthy".
 	InstancesStatus map[string][]string `json:"instancesStatus"`
-	Topology        struct {
+	// Topology reports how many different nodes the instances run on.
+	Topology struct {
 		NodesUsed int `json:"nodesUsed"`
 	} `json:"topology"`
+	// Data describes the image and the PostgreSQL major version that last ran on the data directory. It lags behind the
+	// spec during a major upgrade.
 	Data struct {
 		Image        string `json:"image"`
 		MajorVersion int    `json:"majorVersion"`
 	} `json:"pgDataImageInfo"`
 }
 
-// IsDown reports whether a Cluster hibernates or has no ready instance. Its condition Ready stays True
-// through a hibernation, and while the pods start afterwards.
+// IsDown reports whether a Cluster is hibernated, or has instances but none that is ready. The Ready condition does not
+// show this: it stays True during hibernation, and while the pods start again afterwards.
 func (s *ClusterStatus) IsDown() bool {
 	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
 }
@@ -69,63 +77,69 @@ func (s *ClusterStatus) PrimaryIsReady() bool {
 	return slices.Contains(s.InstancesStatus[InstanceHealthy], s.CurrentPrimary)
 }
 
-// MissingStandbys returns the names of the instances that are not healthy, except for the primary.
+// MissingStandbys returns the names of all instances, other than the primary, that are not listed as healthy.
 func (s *ClusterStatus) MissingStandbys() []string {
 	return slices.DeleteFunc(slices.Clone(s.InstanceNames), func(name string) bool {
 		return name == s.CurrentPrimary || slices.Contains(s.InstancesStatus[InstanceHealthy], name)
 	})
 }
 
-// ChangesPrimary reports whether a switchover or a failover is under way.
+// ChangesPrimary reports whether a switchover or a failover is in progress.
 func (s *ClusterStatus) ChangesPrimary() bool {
 	return s.CurrentPrimary != "" && s.TargetPrimary != "" && s.TargetPrimary != s.CurrentPrimary
 }
 
-// Hibernates reports whether a Cluster is told to hibernate, and all its pods have ended.
+// Hibernates reports whether a Cluster is fully hibernated: its hibernation annotation is "on", and all of its pods
+// have terminated.
 func Hibernates(cluster *Cluster) bool {
 	return cluster.Annotations[AnnotationHibernation] == "on" &&
 		meta.IsStatusConditionTrue(cluster.Status.Conditions, AnnotationHibernation)
 }
 
-// HasStarted reports whether a Cluster has ever had a primary. It may be nil.
+// HasStarted reports whether a Cluster has ever had a primary. It returns false if cluster is nil.
 func HasStarted(cluster *Cluster) bool {
 	return cluster != nil && (cluster.Status.CurrentPrimary != "" || meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"))
 }
 
-// IsComplete reports whether a Cluster is ready with all its instances.
+// IsComplete reports whether a Cluster is Ready, is not hibernated, and has as many ready instances as its spec
+// requests.
 func IsComplete(cluster *Cluster) bool {
 	status := &cluster.Status
 	lacksInstances := status.Instances > 0 && status.ReadyInstances < int(cluster.Spec.Instances)
 	return meta.IsStatusConditionTrue(status.Conditions, "Ready") && !status.IsDown() && !lacksInstances
 }
 
-// IsChanging reports whether a Cluster is on its way to a new spec. A restart that waits for a standby does not count,
-// because it waits for as long as the standby is broken.
+// IsChanging reports whether CloudNativePG is creating a Cluster's instances or rolling out a changed spec. A pending
+// restart that is blocked by an unready standby does not count, because it stays blocked for as long as the standby is
+// broken.
 func IsChanging(cluster *Cluster) bool {
 	status := &cluster.Status
 	awaitsStandby := status.Phase == phaseApplying && status.PrimaryIsReady() && status.ReadyInstances < status.Instances
 	return changePhases.Has(status.Phase) && !awaitsStandby || status.Instances < int(cluster.Spec.Instances)
 }
 
-// AcceptsWrites reports whether a Cluster acknowledges commits, with however many instances.
+// AcceptsWrites reports whether a Cluster can currently commit transactions, even if some of its instances are down.
 func AcceptsWrites(cluster *Cluster) bool {
 	status := &cluster.Status
 	return status.PrimaryIsReady() && !status.ChangesPrimary() && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)
 }
 
-// LacksStandby reports whether the commits of a ready primary wait, because no standby is ready.
+// LacksStandby reports whether the primary is ready but its commits are blocked, because synchronous replication is
+// required and no standby is ready.
 func LacksStandby(cluster *Cluster) bool {
 	return cluster.Spec.WaitsForStandby() && cluster.Status.PrimaryIsReady() && cluster.Status.ReadyInstances == 1
 }
 
-// LacksQuorum reports whether a primary that is not ready is not replaced, because a standby is not ready either.
+// LacksQuorum reports whether the primary is not ready and CloudNativePG cannot fail over. With failover quorum
+// enabled, that happens when one of the standbys is not ready either.
 func LacksQuorum(cluster *Cluster) bool {
 	needsQuorum := cluster.Spec.PostgreSQL.Synchronous.FailoverQuorum
 	standbys := int(cluster.Spec.Instances) - 1
 	return needsQuorum && !cluster.Status.PrimaryIsReady() && cluster.Status.ReadyInstances < standbys
 }
 
-// IsUpgrading reports whether a Cluster has the image of a later major version than its data.
+// IsUpgrading reports whether a major upgrade is in progress, which means that the Cluster's spec names a newer
+// PostgreSQL major version than its data directory has.
 func IsUpgrading(cluster *Cluster) bool {
 	data := cluster.Status.Data.MajorVersion
 	return data != 0 && data < cluster.Spec.Major()

@@ -13,19 +13,23 @@ import (
 )
 
 const (
-	// postgresContainer runs PostgreSQL in the pod of an instance.
+	// postgresContainer is the name of the container that runs PostgreSQL in the pod of an instance.
 	postgresContainer = "postgres"
-	// annotationPodSpec has the spec of a pod as CloudNativePG has written it, before admission has changed it.
+	// annotationPodSpec is the pod annotation in which CloudNativePG stores the pod spec that it generated, without the
+	// changes made by admission controllers.
 	annotationPodSpec = "cnpg.io/podSpec"
 )
 
-// NeedsRestart reports whether an instance of a Cluster is known to lack its parameters or its resources.
+// NeedsRestart reports whether an instance is known to need a restart, because it does not yet run with the PostgreSQL
+// parameters or the CPU and memory resources in the Cluster's spec. members are the pods of the Cluster.
 func NeedsRestart(cluster *Cluster, members []corev1.Pod) bool {
 	return cluster.Status.Phase == phaseApplying || slices.ContainsFunc(members, func(pod corev1.Pod) bool {
 		return slices.Contains(cluster.Status.InstanceNames, pod.Name) && hasOtherResources(&pod, cluster.Spec.Resources)
 	})
 }
 
+// hasOtherResources reports whether CloudNativePG created the pod's PostgreSQL container with resources that differ
+// from wanted. It returns false if the pod's annotation with the original spec cannot be read.
 func hasOtherResources(pod *corev1.Pod, wanted corev1.ResourceRequirements) bool {
 	var written corev1.PodSpec
 	if json.Unmarshal([]byte(pod.Annotations[annotationPodSpec]), &written) != nil {
@@ -36,8 +40,8 @@ func hasOtherResources(pod *corev1.Pod, wanted corev1.ResourceRequirements) bool
 	})
 }
 
-// KilledForMemory returns when PostgreSQL in a pod was killed for lack of memory, if that was its last end. Otherwise it
-// returns the zero time.
+// KilledForMemory returns the time at which the PostgreSQL container of a pod was OOM-killed. It returns the zero time
+// if the container has never terminated, or last terminated for another reason.
 func KilledForMemory(pod *corev1.Pod) time.Time {
 	if end := lastEnd(pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer)); end != nil && end.Reason == "OOMKilled" {
 		return end.FinishedAt.Time
@@ -45,7 +49,8 @@ func KilledForMemory(pod *corev1.Pod) time.Time {
 	return time.Time{}
 }
 
-// lastEnd returns how a container has last ended, or nil.
+// lastEnd returns the most recent terminated state of a container. It returns nil if the container has never
+// terminated.
 func lastEnd(container *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
 	return cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
 }

@@ -6,7 +6,7 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// restoreSourceName is the external cluster that a restore reads.
+// restoreSourceName is the name of the entry in spec.externalClusters that points to the archive to restore from.
 const restoreSourceName = "restored-archive"
 
 type bootstrap struct {
@@ -14,7 +14,8 @@ type bootstrap struct {
 		Source string `json:"source"`
 		Target struct {
 			Time string `json:"targetTime,omitempty"`
-			// Backup is where the recovery begins. With Immediate, it ends as soon as that is consistent.
+			// Backup is the ID of the base backup from which the recovery starts. If Immediate is set, the recovery
+			// stops as soon as the database is consistent, instead of replaying the rest of the WAL.
 			Backup    string `json:"backupID,omitempty"`
 			Immediate bool   `json:"targetImmediate,omitempty"`
 		} `json:"recoveryTarget,omitzero"`
@@ -29,11 +30,12 @@ type externalCluster struct {
 
 type sourcePlugin struct {
 	Plugin `json:",inline"`
-	// Enabled defaults to true.
+	// Enabled is false if CloudNativePG should not load the plugin for this external cluster. It defaults to true.
 	Enabled *bool `json:"enabled,omitempty"`
 }
 
-// RestoredFrom returns the restore that a Cluster was created with, or nil.
+// RestoredFrom returns the archive and the recovery target from which a Cluster was bootstrapped. It returns nil if the
+// Cluster was not created by a restore.
 func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
 	for _, source := range s.ExternalClusters {
 		if source.Name == restoreSourceName && s.Bootstrap.Recovery.Source == restoreSourceName {
@@ -44,8 +46,8 @@ func (s *ClusterSpec) RestoredFrom() *v1alpha1.Restore {
 	return nil
 }
 
-// SourceStore returns the ObjectStore that the restore of a Cluster names, and its index in externalClusters. The store is
-// "" if there is none.
+// SourceStore returns the name of the ObjectStore from which a Cluster was restored, and the index of the entry in
+// spec.externalClusters that names it. It returns "" and -1 if there is no such entry.
 func (s *ClusterSpec) SourceStore() (store string, index int) {
 	for i, source := range s.ExternalClusters {
 		if source.Name == restoreSourceName {
@@ -55,7 +57,8 @@ func (s *ClusterSpec) SourceStore() (store string, index int) {
 	return "", -1
 }
 
-// SetSourceStore changes the ObjectStore that a finished restore names. With "", it needs neither a store nor the plugin.
+// SetSourceStore changes the ObjectStore that a Cluster names as the source of its completed restore. An empty store
+// also disables the plugin for that source, so that the source no longer depends on an ObjectStore or on the plugin.
 func (s *ClusterSpec) SetSourceStore(store string) {
 	current, index := s.SourceStore()
 	if index < 0 || current == store {
@@ -70,7 +73,8 @@ func (s *ClusterSpec) SetSourceStore(store string) {
 	}
 }
 
-// RecoverFrom makes a Cluster begin with all of an archive.
+// RecoverFrom configures a new Cluster to bootstrap by restoring the given archive (a folder in the ObjectStore named
+// store). It sets no recovery target, so the restore replays all archived WAL.
 func (s *ClusterSpec) RecoverFrom(store, archive string) {
 	source := externalCluster{Name: restoreSourceName}
 	source.Plugin.Name = BackupPlugin

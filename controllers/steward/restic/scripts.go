@@ -10,26 +10,33 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// Container is the name of the container that runs a script.
+// Container is the name of the container that runs the backup or restore script.
 const Container = "restic"
 
-// The exit codes of the scripts.
+// These are the exit codes of the backup and restore scripts. Codes below 20 come from restic itself, and the scripts
+// define the others.
 const (
-	exitUnreadFiles   = 3
-	ExitNoRepository  = 10
-	exitLocked        = 11
+	exitUnreadFiles = 3
+	// ExitNoRepository means that the restic repository does not exist.
+	ExitNoRepository = 10
+	exitLocked       = 11
+	// ExitWrongPassword means that the password does not open the restic repository.
 	ExitWrongPassword = 12
 	exitNoBucket      = 21
-	ExitNoSnapshot    = 22
-	ExitHasFiles      = 23
-	ExitNoRoom        = 24
-	exitDamaged       = 25
+	// ExitNoSnapshot means that the repository has no complete snapshot from the requested time or earlier.
+	ExitNoSnapshot = 22
+	// ExitHasFiles means that the restore did not start, because the volume already contains other files.
+	ExitHasFiles = 23
+	// ExitNoRoom means that the volume ran out of space during the restore.
+	ExitNoRoom  = 24
+	exitDamaged = 25
 )
 
-// OwnersRefused is the termination message of a restore that has succeeded, except that the storage has refused chown.
+// OwnersRefused is the termination message of a restore that restored all files but could not set their owners, because
+// the storage does not permit chown.
 const OwnersRefused = "owners-refused"
 
-// The scripts. A pod runs CommonScript, followed by one of the other two.
+// These are the embedded shell scripts. A pod runs CommonScript, followed by either BackupScript or RestoreScript.
 var (
 	//go:embed common.sh
 	CommonScript string
@@ -39,13 +46,13 @@ var (
 	RestoreScript string
 )
 
-// ExitOf returns how restic has ended in a pod, or nil.
+// ExitOf returns the terminated state of a pod's restic container. It returns nil if that container has not terminated.
 func ExitOf(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 	return pods.ContainerStatus(pod.Status.ContainerStatuses, Container).State.Terminated
 }
 
-// ExplainExit returns why restic has failed, and what to do about it. It leaves out the output, which has the names of
-// files.
+// ExplainExit returns a message that tells the user why a backup or restore script failed and how to fix it. The
+// message does not include restic's output, because that output contains file names.
 func ExplainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) string {
 	switch exit.ExitCode {
 	case exitUnreadFiles:

@@ -13,21 +13,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// annotationAccount holds an [account] as JSON.
+// annotationAccount is the annotation that stores a JSON-encoded [account] on the ConfigMap <app>.db-account.
 const annotationAccount = v1alpha1.Domain + "/service-account"
 
-// account is the identity with which a Cluster reaches its bucket. At most one of Name and Template is set.
+// account describes the identity that a Cluster's pods use to access the backup bucket. It contains either the name of
+// an existing ServiceAccount or a template for a new one, but never both.
 type account struct {
 	Name     string                       `json:"name,omitempty"`
 	Template *cnpg.ServiceAccountTemplate `json:"template,omitempty"`
-	// Labels are those of the pods. Some clouds give an identity only to pods with a label.
+	// Labels are the labels of the database pods. Some cloud providers grant an identity only to pods that carry a
+	// specific label.
 	Labels map[string]string `json:"labels,omitempty"`
 }
 
 func (a account) hasServiceAccount() bool { return a.Name != "" || a.Template != nil }
 
-// setServiceAccount gives a new Cluster the account of its failed predecessor, or else the site's account. An existing
-// Cluster keeps its account.
+// setServiceAccount sets the ServiceAccount and the pod labels in the desired Cluster spec. An existing Cluster keeps
+// its settings. A Cluster that replaces one that failed to start inherits any settings that an administrator patched
+// into the failed one. Otherwise, a new Cluster uses the ServiceAccount from the site settings.
 func setServiceAccount(app *v1alpha1.Application, snap *live.Snapshot, desired, previous *cnpg.ClusterSpec) {
 	patched := patchedAccount(app, snap)
 	desired.Inherited.Labels = patched.Labels
@@ -39,18 +42,22 @@ func setServiceAccount(app *v1alpha1.Application, snap *live.Snapshot, desired, 
 	case patched.hasServiceAccount():
 		desired.ServiceAccountName = patched.Name
 		desired.ServiceAccountTemplate = patched.Template
-	case !snap.Network.Sandbox || snap.BackupStoreExists: // nobody has prepared a sandbox without a store
+	// A sandbox namespace without an ObjectStore has not been prepared for backups, so the site's ServiceAccount is not
+	// used there.
+	case !snap.Network.Sandbox || snap.BackupStoreExists:
 		desired.ServiceAccountName = snap.Site.BackupServiceAccount
 	}
 }
 
-// renderAccountRecord returns a ConfigMap that keeps a patched account while the Cluster is replaced for another attempt.
+// renderAccountRecord returns a ConfigMap that saves the ServiceAccount settings that an administrator has patched into
+// a Cluster that has not started yet. The settings then survive when the Cluster is deleted and recreated for another
+// attempt. It returns nil if there is nothing to save.
 func renderAccountRecord(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	patched := patchedAccount(app, snap)
 	if !patched.hasServiceAccount() && len(patched.Labels) == 0 {
 		return nil
 	}
-	content, _ := json.Marshal(patched) // it has only strings
+	content, _ := json.Marshal(patched) // cannot fail: the struct contains only strings
 	ref := accountRecordRef(app)
 	record := corev1ac.ConfigMap(ref.Name, app.Namespace).
 		WithLabels(child.Labels(app)).
@@ -58,15 +65,16 @@ func renderAccountRecord(app *v1alpha1.Application, snap *live.Snapshot) []child
 	return []child.Child{{Ref: ref, Object: record}}
 }
 
-// patchedAccount returns the account that somebody has set on the Cluster or on an earlier attempt. It is empty once the
-// database has started.
+// patchedAccount returns the ServiceAccount settings that an administrator has patched into the Cluster, or into a
+// previous Cluster that failed to start and was recreated. The result is empty once the database has started.
 func patchedAccount(app *v1alpha1.Application, snap *live.Snapshot) (patched account) {
 	cluster := snap.Database
 	if !spec.Database(app).Managed || cnpg.HasStarted(cluster) {
 		return account{}
 	}
 	if record := snap.Children[accountRecordRef(app)]; record != nil {
-		_ = json.Unmarshal([]byte(record.GetAnnotations()[annotationAccount]), &patched) // an unreadable record is pruned
+		// If the annotation cannot be parsed, it is ignored and the ConfigMap is pruned.
+		_ = json.Unmarshal([]byte(record.GetAnnotations()[annotationAccount]), &patched)
 	}
 	if cluster == nil {
 		return patched

@@ -16,8 +16,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// GrowDisks gives the claims of a database with a full disk the size of its Cluster, which CloudNativePG does only while
-// all instances run. It notes refusals in the facts.
+// GrowDisks resizes the data PVCs of a database whose disk is full to the storage size in the Cluster's spec. The
+// operator has to do this itself, because CloudNativePG resizes PVCs only while all instances are running. If the API
+// server rejects a resize, GrowDisks records the error in facts.Disks so that the status can report it.
 func GrowDisks(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if len(facts.Disks) == 0 {
 		return nil
@@ -26,7 +27,7 @@ func GrowDisks(ctx context.Context, w *status.Writer, app *v1alpha1.Application,
 	if err != nil {
 		return err
 	}
-	size, _ := resource.ParseQuantity(cluster.Spec.Storage.Size) // CloudNativePG has checked it
+	size, _ := resource.ParseQuantity(cluster.Spec.Storage.Size) // already validated by CloudNativePG
 	for i := range facts.Disks {
 		disk := &facts.Disks[i]
 		if disk.Claim.Spec.Resources.Requests.Storage().Cmp(size) >= 0 {

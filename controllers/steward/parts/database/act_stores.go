@@ -17,11 +17,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// repairManager is the field manager for a list that was repaired by hand. Under the operator's own name, the list would no
-// longer count as repaired, and the next apply would replace it.
+// repairManager is the field manager that the operator uses to patch a list in the Cluster's spec that an administrator
+// has edited manually. With the operator's usual field manager, the list would no longer be recognized as manually
+// edited, and the next apply would overwrite the administrator's changes.
 const repairManager = apply.FieldManager + "-repair"
 
-// PatchStores gives a retained or repaired database an archive of its own, and replaces the stores that it can no longer use.
+// PatchStores updates the backup settings of a Cluster in the cases that rendering does not cover: the database is
+// retained after its removal from the spec, or an administrator has edited those settings manually. It assigns a new
+// archive folder if the Cluster needs one, and replaces references to ObjectStores that the Cluster can no longer use.
 func PatchStores(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if snap.Database == nil {
 		return nil
@@ -37,8 +40,9 @@ func PatchStores(ctx context.Context, w *status.Writer, app *v1alpha1.Applicatio
 	return patchStoreRefs(ctx, c, w, snap.Owned(spec.Database(app).Ref).(*unstructured.Unstructured), refs)
 }
 
-// DetachRetained removes the store of a finished restore from a database without backups that outlives its Application.
-// No reconcile would notice the end of that store.
+// DetachRetained prepares a restored database without backups to outlive its Application. It removes the Cluster's
+// reference to the ObjectStore that it was restored from. If that ObjectStore were deleted later, the reference would
+// block CloudNativePG, and no Application would be left whose reconcile could fix it.
 func DetachRetained(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	object, _ := snap.Owned(spec.Database(app).Ref).(*unstructured.Unstructured)
 	if object == nil || !retention.IsRetained(object) {
@@ -51,7 +55,8 @@ func DetachRetained(ctx context.Context, w *status.Writer, app *v1alpha1.Applica
 	return patchStoreRefs(ctx, w.Client, w, object, storeRefs{})
 }
 
-// patchStoreRefs writes the references of a Cluster. The other parameters of its plugins are not known to us, and stay.
+// patchStoreRefs patches the ObjectStore and archive names in a Cluster to match refs, and records an Event. It edits
+// the unstructured object so that plugin parameters unknown to the operator are preserved.
 func patchStoreRefs(ctx context.Context, c client.Client, w *status.Writer, object *unstructured.Unstructured, refs storeRefs) error {
 	cluster := apply.As[cnpg.Cluster](object)
 	before := storeRefsOf(cluster)
@@ -80,7 +85,8 @@ func patchStoreRefs(ctx context.Context, c client.Client, w *status.Writer, obje
 	return nil
 }
 
-// setInList sets a field in an item of a list in the spec. The item must have been decoded from there.
+// setInList sets a nested field in the item spec.<list>[index] of a Cluster. It panics if that item does not exist, so
+// index must come from decoding the same object.
 func setInList(cluster *unstructured.Unstructured, list string, index int, value any, path ...string) {
 	items, _, _ := unstructured.NestedFieldNoCopy(cluster.Object, "spec", list)
 	_ = unstructured.SetNestedField(items.([]any)[index].(map[string]any), value, path...)

@@ -16,23 +16,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// maxCreationDelay is the longest time between naming the first archive and creating its Cluster, with differing clocks.
+// maxCreationDelay is the longest expected time between generating the name of a database's first archive and creating
+// its Cluster. It includes an allowance for clock skew.
 const maxCreationDelay = 5 * time.Minute
 
-// archiveTime is the layout of the time in the name of an archive.
+// archiveTime is the layout of the timestamp in an archive name.
 const archiveTime = "20060102t150405"
 
-// archiveName finds the database, the minute and the seconds in the name of an archive.
+// archiveName matches the name of an archive, such as payments.shop-db-20261203t091200-17. Its groups capture the
+// database's namespace and name, the timestamp up to the minute, the seconds, and the optional major version.
 var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})(\d*)(-\d+)?$`)
 
-// HasArchive reports whether the database has the backup plugin. It is added only once its store exists,
-// because without one it stops CloudNativePG, failover included. It stays if the store disappears.
+// HasArchive reports whether the Cluster should be configured with the backup plugin, which requires backups to be
+// enabled. The plugin is first added only when the ObjectStore exists, because a missing ObjectStore stops
+// CloudNativePG from reconciling the Cluster, including failovers. Once added, the plugin stays even if the ObjectStore
+// is deleted.
 func HasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return spec.Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
 		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
 }
 
-// endOfBackupsWarning returns why a database loses its archiver.
+// endOfBackupsWarning returns the warning that explains why the backup plugin is being removed from a database.
 func endOfBackupsWarning(app *v1alpha1.Application, archiver *cnpg.Plugin) warning.Warning {
 	if spec.Effective(app).BackupSchedule == "" {
 		return warning.Pending("the database is no longer backed up: see spec.database.backup.enabled")
@@ -41,8 +45,9 @@ func endOfBackupsWarning(app *v1alpha1.Application, archiver *cnpg.Plugin) warni
 		"ask the platform team", archiver.Parameters.Store)
 }
 
-// isArchiveOfOriginal reports whether a restored Cluster still names the archive of the Cluster that was saved. Such an
-// archive is named after another namespace, or is older than the Cluster. The archiver may be nil.
+// isArchiveOfOriginal reports whether the Cluster is a copy, for example from a restored namespace backup, whose backup
+// plugin still names the archive of the original Cluster. The archive's name reveals this: it contains another
+// namespace, or a timestamp from well before the Cluster was created. It returns false if archiver is nil.
 func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archiver *cnpg.Plugin) bool {
 	if archiver == nil {
 		return false
@@ -61,18 +66,22 @@ func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archive
 	return !hasOwnName || predatesCluster
 }
 
-// WritesToOriginal reports whether the Cluster is a copy that still writes to the archive of its original.
+// WritesToOriginal reports whether the Cluster was copied from another Cluster, for example by restoring a namespace
+// backup, and is still configured to write to the original's WAL archive.
 func WritesToOriginal(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return isArchiveOfOriginal(app, snap, snap.ClusterOrEmpty().Previous().Archiver())
 }
 
-// backupPlugins returns the plugins of the database. Each life, each copy and each major version of a database has
-// an archive of its own: their WAL files have the same names. So has each move. The pods do not have the name of the archive,
-// so a new one restarts nothing.
+// backupPlugins returns spec.plugins for the Cluster, which selects the ObjectStore and the archive folder for backups.
+//
+// A database starts a new archive when it is created, copied or upgraded to a new major version, because its WAL files
+// would otherwise have the same names as files already in the archive. It also starts a new archive when backups move
+// to another location. The archive name is not part of the pod spec, so changing it does not restart the database.
 func backupPlugins(
 	app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec, liveMajor, major int,
 ) []cnpg.Plugin {
-	// A copy gets an archive even without backups: we can remove its plugin only after we have applied it once.
+	// A copied Cluster must stop writing to the original's archive, so it is given a new archive even if backups are
+	// disabled. The operator cannot remove the plugin until it has applied that field once.
 	isCopy := isArchiveOfOriginal(app, snap, previous.Archiver())
 	if !HasArchive(app, snap) && !isCopy {
 		return nil
@@ -87,7 +96,9 @@ func backupPlugins(
 	return []cnpg.Plugin{*archiver}
 }
 
-// predatesMove reports whether an archiver names the store in use, and an archive from before the last move.
+// predatesMove reports whether archiver needs a new archive because backups have moved to another location. That is the
+// case if archiver names the ObjectStore that the Cluster currently uses, but its archive was started before the last
+// move.
 func predatesMove(snap *live.Snapshot, archiver *cnpg.Plugin) bool {
 	place := snap.DatabasePlace()
 	if !place.HasMoved() || archiver.Parameters.Store != storeOf(&snap.Database.Spec) {
@@ -98,12 +109,15 @@ func predatesMove(snap *live.Snapshot, archiver *cnpg.Plugin) bool {
 	return match == nil || place.HasLeft(archive) || match[2]+match[3] < place.MovedAt.UTC().Format(archiveTime)
 }
 
-// newArchive returns the name of an archive that begins now. major may be 0.
+// newArchive returns the name for a new archive. The name consists of the database's namespace and name, the current
+// time, and the PostgreSQL major version. The version is omitted if major is 0.
 func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) string {
-	// Our clock may be behind.
+	// The operator's clock may be behind. Make sure that the timestamp is not earlier than the creation of the Cluster
+	// or the last move of its backups.
 	earliest := []time.Time{snap.Now, snap.ClusterOrEmpty().CreationTimestamp.Time, snap.DatabasePlace().MovedAt}
 	timestamp := slices.MaxFunc(earliest, time.Time.Compare).UTC().Format(archiveTime)
-	if snap.Settled { // a plan cannot know when the operator will name the archive
+	// A plan is only a preview and cannot predict when the operator will create the archive, so it shows a placeholder.
+	if snap.Settled {
 		timestamp = "YYYYMMDDtHHMMSS"
 	}
 	name := spec.FolderName(app.Namespace, spec.Database(app).Name) + "-" + timestamp
@@ -113,8 +127,8 @@ func newArchive(app *v1alpha1.Application, snap *live.Snapshot, major int) strin
 	return name
 }
 
-// Summary returns status.database, which says what can be restored. The summary of a lost database stays until another
-// database has started.
+// Summary returns the Application's status.database, which describes the backups that can be restored. If the Cluster
+// is lost, the existing summary is kept until a new Cluster has started.
 func Summary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseStatus {
 	if !spec.Database(app).Managed {
 		return retainedSummary(app, snap)
@@ -142,7 +156,8 @@ func Summary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseS
 	return &summary
 }
 
-// retainedSummary returns the summary of a database that the spec no longer has. It changes only after a move.
+// retainedSummary returns status.database for a database that has been removed from the Application's spec. It returns
+// the existing summary unchanged, unless the backups have moved to another location.
 func retainedSummary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.DatabaseStatus {
 	if app.Status.Database == nil || !snap.DatabasePlace().HasMoved() || snap.ArchiveDigest == "" {
 		return app.Status.Database
@@ -152,8 +167,9 @@ func retainedSummary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.D
 	return &summary
 }
 
-// setArchive sets the archive that the Cluster writes to, and its recovery window. If the Cluster has a new archive at
-// the same place, the summary keeps the old archive until the new one has a backup.
+// setArchive updates summary with the archive that the Cluster writes to and the time range that can be restored from
+// it. When the same Cluster starts a new archive in the same bucket, as after a major upgrade, the summary keeps
+// describing the old archive until the new one contains a backup.
 func setArchive(summary *v1alpha1.DatabaseStatus, snap *live.Snapshot) {
 	cluster := snap.Database
 	window := snap.Window
@@ -164,7 +180,8 @@ func setArchive(summary *v1alpha1.DatabaseStatus, snap *live.Snapshot) {
 	place := snap.DatabasePlace()
 	hasMoved := snap.AwaitsNewArchive() || place.HasLeft(summary.Archive) || place.MovedAfter(summary.LastSuccessfulBackup)
 	if archive == summary.Archive && window.LastBackup == nil && !snap.BackupStoreExists {
-		return // the backups that were seen outlast their ObjectStore
+		// Deleting the ObjectStore does not delete the backups, so keep reporting the ones that were seen.
+		return
 	}
 	if archive != summary.Archive && summary.LastSuccessfulBackup != nil {
 		sameDatabase := !summary.LastSuccessfulBackup.Before(&cluster.CreationTimestamp)

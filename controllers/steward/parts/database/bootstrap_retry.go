@@ -11,16 +11,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// FailedBootstrap describes a Cluster that has never started, according to its status.
+// FailedBootstrap describes a Cluster whose status shows that it has never started. It is used to decide whether the
+// Cluster can safely be deleted and recreated.
 type FailedBootstrap struct {
-	// Failed is true if CloudNativePG has given up, or its attempts fail.
+	// Failed is true if CloudNativePG has given up on the Cluster, or if its attempts to bootstrap have failed so far.
 	Failed bool
-	// ClaimWithData names a claim that may hold data, or is "". A copy of a Cluster has no status, so only its claims show that.
+	// ClaimWithData is the name of a PVC of the Cluster that may contain data, or empty if there is none. A Cluster
+	// that was copied from another one has lost its status, so only its PVCs show that it has run before.
 	ClaimWithData string
 }
 
-// retryBootstrap marks a Cluster that has failed to start as obsolete, if a retry is asked for. CloudNativePG accepts
-// no other source, locale or earlier version for an existing Cluster.
+// retryBootstrap marks a Cluster that has never started for deletion and recreation, if the user has requested a retry.
+// It does so if the bootstrap has failed or the spec now requests an older PostgreSQL version. Recreating is necessary
+// because CloudNativePG does not let an existing Cluster change its restore source or locale, or lower its version. If
+// a PVC may contain data, the Cluster is kept and a warning is added instead.
 func retryBootstrap(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
 	switch bootstrap := facts.Bootstrap; {
 	case !mayRecreate(app, snap), !bootstrap.Failed && !isDowngrade:
@@ -32,7 +36,8 @@ func retryBootstrap(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	}
 }
 
-// mayRecreate reports whether another attempt is asked for, and the Cluster is not known to have started.
+// mayRecreate reports whether the user has requested a retry through the reconcile annotation, and neither the
+// Cluster's status nor the Application's status shows that the Cluster has ever started.
 func mayRecreate(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	cluster := snap.Database
 	if !spec.Database(app).Managed || app.Spec.Suspended || app.Status.Effective == nil {
@@ -49,7 +54,9 @@ func mayRecreate(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return snap.RetriesAttempt(app, cluster.Annotations)
 }
 
-// retryAnnotations returns the annotation that records under which retry the Cluster was or will be created, or nil.
+// retryAnnotations returns the annotation that records which retry request the Cluster was created for, so that each
+// request recreates the Cluster at most once. An existing Cluster keeps its value. The result is nil if no retry had
+// been requested when the Cluster was created.
 func retryAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	if snap.Database == nil {
 		return live.RetryAnnotations(app)
@@ -60,7 +67,8 @@ func retryAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string
 	return nil
 }
 
-// failsToStart reports whether CloudNativePG has given a new Cluster up, or its attempts have failed so far.
+// failsToStart reports whether CloudNativePG has given up on a new Cluster, or all attempts to bootstrap it have failed
+// so far.
 func failsToStart(cluster *cnpg.Cluster, attempts []corev1.Pod) bool {
 	return cnpg.HasGivenUp(cluster, attempts) || cnpg.FailedAttempts(cnpg.OwnPods(cluster, attempts)) > 0
 }

@@ -7,22 +7,26 @@ import (
 )
 
 const (
-	// clientCheckInterval is how often PostgreSQL checks that the client of a running statement is still connected. Without
-	// the check, the statement of a stopped migration stays in the lock queue, and blocks all later queries of its table.
+	// clientCheckInterval is how often PostgreSQL checks that the client of a running statement is still connected.
+	// Without this check, a statement from a terminated migration would keep waiting for its table lock, and would
+	// block all later queries on that table.
 	clientCheckInterval = "5s"
-	// clientCheckSince is the first version of PostgreSQL with the setting. Earlier versions do not start with it.
+	// clientCheckSince is the first PostgreSQL major version that supports client_connection_check_interval. Older
+	// versions fail to start if the parameter is set.
 	clientCheckSince = 14
 )
 
-// clientCheck returns client_connection_check_interval, or "". An existing database keeps what it was created with.
-// major is 0 for the default image of CloudNativePG, which has the setting.
+// clientCheck returns the value for the client_connection_check_interval parameter, or "" to leave it unset. Only new
+// databases receive the parameter; an existing database keeps the value that it was created with. major is 0 for
+// CloudNativePG's default image, which supports the parameter.
 func clientCheck(snap *live.Snapshot, previous *cnpg.ClusterSpec, major int) string {
 	switch {
 	case major != 0 && major < clientCheckSince:
 		return ""
 	case snap.Database == nil:
 		return clientCheckInterval
-	case snap.Database.Annotations[apply.RenderedAnnotation] == "": // it was set by hand, if at all
+	// The Cluster has no annotation with the last rendered spec, so any value in the live spec was set manually.
+	case snap.Database.Annotations[apply.RenderedAnnotation] == "":
 		return ""
 	}
 	return previous.PostgreSQL.Parameters.ClientCheck

@@ -10,18 +10,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// PostgreSQL replays WAL only if max_connections is at least as high as when the WAL was written. With less, a restore
-// pauses for ever. CloudNativePG knows only the value at the base backup, so our status keeps the highest value of the
-// archive. For standbys, CloudNativePG orders the restarts itself.
+// PostgreSQL can replay WAL only if max_connections is at least as high as it was when the WAL was written. With a
+// lower value, a restore pauses forever. CloudNativePG only knows the value at the time of the base backup, so the
+// Application's status records the highest value that was used with the current archive. Standbys need no such
+// handling, because CloudNativePG restarts the instances in the right order.
 
 const (
-	// defaultConnections is the default of PostgreSQL.
+	// defaultConnections is PostgreSQL's default for max_connections.
 	defaultConnections = 100
-	// connectionMemory is the default of work_mem, which each connection may use for each sort.
+	// connectionMemory is PostgreSQL's default for work_mem, in bytes. Each connection may use this much memory for
+	// each sort.
 	connectionMemory = 4 << 20
 )
 
-// maxConnections returns max_connections, or 0 for the default. A restore may need more than the spec asks for.
+// maxConnections returns the value for the max_connections parameter, or 0 to use PostgreSQL's default. During a
+// restore, the result can be higher than the spec requests, because replaying WAL needs at least the value that the WAL
+// was written with.
 func maxConnections(app *v1alpha1.Application, snap *live.Snapshot) int32 {
 	wanted := app.Spec.Database.MaxConnections
 	restore := guard.DatabaseSource(app, snap)
@@ -31,8 +35,8 @@ func maxConnections(app *v1alpha1.Application, snap *live.Snapshot) int32 {
 	return max(wanted, ArchivedMaxConnections(app, restore.Archive))
 }
 
-// ArchivedMaxConnections returns the highest max_connections that an archive was written with, or 0 if that is the
-// default or not known.
+// ArchivedMaxConnections returns the highest max_connections that the database used while it wrote to the given
+// archive, according to the Application's status. It returns 0 if the value is unknown or was PostgreSQL's default.
 func ArchivedMaxConnections(app *v1alpha1.Application, archive string) int32 {
 	if last := app.Status.Database; last != nil && last.Archive == archive {
 		return last.MaxConnections
@@ -40,7 +44,8 @@ func ArchivedMaxConnections(app *v1alpha1.Application, archive string) int32 {
 	return 0
 }
 
-// connectionWarnings returns a warning if the connections may need more memory than an instance has.
+// connectionWarnings returns a warning if the allowed number of connections could use more memory than the limit of a
+// database instance.
 func connectionWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) []warning.Warning {
 	wanted := int64(cmp.Or(app.Spec.Database.MaxConnections, defaultConnections))
 	memory := desired.Resources.Limits.Memory()

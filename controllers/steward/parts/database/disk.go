@@ -20,27 +20,29 @@ import (
 )
 
 const (
-	// exitDiskFull is the exit code of an instance that has no room for WAL.
+	// exitDiskFull is the exit code of a CloudNativePG instance that has no disk space left for WAL files.
 	exitDiskFull = 4
-	// annotationGrown on the claim of an instance says when we have raised its size.
+	// annotationGrown is the annotation on an instance's PVC that records when the operator last increased its size.
 	annotationGrown = v1alpha1.Domain + "/grown"
-	// growthTimeout is how long a claim may take to grow, and the kubelet to restart its instance.
+	// growthTimeout is the time allowed for a PVC to be resized and for the kubelet to restart the instance that uses
+	// it.
 	growthTimeout = 10 * time.Minute
 )
 
-// Disk is the data claim of an instance.
+// Disk represents the PVC that stores the data of one database instance.
 type Disk struct {
 	Claim *corev1.PersistentVolumeClaim
-	// Refusal is why the API server has not let it grow, or "".
+	// Refusal is the error with which the API server rejected resizing the PVC. It is empty if no resize was rejected.
 	Refusal string
 }
 
-// hasFullDisk reports whether an instance of the managed database has stopped for lack of space.
+// hasFullDisk reports whether an instance of the Application's managed database has stopped because its disk is full.
 func hasFullDisk(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return spec.Database(app).Managed && snap.ClusterOrEmpty().Status.Phase == cnpg.PhaseDiskFull
 }
 
-// FullDiskAlert returns the description of the alert on a full disk, or "" if there is room.
+// FullDiskAlert returns the description for the alert about a full database disk, which is the message of the
+// DatabaseReady condition. It returns an empty string if no disk is full.
 func FullDiskAlert(app *v1alpha1.Application, snap *live.Snapshot) string {
 	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
 	if !hasFullDisk(app, snap) || condition == nil {
@@ -49,7 +51,8 @@ func FullDiskAlert(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return condition.Message
 }
 
-// fullDiskProblem returns which disks are full, and the way out. It is Stalled unless they are growing.
+// fullDiskProblem returns an error that names the full disks and tells the user how to recover. The error is Stalled
+// unless the disks are currently being resized.
 func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, now time.Time) *status.Error {
 	full := slices.DeleteFunc(slices.Clone(disks), func(disk Disk) bool {
 		hasStopped := func(pod corev1.Pod) bool { return pod.Name == disk.Claim.Name && lacksSpace(&pod) }
@@ -59,7 +62,9 @@ func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, 
 	for _, disk := range full {
 		names = append(names, disk.Claim.Name)
 	}
-	if len(full) == 0 { // their pods are starting, so it may be any of them
+	// No pod currently shows that it ran out of space, because the pods are starting. Any of the disks could be the
+	// full one.
+	if len(full) == 0 {
 		full = disks
 	}
 	problem := status.Stalled("", v1alpha1.ReasonDiskFull, "raise spec.database.storage above %s", cluster.Spec.Storage.Size)
@@ -76,11 +81,11 @@ func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, 
 	if missing := standbysWithRoom(cluster, members); len(missing) > 0 && cluster.Spec.KeepsAllWAL() {
 		problem.Message += fmt.Sprintf(". WAL also piles up for a standby that is not ready: %s", rebuildAdvice(missing))
 	}
-	problem.After = status.PollInterval // claims and pods are not watched
+	problem.After = status.PollInterval // PVCs and pods are not watched
 	return problem
 }
 
-// standbysWithRoom returns the standbys that are missing for another cause than a full disk.
+// standbysWithRoom returns the names of the standbys that are unavailable for a reason other than a full disk.
 func standbysWithRoom(cluster *cnpg.Cluster, members []corev1.Pod) []string {
 	return slices.DeleteFunc(cluster.Status.MissingStandbys(), func(name string) bool {
 		return slices.ContainsFunc(members, func(pod corev1.Pod) bool {
@@ -89,11 +94,12 @@ func standbysWithRoom(cluster *cnpg.Cluster, members []corev1.Pod) []string {
 	})
 }
 
-// growthProblem returns how far a disk has grown to a size, or nil if it has had that size for a while.
+// growthProblem returns an error that describes the state of resizing a full disk to size: rejected, in progress, or
+// timed out. It returns nil if no resize is pending, which means that the disk is full at its current size.
 func growthProblem(disk Disk, size string, now time.Time) *status.Error {
 	claim := disk.Claim
 	class := ptr.Deref(claim.Spec.StorageClassName, "")
-	grown, _ := time.Parse(time.RFC3339, claim.Annotations[annotationGrown]) // zero if it never was
+	grown, _ := time.Parse(time.RFC3339, claim.Annotations[annotationGrown]) // zero if the PVC was never resized
 	capacity := claim.Status.Capacity.Storage()
 	switch {
 	case disk.Refusal != "":
@@ -110,7 +116,7 @@ func growthProblem(disk Disk, size string, now time.Time) *status.Error {
 	return nil
 }
 
-// lacksSpace reports whether an instance has stopped for lack of space, and has not been ready since.
+// lacksSpace reports whether a database pod last exited because its disk was full, and has not become ready again.
 func lacksSpace(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.ContainerStatuses, func(container corev1.ContainerStatus) bool {
 		exit := cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)

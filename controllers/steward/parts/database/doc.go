@@ -1,5 +1,20 @@
-// Package database runs PostgreSQL as a Cluster of CloudNativePG, with its standbys, its WAL archive, its restore and its
-// major upgrades.
+// Package database manages the PostgreSQL database of an Application, which runs as a CloudNativePG Cluster. It covers
+// standbys, WAL archiving, restores and major upgrades. Package backup schedules the backups.
+//
+// Start with [Render], which builds the Cluster from the state that [Read] has collected, and [Status], which computes
+// the DatabaseReady condition. The package uses these terms:
+//
+//   - A "store" is an ObjectStore of the barman-cloud plugin, which describes a bucket.
+//   - An "archive" is the folder in a store that contains the base backups and WAL files of one database.
+//   - The "archiver" is the backup plugin's entry in the Cluster's spec.plugins. It names the store and the archive.
+//   - The "previous" spec is the Cluster spec that the operator last rendered, which it saves in an annotation. The
+//     live spec can differ, because manual changes that administrators make to the Cluster are preserved.
+//   - A "managed" database is one that the Application's spec requests. A "retained" database has been removed from the
+//     spec, but its Cluster is kept so that no data is lost.
+//
+// Changes must preserve two invariants. First, two databases never write to the same archive, because their WAL files
+// have the same names. Second, upgrading the operator does not restart an existing database, so new defaults that need
+// a restart apply only when the database restarts anyway or the user requests them.
 package database
 
 // +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusters;databases,verbs=get;list;watch;create;patch;delete

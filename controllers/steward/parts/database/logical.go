@@ -16,12 +16,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// logicalDatabaseSpec is the spec of a Database of CloudNativePG.
+// logicalDatabaseSpec is the spec of a CloudNativePG Database object.
 type logicalDatabaseSpec struct {
 	Cluster corev1.LocalObjectReference `json:"cluster"`
 	Name    string                      `json:"name"`
 	Owner   string                      `json:"owner"`
-	// ReclaimPolicy says whether the database is dropped with the object.
+	// ReclaimPolicy specifies whether PostgreSQL drops the database when the Database object is deleted.
 	ReclaimPolicy string      `json:"databaseReclaimPolicy"`
 	Extensions    []extension `json:"extensions,omitempty"`
 }
@@ -31,15 +31,16 @@ type extension struct {
 	Ensure string             `json:"ensure"`
 }
 
-// logicalDatabase is a database within PostgreSQL. Its Ref is the child by which CloudNativePG creates it and installs
-// its extensions.
+// logicalDatabase is one database within the PostgreSQL server. Ref identifies the CloudNativePG Database object that
+// creates the database and installs its extensions.
 type logicalDatabase struct {
 	kinds.Ref
+	// Database is the name of the database in PostgreSQL.
 	Database string
 }
 
-// renderLogicalDatabases returns a Database for each logical database. CloudNativePG acts only once for each generation
-// of a Database, so they are created again for a new Cluster.
+// renderLogicalDatabases returns a CloudNativePG Database object for each logical database. CloudNativePG processes
+// each generation of such an object only once, so the objects are recreated whenever the Cluster is replaced.
 func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (children []child.Child) {
 	cluster := spec.Database(app)
 	for _, logical := range logicalDatabases(app) {
@@ -55,7 +56,8 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, fact
 		if snap.Database == nil {
 			database.SkipApply = spec.Progressing("%s", cluster.Ref)
 		}
-		// Only a running instance removes its finalizer, and until then the state of the Cluster says more.
+		// Do not recreate the Database object before the new Cluster has started. Only a running instance can remove
+		// the object's finalizer, and until then the Cluster's state is more useful to report than a pending deletion.
 		database.Obsolete = database.Obsolete && cnpg.HasStarted(snap.Database)
 		if existing != nil && !cnpg.HasStarted(snap.Database) {
 			database.Lifecycle = child.Once
@@ -65,7 +67,8 @@ func renderLogicalDatabases(app *v1alpha1.Application, snap *live.Snapshot, fact
 	return children
 }
 
-// logicalDatabases returns the default database if it has extensions, and then the additional databases.
+// logicalDatabases returns the logical databases that need a CloudNativePG Database object. The default database comes
+// first, and is included only if the spec lists extensions. The additional databases follow.
 func logicalDatabases(app *v1alpha1.Application) (all []logicalDatabase) {
 	cluster := spec.Database(app)
 	if !cluster.Managed {
@@ -81,11 +84,12 @@ func logicalDatabases(app *v1alpha1.Application) (all []logicalDatabase) {
 	return all
 }
 
-// extensionsOf returns the extensions of each database.
+// extensionsOf returns the PostgreSQL extensions to install in every logical database, sorted by name.
 func extensionsOf(app *v1alpha1.Application) (all []extension) {
 	names := sets.New(app.Spec.Database.GetExtensions()...)
 	if names.Has("earthdistance") {
-		names.Insert("cube") // earthdistance needs it, and sorts after it
+		// The earthdistance extension depends on cube. The list is sorted, so cube is installed first.
+		names.Insert("cube")
 	}
 	for _, name := range sets.List(names) {
 		all = append(all, extension{name, "present"})
@@ -93,12 +97,15 @@ func extensionsOf(app *v1alpha1.Application) (all []extension) {
 	return all
 }
 
-// trackStatements returns the parameter without which CloudNativePG drops pg_stat_statements. It is never removed.
+// trackStatements returns the value for the pg_stat_statements.track parameter. CloudNativePG drops the
+// pg_stat_statements extension unless such a parameter is set. Once the operator has set the parameter, it keeps it
+// even if the extension is removed from the spec.
 func trackStatements(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) string {
 	if slices.Contains(app.Spec.Database.GetExtensions(), "pg_stat_statements") {
 		return "top"
 	}
-	if snap.ClusterOrEmpty().Annotations[apply.RenderedAnnotation] == "" { // it was set by hand, if at all
+	// The Cluster has no annotation with the last rendered spec, so any value in the live spec was set manually.
+	if snap.ClusterOrEmpty().Annotations[apply.RenderedAnnotation] == "" {
 		return ""
 	}
 	return previous.PostgreSQL.Parameters.TrackStatements

@@ -11,8 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// choosePlacement returns the node selector and the tolerations to render. An existing database keeps its own, because its
-// disks may be bound to their nodes.
+// choosePlacement returns the node selector and tolerations for the Cluster. An existing database keeps its current
+// placement, because its volumes may be bound to the nodes that it runs on.
 func choosePlacement(snap *live.Snapshot, previous *cnpg.ClusterSpec) site.Placement {
 	switch {
 	case snap.Database != nil:
@@ -23,12 +23,14 @@ func choosePlacement(snap *live.Snapshot, previous *cnpg.ClusterSpec) site.Place
 	return snap.DataNodes()
 }
 
-// effectivePlacement returns the placement that new instances get, which an administrator may have patched.
+// effectivePlacement returns the node selector and tolerations that new database pods will run with. For an existing
+// Cluster they come from the live spec, which includes any changes by an administrator.
 func effectivePlacement(snap *live.Snapshot) site.Placement {
 	return choosePlacement(snap, &snap.ClusterOrEmpty().Spec)
 }
 
-// transientTaints mark a node that is cordoned, under pressure or away, and is expected back.
+// transientTaints are the taints of a node that is only temporarily unavailable, because it is cordoned, under resource
+// pressure, not ready or unreachable.
 var transientTaints = []string{
 	corev1.TaintNodeUnschedulable,
 	corev1.TaintNodeNotReady,
@@ -39,7 +41,8 @@ var transientTaints = []string{
 	corev1.TaintNodePIDPressure,
 }
 
-// takesInstances reports whether instances with these tolerations can run on a node. Control plane nodes are usually tainted.
+// takesInstances reports whether database pods with the given tolerations can run on a node, ignoring temporary taints.
+// This excludes Windows nodes, and usually control plane nodes, which are tainted.
 func takesInstances(node *corev1.Node, tolerations []corev1.Toleration) bool {
 	reserved := slices.ContainsFunc(node.Spec.Taints, func(taint corev1.Taint) bool {
 		tolerates := func(t corev1.Toleration) bool { return t.ToleratesTaint(logr.Discard(), &taint, false) }

@@ -20,35 +20,41 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// CloudNativePG marks a claim as initializing until it has been filled. No instance runs on it before.
+// CloudNativePG annotates a PVC as "initializing" until the bootstrap has filled it with data. No instance runs on the
+// PVC before then.
 const (
 	annotationClaimStatus = "cnpg.io/pvcStatus"
 	claimInitializing     = "initializing"
 )
 
-// nodesPerPage limits a list of Nodes. Most clusters have enough on the first page.
+// nodesPerPage is the page size for listing Nodes. In most clusters, the first page already contains enough nodes for
+// all database instances.
 const nodesPerPage = 20
 
-// Facts holds what is read only for the database.
+// Facts contains the cluster state that only the database package needs, in addition to the shared snapshot. [Read]
+// fills it in.
 type Facts struct {
-	// LogicalDatabases has the existing Databases by the name of the object.
+	// LogicalDatabases contains the existing CloudNativePG Database objects, keyed by object name.
 	LogicalDatabases map[string]*cnpg.Database
-	// GivenUp is true if CloudNativePG will get the Cluster no further without a person.
+	// GivenUp is true if CloudNativePG cannot make progress with the Cluster without manual intervention.
 	GivenUp bool
-	// Bootstrap is read only if a retry is asked for, and the Cluster has never started.
+	// Bootstrap describes a Cluster that has never started. It is filled in only when the user has requested a retry.
 	Bootstrap FailedBootstrap
-	// Disks are read only while one of them is full.
+	// Disks lists the data PVCs of the Cluster. It is filled in only while one of them is full.
 	Disks []Disk
-	// Upgrade is read only while the spec asks for a later major version than the Cluster has.
+	// Upgrade describes a major upgrade that has not started yet. It is filled in only while the Application requests a
+	// newer PostgreSQL major version than the Cluster has.
 	Upgrade UpgradeFacts
-	// Stores is read only for a database that was restored or is retained.
+	// Stores records which ObjectStores exist. It is filled in only for a database that was restored from a backup, or
+	// that is retained after its removal from the spec.
 	Stores Stores
-	// Nodes is the number of nodes that can take an instance. Counting stops once each instance can have its own.
-	// It is read only while the anti-affinity is chosen, and is 0 if it is not known.
+	// Nodes is the number of nodes that can run a database instance. Counting stops once there are enough nodes to give
+	// each instance its own. Nodes are counted only when the operator has to choose the anti-affinity type, and 0 means
+	// that the number is unknown.
 	Nodes int
 }
 
-// catalogSpec is the spec of a ClusterImageCatalog.
+// catalogSpec is the spec of a CloudNativePG ClusterImageCatalog.
 type catalogSpec struct {
 	Images []struct {
 		Major int    `json:"major"`
@@ -56,7 +62,8 @@ type catalogSpec struct {
 	} `json:"images"`
 }
 
-// Read fills in the facts, and notes in the snapshot whether the backup store exists.
+// Read loads the cluster state that the database needs into facts. It also updates snap with the backup ObjectStore to
+// use, and whether that ObjectStore exists.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if err := readLogicalDatabases(ctx, reader, app, snap, facts); err != nil {
 		return err
@@ -85,7 +92,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return readFailedBootstrap(ctx, reader, app, snap, facts)
 }
 
-// readGivenUp reads whether CloudNativePG has given up. It lists the pods only while the phase asks for a person.
+// readGivenUp sets facts.GivenUp if CloudNativePG has given up on the Cluster. It lists the database pods only while
+// the Cluster's phase calls for manual intervention.
 func readGivenUp(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	cluster := snap.ClusterOrEmpty()
 	if !spec.Database(app).Managed || !cluster.Status.AsksForHelp() {
@@ -96,7 +104,8 @@ func readGivenUp(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return err
 }
 
-// readLogicalDatabases reads the children by which CloudNativePG creates databases and installs extensions.
+// readLogicalDatabases reads the CloudNativePG Database objects, which create the logical databases and install their
+// extensions.
 func readLogicalDatabases(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) error {
@@ -115,8 +124,9 @@ func readLogicalDatabases(
 	return nil
 }
 
-// readNodes counts the nodes that fit a database when its anti-affinity is chosen, which is once in its life. Nodes are
-// not cached. Without the right to list them, their number stays unknown.
+// readNodes counts the nodes that can run a database instance. Nodes are not cached, so it lists them only when the
+// anti-affinity type has to be chosen, which happens once per database. If the operator lacks permission to list nodes,
+// the count stays 0, which means unknown.
 func readNodes(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) error {
@@ -145,7 +155,8 @@ func readNodes(
 	}
 }
 
-// readUpgrade reads the catalog, and the Job that checks the image with what it has to fit, while a major upgrade has not begun.
+// readUpgrade reads the state for a major upgrade that has not started yet: the image catalog, the Job that tests the
+// new image, and the LimitRanges that this Job must satisfy. It does nothing if no upgrade is pending.
 func readUpgrade(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) error {
@@ -168,7 +179,8 @@ func readUpgrade(
 	return err
 }
 
-// readCatalog looks up the image of an upgrade in its ClusterImageCatalog.
+// readCatalog looks up the image for the new major version in the upgrade's ClusterImageCatalog, and stores the result
+// in facts.
 func readCatalog(ctx context.Context, reader *live.Reader, upgrade *Upgrade, facts *UpgradeFacts) error {
 	object := &unstructured.Unstructured{}
 	object.SetGroupVersionKind(kinds.ImageCatalog.GroupVersionKind)
@@ -193,7 +205,8 @@ func readCatalog(ctx context.Context, reader *live.Reader, upgrade *Upgrade, fac
 	return nil
 }
 
-// readBackupStore reads whether the site has a store.
+// readBackupStore records in snap whether the ObjectStore named in the site settings exists in the Application's
+// namespace.
 func readBackupStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if !spec.Database(app).Managed || snap.Site.BackupStore == "" {
 		return nil
@@ -203,8 +216,8 @@ func readBackupStore(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 	return err
 }
 
-// readFailedBootstrap reads whether a Cluster may be replaced by another attempt. It sends requests only if one is
-// asked for.
+// readFailedBootstrap reads the pods and PVCs that determine whether a Cluster that has never started can be deleted
+// and recreated. It queries the API server only if the user has requested a retry.
 func readFailedBootstrap(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) error {
@@ -229,7 +242,7 @@ func readFailedBootstrap(
 	return nil
 }
 
-// readDisks reads the data claims of the Cluster while one of them is full.
+// readDisks adds the Cluster's data PVCs to facts. It does nothing unless one of the disks is full.
 func readDisks(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if !hasFullDisk(app, snap) {
 		return nil
@@ -244,7 +257,8 @@ func readDisks(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	return err
 }
 
-// listClaims returns the claims with the label of a Cluster. They are not cached.
+// listClaims lists the PVCs that are labeled with the Cluster's name. It queries the API server, because these PVCs are
+// not cached.
 func listClaims(ctx context.Context, reader *live.Reader, cluster *cnpg.Cluster) ([]corev1.PersistentVolumeClaim, error) {
 	claims := &corev1.PersistentVolumeClaimList{}
 	ofCluster := client.MatchingLabels{cnpg.LabelCluster: cluster.Name}

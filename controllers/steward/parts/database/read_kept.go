@@ -12,8 +12,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// keepBackupStore fills in an empty backupStore from a database that we have given backups, while its ObjectStore exists.
-// A setting is easily left out of an upgrade, so a site that retires its backups deletes the ObjectStores too.
+// keepBackupStore keeps existing backups running when the backupStore site setting is empty. If the operator has
+// configured backups for this database and their ObjectStore still exists, it copies the name of that ObjectStore into
+// the snapshot's site settings.
+//
+// The setting is easily omitted by accident during an operator upgrade, so omitting it does not stop backups. To stop
+// them, the platform team must also delete the ObjectStores.
 func keepBackupStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	cluster := snap.ClusterOrEmpty()
 	database := spec.Database(app)
@@ -21,12 +25,14 @@ func keepBackupStore(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 		return nil
 	}
 	archiver := cluster.Previous().Archiver()
-	// Without a record of what was rendered, only our schedule shows that the plugin is not an administrator's.
+	// If the Cluster has no annotation with the last rendered spec, an administrator could have added the backup
+	// plugin. Only the operator's ScheduledBackup then proves that the operator added it.
 	isOurs := cluster.Annotations[apply.RenderedAnnotation] != "" || snap.Existing.Has(kinds.ScheduledBackup.Named(database.Name))
 	if archiver == nil || !isOurs {
 		return nil
 	}
-	inUse, _ := cnpg.Archive(cluster) // a repair may have chosen another store
+	// An administrator may have pointed the live Cluster to a different ObjectStore than the operator rendered.
+	inUse, _ := cnpg.Archive(cluster)
 	store, err := reader.ObjectStore(ctx, app, cmp.Or(inUse, archiver.Parameters.Store))
 	if store != nil {
 		snap.Site.BackupStore = archiver.Parameters.Store

@@ -10,7 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/retention"
 )
 
-// readStores reads from the cache whether the ObjectStores of a restored or retained database still exist.
+// readStores checks in the cache whether the ObjectStores that the Cluster refers to still exist. It does so only for a
+// database that was restored from a backup, or that is retained after its removal from the spec.
 func readStores(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, stores *Stores) (errs error) {
 	if reader.SiteUnknown || !cnpg.HasStarted(snap.Database) {
 		return nil

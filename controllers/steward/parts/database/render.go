@@ -18,14 +18,18 @@ import (
 )
 
 const (
-	// defaultLocale knows the case of all letters, and is in every image. CloudNativePG's default, C, knows only ASCII.
+	// defaultLocale is the locale of a new database. It is available in every image and supports case conversion for
+	// all Unicode letters, whereas CloudNativePG's default, C, supports only ASCII.
 	defaultLocale = "C.UTF-8"
-	// smartShutdownSeconds limits how long a stopping instance refuses new connections and waits for the old ones.
-	// Pools keep their connections, so they would use up the default of 180 seconds.
+	// smartShutdownSeconds limits how long a stopping instance rejects new connections while it waits for existing ones
+	// to close. Connection pools keep their connections open, so with the default the instance would wait for the full
+	// 180 seconds.
 	smartShutdownSeconds = 15
 )
 
-// Render returns the check of a new image, the Cluster, and its logical databases.
+// Render returns the objects that the Application's database needs: the CloudNativePG Cluster and its Database objects.
+// When needed, it also returns the Job that tests the image for a major upgrade, and the ConfigMap that saves manually
+// patched ServiceAccount settings.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	return slices.Concat(
 		renderImageCheck(app, snap, facts),
@@ -35,6 +39,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []chil
 	)
 }
 
+// renderCluster returns the CloudNativePG Cluster, together with its warnings and any reason not to apply it. It
+// returns nil if the Application does not have a managed database.
 func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	service := spec.Database(app)
 	if !service.Managed {
@@ -70,7 +76,9 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 	)
 	downgrade := checkDowngrade(app, snap, desired.Major())
 	cluster.SkipApply = cmp.Or(
-		guard.SwitchWithoutRestore(app, snap), // the block was written for another database, so it must not upgrade this one
+		// In this case spec.database was written for a database that is yet to be restored. Applying it to the existing
+		// Cluster could upgrade the wrong database.
+		guard.SwitchWithoutRestore(app, snap),
 		downgrade,
 		guard.LostDatabase(app, snap),
 		guard.AwaitSavedData(app, snap, service),
@@ -81,8 +89,9 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 	return []child.Child{cluster}
 }
 
-// previousSpec returns the spec that was rendered last. Without a record of it, that is the live spec, which also has
-// the defaults of CloudNativePG. Before 0.4 we set neither affinity nor initdb, so those defaults are ignored.
+// previousSpec returns the Cluster spec that the operator last rendered. If the annotation that stores it is missing,
+// previousSpec falls back to the live spec, which also contains CloudNativePG's defaults. Operator versions before 0.4
+// did not set affinity or initdb, so these fields are cleared for Clusters that still use the older defaults.
 func previousSpec(snap *live.Snapshot) cnpg.ClusterSpec {
 	cluster := snap.ClusterOrEmpty()
 	previous := cluster.Previous()
@@ -90,14 +99,16 @@ func previousSpec(snap *live.Snapshot) cnpg.ClusterSpec {
 		previous.Affinity = cnpg.Affinity{}
 		previous.Bootstrap.InitDB = cnpg.InitDB{}
 	}
-	if cluster.Annotations[apply.RenderedAnnotation] == "" { // they are an administrator's
+	// The Cluster has no annotation with the last rendered spec, so any inherited labels were set by an administrator.
+	if cluster.Annotations[apply.RenderedAnnotation] == "" {
 		previous.Inherited.Labels = nil
 	}
 	return previous
 }
 
-// clusterDefaults returns the defaults of the database. Standbys and an explicit anti-affinity are
-// changes of placement, which restart it as a new size does.
+// clusterDefaults returns the set of operator defaults to render the Cluster with. An existing database moves to the
+// latest defaults when it has to restart anyway, or when the user requests them. Adding standbys or setting the
+// anti-affinity explicitly changes the pods' placement, so it restarts the database just as a new size does.
 func clusterDefaults(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) defaults.Set {
 	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
 		return defaults.Latest
@@ -106,6 +117,8 @@ func clusterDefaults(app *v1alpha1.Application, snap *live.Snapshot, previous *c
 	return defaults.ForData(app, snap.ClusterOrEmpty().ObjectMeta, previous.Resources, resources)
 }
 
+// desiredSpec returns the spec for the Cluster. previous is the spec that the operator last rendered, and d is the set
+// of operator defaults that applies to this database.
 func desiredSpec(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, previous *cnpg.ClusterSpec, d defaults.Set,
 ) *cnpg.ClusterSpec {
@@ -146,15 +159,16 @@ func desiredSpec(
 	if desired.Instances > 1 {
 		desired.PrimaryUpdateMethod = "switchover"
 		if snap.Database != nil && desired.ImageName != existing.ImageName {
-			// With switchover, CloudNativePG refuses to change image and parameters at once.
-			// The parameters follow in the next reconcile.
+			// When the update method is switchover, CloudNativePG rejects an update that changes both the image and the
+			// PostgreSQL parameters. Change the image now, and the parameters in the next reconcile.
 			desired.PostgreSQL.Parameters = previous.PostgreSQL.Parameters
 		}
 	}
 	return desired
 }
 
-// chooseLocale returns the locale of a new database. An existing database keeps its locale, and a restore brings its own.
+// chooseLocale returns the locale settings for initdb. An existing database keeps the locale that it was created with.
+// The result is empty for a restore, because the restored data determines the locale.
 func chooseLocale(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) cnpg.InitDB {
 	switch {
 	case snap.Database != nil:
@@ -166,6 +180,8 @@ func chooseLocale(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg
 	return cnpg.InitDB{Collate: locale, CType: locale}
 }
 
+// localeWarnings returns a warning if spec.database.locale cannot take effect, because the database is restored from a
+// backup or was created with a different locale.
 func localeWarnings(app *v1alpha1.Application, snap *live.Snapshot, desired *cnpg.ClusterSpec) []warning.Warning {
 	locale := app.Spec.Database.Locale
 	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, snap.ClusterOrEmpty().Spec.Bootstrap.InitDB.CType, "C"); {
@@ -196,7 +212,8 @@ func storageWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) (warn
 	return warnings
 }
 
-// changeWarnings returns a warning if the database loses its standbys, and if it loses or changes its archive.
+// changeWarnings returns warnings about the side effects of moving from the previous to the desired Cluster spec: the
+// database loses its standbys, stops being backed up, or starts a new archive.
 func changeWarnings(
 	app *v1alpha1.Application, snap *live.Snapshot, previous, desired *cnpg.ClusterSpec,
 ) (warnings []warning.Warning) {

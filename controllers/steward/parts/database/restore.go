@@ -18,10 +18,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// archiveVersion finds the major version in the name of an archive.
+// archiveVersion captures the PostgreSQL major version at the end of an archive name.
 var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
 
-// setRecovery makes a new Cluster read an archive. An existing one keeps what it was created with, except for the store.
+// setRecovery configures a new Cluster to bootstrap from an archive if the Application requests a restore. An existing
+// Cluster keeps the restore settings that it was created with, except that the ObjectStore named in them may change.
 func setRecovery(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired, previous *cnpg.ClusterSpec) {
 	switch restore := guard.DatabaseSource(app, snap); {
 	case restore == nil:
@@ -41,7 +42,8 @@ func setRecovery(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, d
 	}
 }
 
-// restoreMajor returns the major version that a new database needs in order to read its archive, or 0 if that is not known.
+// restoreMajor returns the PostgreSQL major version that a new Cluster must run to restore the requested archive. It
+// returns 0 if the version is unknown, if no restore is requested, or if the Cluster already exists.
 func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
 	restore := guard.DatabaseSource(app, snap)
 	if restore == nil || snap.Database != nil {
@@ -50,7 +52,8 @@ func restoreMajor(app *v1alpha1.Application, snap *live.Snapshot) int {
 	return archiveMajor(app, restore.Archive)
 }
 
-// archiveMajor returns the major version of an archive, or 0 if neither its name nor the status has it.
+// archiveMajor returns the PostgreSQL major version that wrote an archive, taken from the archive's name or else from
+// the Application's status. It returns 0 if neither contains the version.
 func archiveMajor(app *v1alpha1.Application, archive string) int {
 	if match := archiveVersion.FindStringSubmatch(archive); match != nil {
 		major, _ := strconv.Atoi(match[1])
@@ -62,7 +65,8 @@ func archiveMajor(app *v1alpha1.Application, archive string) int {
 	return 0
 }
 
-// versionAdvice returns sentences for a failed restore whose archive may be of another major version, or "".
+// versionAdvice returns additional advice for the message about a failed restore: the archive may have been written by
+// a different PostgreSQL major version. It returns an empty string if the archive's version is known.
 func versionAdvice(app *v1alpha1.Application, cluster *cnpg.Cluster) string {
 	if archiveMajor(app, cluster.Spec.RestoredFrom().Archive) != 0 {
 		return ""
@@ -75,8 +79,9 @@ func versionAdvice(app *v1alpha1.Application, cluster *cnpg.Cluster) string {
 		"set spec.database.version to the version of the original. ", version)
 }
 
-// imageSource returns the spec whose image a database keeps. A restore takes the image of the lost database, which may be
-// on a mirror and has the same collations.
+// imageSource returns the Cluster spec from which to take the PostgreSQL image, which is normally the live spec. When a
+// lost database is restored from its own archive, the result names the image recorded in the Application's status
+// instead. That image may come from a registry mirror, and its collations match the data.
 func imageSource(app *v1alpha1.Application, snap *live.Snapshot) *cnpg.ClusterSpec {
 	restore := guard.DatabaseSource(app, snap)
 	last := app.Status.Database
@@ -86,18 +91,20 @@ func imageSource(app *v1alpha1.Application, snap *live.Snapshot) *cnpg.ClusterSp
 	return &snap.ClusterOrEmpty().Spec
 }
 
-// checkRestore returns why a database of a major version cannot be created from the archive, or nil.
+// checkRestore returns an error if a new Cluster that runs the given PostgreSQL major version cannot restore the
+// requested archive. The possible causes are a missing ObjectStore, a different major version, and a target time in the
+// future.
 func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *status.Error {
 	restore := guard.DatabaseSource(app, snap)
 	if restore == nil || snap.Database != nil {
 		return nil
 	}
-	target, _ := time.Parse(time.RFC3339, restore.Time) // zero without a time
+	target, _ := time.Parse(time.RFC3339, restore.Time) // zero if no time is set
 	switch needed := restoreMajor(app, snap); {
 	case !snap.BackupStoreExists:
 		problem := status.Waiting("", v1alpha1.ReasonNoBackupStore,
 			"spec.database.restore needs a backup store: ask the platform team to set backupStore to an ObjectStore of the namespace")
-		// ObjectStores are not watched until a reconcile finds their CRD installed.
+		// Poll, because ObjectStores are not watched until a reconcile has found that their CRD is installed.
 		problem.After = status.PollInterval
 		return problem
 	case needed != 0 && needed != major:
@@ -110,13 +117,15 @@ func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *st
 	return nil
 }
 
-// restoreWarnings tells the user to remove spec.database.restore once the database has started.
+// restoreWarnings returns a warning that tells the user to remove spec.database.restore once the database has started.
 func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	restore := app.Spec.Database.Restore
 	switch {
 	case restore == nil, !cnpg.HasStarted(snap.Database):
 		return nil
-	case guard.SwitchWithoutRestore(app, snap) != nil: // its removal would move the service
+	// Do not suggest removing spec.database.restore here, because that would move the service to the existing database,
+	// which contains different data.
+	case guard.SwitchWithoutRestore(app, snap) != nil:
 		return nil
 	case guard.IgnoresRestore(app, snap):
 		return []warning.Warning{warning.Mistake("spec.database.restore changes nothing in an existing database: " +
@@ -129,8 +138,8 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 		"which is not used again", restore.Archive)}
 }
 
-// foreignArchiveWarnings returns a warning if the database is restored from an archive that is named after another
-// namespace.
+// foreignArchiveWarnings returns a warning if the database is restored from an archive whose name shows that it belongs
+// to another namespace.
 func foreignArchiveWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	restore := app.Spec.Database.Restore
 	if restore == nil || !ptr.Equal(restore, guard.DatabaseSource(app, snap)) {

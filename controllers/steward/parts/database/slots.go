@@ -15,22 +15,30 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// A replication slot makes the other instances keep all WAL that a missing standby has not received, until their disks
-// are full. With an archive, that is limited. PostgreSQL removes no WAL before it is archived, so the standby catches up
-// from there. Commits still wait for the other standby. These settings need only a reload.
+// While a standby is down, its replication slot makes the other instances retain all WAL that the standby has not
+// received, until their disks are full. If the database has a WAL archive, the operator limits the amount that a slot
+// retains.
+//
+// The limit is safe, because PostgreSQL never removes WAL before archiving it, so the standby can catch up from the
+// archive. Commits are still confirmed by the other standby in the meantime. Changing these settings only reloads the
+// configuration and does not restart the database.
 
 const (
-	// slotShare is the part of the storage that a slot may keep: a quarter.
+	// slotShare limits the WAL that a replication slot may retain to 1/slotShare of the database's storage.
 	slotShare = 4
-	// refusesInvalidSlots is the first version of PostgreSQL in which a standby never streams again once its slot has
-	// passed the limit. CloudNativePG does not replace such a slot, so these standbys get none.
+	// refusesInvalidSlots is the first PostgreSQL major version in which a standby can never resume streaming after its
+	// replication slot has exceeded the WAL limit. CloudNativePG does not replace an invalidated slot, so from this
+	// version on the operator disables slots when it sets the limit.
 	refusesInvalidSlots = 18
-	// annotationUnlimitedSpec has the digest of spec.database when a database without the limit was first seen. It is on
-	// the ScheduledBackup, because an upgrade of the operator does not write to a Cluster.
+	// annotationUnlimitedSpec stores the digest of spec.database from when the operator first saw an existing database
+	// without a WAL limit for replication slots. The limit is added once the digest changes. The annotation is set on
+	// the ScheduledBackup, because upgrading the operator must not modify a Cluster.
 	annotationUnlimitedSpec = v1alpha1.Domain + "/unlimited-wal-spec"
 )
 
-// limitSlots limits the WAL that is kept for a standby. The storage and the image of desired must be set.
+// limitSlots limits the amount of WAL that is retained for a standby that is down. It applies only to a database with
+// standbys and backups. An older database without the limit receives it with the next change to spec.database. The
+// storage size and the image must already be set in desired.
 func limitSlots(app *v1alpha1.Application, snap *live.Snapshot, desired, previous *cnpg.ClusterSpec) {
 	if !hasStandbys(app) || !HasArchive(app, snap) {
 		return
@@ -45,22 +53,26 @@ func limitSlots(app *v1alpha1.Application, snap *live.Snapshot, desired, previou
 	}
 }
 
-// predatesLimit reports whether a database has had its standbys and its archive since before release 0.6, and has not
-// got the limit since. Without a record of what was rendered, a limit is somebody else's.
+// predatesLimit reports whether a database already had standbys and backups before operator version 0.6 introduced the
+// WAL limit for replication slots, and has not received the limit since. If the Cluster has no annotation with the last
+// rendered spec, a limit in the live spec was set by someone else and does not count.
 func predatesLimit(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
 	hasRecord := snap.ClusterOrEmpty().Annotations[apply.RenderedAnnotation] != ""
 	hasLimit := hasRecord && previous.PostgreSQL.Parameters.MaxSlotWAL != ""
 	return hasStandbys(app) && !getsStandbys(app, snap, previous) && previous.Archiver() != nil && !hasLimit
 }
 
-// databaseBlockHasChanged reports whether spec.database has changed since the database was first seen without the limit.
-// A database with a full disk may have no record of that, because its ScheduledBackup waits until it serves.
+// databaseBlockHasChanged reports whether spec.database has changed since the operator first saw the database without a
+// WAL limit for replication slots. It compares the spec with a digest stored on the ScheduledBackup. A database with a
+// full disk may lack that digest, because the ScheduledBackup is not applied while the database is down, so a larger
+// storage size always counts as a change.
 func databaseBlockHasChanged(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
 	grows := spec.QuantityBytes(storageSize(app)) > spec.QuantityBytes(previous.Storage.Size)
 	return grows || unlimitedSpec(app, snap) != specDigest(app)
 }
 
-// ScheduleAnnotations returns what the database records on its ScheduledBackup, or nil.
+// ScheduleAnnotations returns the annotations that this package stores on the database's ScheduledBackup. It returns
+// nil unless the database is an older one that still has no WAL limit for its replication slots.
 func ScheduleAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	previous := previousSpec(snap)
 	if !predatesLimit(app, snap, &previous) {
@@ -69,7 +81,8 @@ func ScheduleAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[str
 	return map[string]string{annotationUnlimitedSpec: unlimitedSpec(app, snap)}
 }
 
-// unlimitedSpec returns the recorded digest of spec.database, or today's if there is no record.
+// unlimitedSpec returns the digest of spec.database that is stored on the ScheduledBackup. If none is stored, it
+// returns the digest of the current spec.
 func unlimitedSpec(app *v1alpha1.Application, snap *live.Snapshot) string {
 	recorded := ""
 	if schedule := snap.Children[kinds.ScheduledBackup.Named(spec.Database(app).Name)]; schedule != nil {
@@ -79,16 +92,17 @@ func unlimitedSpec(app *v1alpha1.Application, snap *live.Snapshot) string {
 }
 
 func specDigest(app *v1alpha1.Application) string {
-	content, _ := json.Marshal(app.Spec.Database) // a spec has nothing that fails
+	content, _ := json.Marshal(app.Spec.Database) // cannot fail for this type
 	return spec.Digest(content)
 }
 
-// rebuildAdvice returns the way out for standbys that are missing.
+// rebuildAdvice returns a message that points the user to the instructions for rebuilding the named standbys.
 func rebuildAdvice(missing []string) string {
 	return fmt.Sprintf("if %s does not return, rebuild it as docs/operate/availability.md says", strings.Join(missing, " or "))
 }
 
-// unlimitedWALWarning returns the warning for a Cluster that keeps all WAL for missing standbys.
+// unlimitedWALWarning returns a warning that the disks will fill up, because the Cluster retains an unlimited amount of
+// WAL for the standbys listed in missing.
 func unlimitedWALWarning(cluster *cnpg.Cluster, missing []string) warning.Warning {
 	wayOut := "any change of spec.database sets one"
 	if cluster.Spec.Archiver() == nil {

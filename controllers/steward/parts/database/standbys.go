@@ -16,14 +16,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// A highly available database acknowledges a commit once one standby has it. It fails over only while both standbys
-// answer, because either may have the last commit. That is safe wherever the instances run: placement decides only
-// whether a lost node ends in a failover, or in writes that wait for the node.
+// A highly available database has a primary and two standbys, and acknowledges a commit once one standby has received
+// it. It fails over only while both standbys are reachable, because either one could be the only one with the latest
+// commit.
+//
+// A failover therefore never loses an acknowledged commit, regardless of where the instances run. Their placement only
+// determines whether losing a node leads to a failover, or blocks writes until the node returns.
 
-// nodesForStandbys is the number of nodes that gives each instance a node of its own.
+// nodesForStandbys is the number of nodes needed to run the primary and both standbys on different nodes.
 const nodesForStandbys = 3
 
-// setStandbys sets the replication and the anti-affinity of the instances.
+// setStandbys sets the anti-affinity in the desired Cluster spec. For a database with standbys, it also configures
+// synchronous replication, the PodDisruptionBudget and the startup probe.
 func setStandbys(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired, previous *cnpg.ClusterSpec, d defaults.Set,
 ) {
@@ -33,26 +37,31 @@ func setStandbys(
 	if !hasStandbys(app) {
 		return
 	}
-	desired.EnablePDB = true // for one instance, it would block every drain
+	// A PodDisruptionBudget is enabled only with standbys. For a single instance, it would block every node drain.
+	desired.EnablePDB = true
 	desired.PostgreSQL.Synchronous = cnpg.Synchronous{Method: "any", Number: 1, DataDurability: cnpg.Preferred}
 	if !d.HasDurableFailover() {
 		return
 	}
 	cluster := snap.ClusterOrEmpty()
-	// A database that serves would stop all writes until its first standby is cloned.
+	// When standbys are added to a running database, require synchronous replication only after one of them is ready.
+	// Otherwise all writes would block until the first standby has been cloned.
 	if previous.WaitsForStandby() || !cnpg.HasStarted(snap.Database) || cluster.Status.ReadyInstances > 1 {
 		desired.PostgreSQL.Synchronous.DataDurability = cnpg.Required
 		desired.PostgreSQL.Synchronous.FailoverQuorum = true
 	}
-	// A starting standby becomes ready once it streams, so a drain waits for it before evicting the other standby.
-	// Without a primary it cannot stream, and would hold up the failover. Changing the type restarts nothing.
+	// With the streaming probe, a starting standby becomes ready only when it streams from the primary. A node drain
+	// therefore waits for it before evicting the other standby. While the primary is down, a standby cannot stream and
+	// would delay the failover, so pg_isready is used instead. Changing the probe type does not restart the pods.
 	desired.Probes.Startup.Type = "streaming"
 	if len(cluster.Status.InstancesStatus) > 0 && cnpg.HasStarted(snap.Database) && !cluster.Status.PrimaryIsReady() {
 		desired.Probes.Startup.Type = "pg_isready"
 	}
 }
 
-// chooseAffinity returns the anti-affinity. It is chosen once, and stays without standbys: each change restarts the database.
+// chooseAffinity returns the anti-affinity for the database pods. Every change to it restarts the database, so the
+// operator chooses the type only once, unless the spec sets it explicitly. For the same reason, the anti-affinity is
+// kept when the standbys are removed.
 func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, previous *cnpg.ClusterSpec) cnpg.Affinity {
 	affinity := cnpg.Affinity{Type: previous.Affinity.Type}
 	switch explicit := app.Spec.Database.AntiAffinity; {
@@ -70,7 +79,8 @@ func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	return affinity
 }
 
-// needsNodes reports whether the anti-affinity of the database is chosen now, and depends on [Facts.Nodes].
+// needsNodes reports whether this reconcile has to count the nodes, because it chooses the database's anti-affinity
+// type and the choice depends on [Facts.Nodes].
 func needsNodes(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if !hasStandbys(app) || app.Spec.Database.AntiAffinity != "" {
 		return false
@@ -81,8 +91,9 @@ func needsNodes(app *v1alpha1.Application, snap *live.Snapshot) bool {
 
 func hasStandbys(app *v1alpha1.Application) bool { return spec.Effective(app).DatabaseInstances > 1 }
 
-// getsStandbys reports whether a new or single database becomes highly available. Without a record of
-// what was rendered, a single instance may be a repair.
+// getsStandbys reports whether this reconcile makes the database highly available, either by creating it with standbys
+// or by adding standbys to a single instance. It returns false for an existing Cluster that has no annotation with the
+// last rendered spec, because an administrator may have scaled that Cluster down manually.
 func getsStandbys(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
 	cluster := snap.Database
 	if !hasStandbys(app) || cluster == nil {
@@ -91,15 +102,17 @@ func getsStandbys(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg
 	return cluster.Annotations[apply.RenderedAnnotation] != "" && previous.Instances == 1 && cluster.Spec.Instances == 1
 }
 
-// mayTighten reports whether the anti-affinity may become required. For existing instances, the user must have asked for
-// newer defaults, and they must be on different nodes already: a volume may be bound to its node.
+// mayTighten reports whether the operator may make the database's anti-affinity required instead of preferred. It may
+// when the standbys are first created. If they already exist, the user must have requested newer defaults, and the
+// instances must already run on different nodes, because their volumes may be bound to those nodes.
 func mayTighten(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
 	cluster := snap.ClusterOrEmpty()
 	apart := cluster.Status.Topology.NodesUsed >= nodesForStandbys
 	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
 }
 
-// standbyWarnings returns what a lost node would do to the database beyond a failover.
+// standbyWarnings returns a warning if losing a node could do more harm than a failover, by losing acknowledged commits
+// or by blocking writes. It also warns if spec.database.antiAffinity is set for a database without standbys.
 func standbyWarnings(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired *cnpg.ClusterSpec, d defaults.Set,
 ) []warning.Warning {
@@ -116,7 +129,9 @@ func standbyWarnings(
 				"To restart the Application with safe ones: %s", spec.AnnotateCommand(app, v1alpha1.AnnotationTakeDefaults, "0.4"))}
 	case desired.NeedsOwnNodes(), explicit != "":
 		return nil
-	case facts.Nodes == 0 && needsNodes(app, snap): // this may be a preview, and the operator may yet count them
+	// The number of nodes is unknown. This may be a preview by a user who cannot list nodes, and the operator may still
+	// be able to count them, so do not warn yet.
+	case facts.Nodes == 0 && needsNodes(app, snap):
 		return nil
 	}
 	enoughNodes := "the cluster has three nodes"

@@ -21,7 +21,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Status returns the message of the condition DatabaseReady, or why the database is not ready.
+// Status computes the Application's DatabaseReady condition. It returns the condition's message if the database is
+// ready, and otherwise an error that explains why it is not.
 func Status(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	facts *Facts, rep *report.Report,
@@ -40,7 +41,8 @@ func Status(
 	case stopped && written != nil && !live.IsStopped(written):
 		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
 			"somebody has woken %s: set its annotation %s=on", service.Ref, cnpg.AnnotationHibernation)
-	case hasFullDisk(app, snap): // it does not hibernate either
+	// Check for a full disk before reporting a suspension, because a Cluster with a full disk does not hibernate.
+	case hasFullDisk(app, snap):
 		return fullDiskStatus(ctx, reader, app, facts, rep, cluster)
 	case stopped:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is set to hibernate", service.Ref)
@@ -58,7 +60,8 @@ func Status(
 	return message, cmp.Or(pendingUpgradeProblem(ctx, reader, app, snap, facts), logicalDatabasesProblem(app, snap, facts))
 }
 
-// describePhase returns the phase of a Cluster with its reason, unless the phase asks for help that is not needed yet.
+// describePhase returns the Cluster's phase and phase reason for use in a status message. If the phase calls for manual
+// intervention although the failed bootstrap is still being retried, it returns a message about the retry instead.
 func describePhase(cluster *cnpg.Cluster, facts *Facts) string {
 	if cluster.Status.AsksForHelp() && !facts.GivenUp {
 		return "setting up an instance has failed, and is retried"
@@ -66,7 +69,8 @@ func describePhase(cluster *cnpg.Cluster, facts *Facts) string {
 	return strings.TrimSuffix(cluster.Status.Phase+": "+cluster.Status.PhaseReason, ": ")
 }
 
-// appliedCluster returns the Cluster as this reconcile has left it, so that its status is compared with the new spec.
+// appliedCluster returns the Cluster including any changes that this reconcile has written, so that callers compare its
+// status with the new spec. It returns an empty Cluster if none exists.
 func appliedCluster(app *v1alpha1.Application, snap *live.Snapshot) (*cnpg.Cluster, error) {
 	cluster := cmp.Or(snap.Database, &cnpg.Cluster{})
 	written := snap.Owned(spec.Database(app).Ref)
@@ -77,8 +81,9 @@ func appliedCluster(app *v1alpha1.Application, snap *live.Snapshot) (*cnpg.Clust
 	return cluster, err
 }
 
-// instancesStatus reports a Cluster as complete, degraded, down or new, with a recent kill for memory. The pods of a
-// complete Cluster are read only while the status has such a kill.
+// instancesStatus computes the DatabaseReady condition from the state of the Cluster's instances, and adds a warning if
+// one of them was recently OOM-killed. If all instances are ready, it lists the pods only while the condition still
+// contains that warning.
 func instancesStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	rep *report.Report, cluster *cnpg.Cluster, phase string,
@@ -101,7 +106,8 @@ func instancesStatus(
 	return shortageStatus(app, rep, cluster, members, cmp.Or(phase, ready.Message, ready.Reason), kill.Text != "")
 }
 
-// shortageStatus reports a Cluster that is not complete as degraded, down or new.
+// shortageStatus computes the DatabaseReady condition for a Cluster that is not fully ready. It distinguishes a
+// database that is degraded but accepts writes, one that is down, and one that has not started yet.
 func shortageStatus(
 	app *v1alpha1.Application, rep *report.Report, cluster *cnpg.Cluster, members []corev1.Pod, phase string, wasKilled bool,
 ) (string, error) {
@@ -138,13 +144,15 @@ func shortageStatus(
 	return message, nil
 }
 
-// isBlockedByAntiAffinity reports whether a node would take a pod but for its anti-affinity. The scheduler checks that rule
-// last, and names only the first that each node fails. cause may be nil.
+// isBlockedByAntiAffinity reports whether a pod is unschedulable, and some node would accept it if not for pod
+// anti-affinity. Searching the scheduler's message is enough, because the scheduler checks anti-affinity last and
+// reports only the first check that each node fails. cause may be nil.
 func isBlockedByAntiAffinity(cause *status.Error) bool {
 	return cause != nil && cause.Reason == pods.Unschedulable && strings.Contains(cause.Message, "anti-affinity")
 }
 
-// fullDiskStatus reports a Cluster with a full disk as down, or as degraded if its other instances accept writes.
+// fullDiskStatus computes the DatabaseReady condition for a Cluster with a full disk. The database is reported as
+// degraded if the remaining instances accept writes, and as down otherwise.
 func fullDiskStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, facts *Facts, rep *report.Report, cluster *cnpg.Cluster,
 ) (string, error) {
@@ -161,8 +169,8 @@ func fullDiskStatus(
 	return "", problem
 }
 
-// withoutUnready returns a copy of a Cluster in which instances with unready pods do not count as healthy. Its status
-// lags by up to a minute while CloudNativePG waits for answers from a lost node.
+// withoutUnready returns a copy of a Cluster whose status no longer counts instances with unready pods as healthy. The
+// real status can be out of date for up to a minute, while CloudNativePG waits for responses from an unreachable node.
 func withoutUnready(cluster *cnpg.Cluster, members []corev1.Pod) *cnpg.Cluster {
 	reported := cluster.Status.InstancesStatus[cnpg.InstanceHealthy]
 	healthy := slices.DeleteFunc(slices.Clone(reported), func(name string) bool {
@@ -174,8 +182,8 @@ func withoutUnready(cluster *cnpg.Cluster, members []corev1.Pod) *cnpg.Cluster {
 	return &corrected
 }
 
-// describeInstances returns what a Cluster that is not complete does for its clients. hasCause says whether its pods
-// show why.
+// describeInstances returns a message about a Cluster that is not fully ready, which tells the user whether it still
+// accepts writes and which instances are down. hasCause is true if the state of the pods already explains the problem.
 func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCause bool) string {
 	ready := cluster.Status.ReadyInstances
 	wanted := int(cluster.Spec.Instances)
@@ -184,7 +192,8 @@ func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCa
 		missing = " (not ready: " + strings.Join(names, ", ") + ")"
 	}
 	switch {
-	case cnpg.AcceptsWrites(cluster) && ready >= wanted: // its operator has more to do, or has not caught up
+	// All instances are ready, so CloudNativePG either has other work left or has not updated the status yet.
+	case cnpg.AcceptsWrites(cluster) && ready >= wanted:
 		return report.ServesWith(ref, ready, wanted) + ": " + status.Shorten(phase)
 	case cnpg.AcceptsWrites(cluster):
 		return report.ServesWith(ref, ready, wanted) + missing
@@ -195,13 +204,14 @@ func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCa
 			ref, ready, wanted)
 	case meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready") && cluster.Status.IsDown() && !hasCause:
 		phase = "it is hibernated or fenced, or its instances are starting"
-	case meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"): // the phase lags behind
+	// The Cluster still reports Ready, so its phase is out of date. Report the number of ready instances instead.
+	case meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready"):
 		phase = fmt.Sprintf("%d of %d instances are ready", ready, wanted)
 	}
 	return fmt.Sprintf("%s is not ready: %s", ref, status.Shorten(phase))
 }
 
-// stalledProblem returns the problem of a Cluster that needs manual intervention.
+// stalledProblem returns the Stalled error for a Cluster that needs manual intervention.
 func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
 	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", spec.Database(app).Ref, status.Shorten(phase))
 	if !cnpg.HasStarted(cluster) && app.Spec.Database.Locale != "" {
@@ -211,7 +221,7 @@ func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase stri
 	return problem
 }
 
-// logicalDatabasesProblem returns a problem until CloudNativePG has created the additional databases and installed the
+// logicalDatabasesProblem returns an error until CloudNativePG has created the additional databases and installed the
 // extensions.
 func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	for _, database := range logicalDatabases(app) {
@@ -230,8 +240,8 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, fac
 	return nil
 }
 
-// restoreProblem returns how far the restore of a Cluster is. The phase does not count the attempts, so their pods
-// are read.
+// restoreProblem returns an error that describes a restore that has not finished: it is running, cannot start, or is
+// failing. It lists the Cluster's pods, because the phase does not show how many attempts have failed.
 func restoreProblem(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, facts *Facts, cluster *cnpg.Cluster, phase string,
 ) error {
@@ -257,7 +267,8 @@ func restoreProblem(
 	return status.RetryAfter(problem, status.PollInterval)
 }
 
-// pendingUpgradeProblem returns why a major upgrade has not begun, or nil if there is none.
+// pendingUpgradeProblem returns an error that explains why a requested major upgrade has not started yet. It returns
+// nil if no upgrade is pending.
 func pendingUpgradeProblem(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) error {
@@ -294,8 +305,8 @@ func pendingUpgradeProblem(
 	return status.RetryAfter(problem, status.PollInterval)
 }
 
-// upgradeProblem returns how far a major upgrade is that has begun. The phase of the Cluster does not show a failure, so
-// the pods are read.
+// upgradeProblem returns an error that describes the progress or failure of a major upgrade that has started. It lists
+// the Cluster's pods, because the phase does not show that the upgrade has failed.
 func upgradeProblem(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, cluster *cnpg.Cluster, phase string,
 ) error {

@@ -18,12 +18,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// reactionTime is how long CloudNativePG may take to show that a new spec needs a restart. Its status names no generation.
+// reactionTime is how long CloudNativePG may take to report that a changed spec requires a restart. A fixed time is
+// necessary because the Cluster's status has no observedGeneration.
 const reactionTime = 8 * time.Second
 
-// AwaitedRestart describes the restart for a change that the database has got since a time, or returns "". The condition
-// Ready does not show that restart before it begins, nor while standbys keep the database serving. A restart that waits
-// for a broken standby is not awaited.
+// AwaitedRestart returns a progress message if the Cluster's spec was changed at or after since, and the resulting
+// restart may not have finished. It returns an empty string if there is nothing to wait for, or if a broken standby is
+// blocking the restart.
+//
+// The kubectl plugin uses it when it waits for a change. The Application's Ready condition is not enough for that: it
+// stays True before the restart begins, and while standbys keep the database available.
 func AwaitedRestart(ctx context.Context, api client.Reader, app *v1alpha1.Application, since, now time.Time) (string, error) {
 	service := spec.Database(app)
 	if !service.Managed || app.Spec.Suspended {
@@ -57,8 +61,8 @@ func AwaitedRestart(ctx context.Context, api client.Reader, app *v1alpha1.Applic
 	return "", nil
 }
 
-// hasBrokenStandby reports whether a standby fails, or has been away for longer than a restart takes. A new pod may wait
-// for a node for that long.
+// hasBrokenStandby reports whether the pod of a standby is failing, or has been unready for longer than a normal
+// restart takes. An unschedulable pod counts only after that time, because a new pod may have to wait for a node.
 func hasBrokenStandby(cluster *cnpg.Cluster, members []corev1.Pod, now time.Time) bool {
 	missing := cluster.Status.MissingStandbys()
 	return slices.ContainsFunc(members, func(pod corev1.Pod) bool {
@@ -70,7 +74,8 @@ func hasBrokenStandby(cluster *cnpg.Cluster, members []corev1.Pod, now time.Time
 	})
 }
 
-// unreadySince returns when a pod that is not ready was last ready, or else when it was created.
+// unreadySince returns the time at which an unready pod's Ready condition last changed. It returns the pod's creation
+// time if the pod does not have that condition.
 func unreadySince(pod *corev1.Pod) time.Time {
 	if ready := pods.Condition(pod, corev1.PodReady); ready.Type != "" {
 		return ready.LastTransitionTime.Time

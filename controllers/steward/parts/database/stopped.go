@@ -12,14 +12,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// restartTime is how long a database may lack ready instances and still count as restarting.
+// restartTime is how long database instances may be unready before the operator stops treating that as a normal
+// restart.
 const restartTime = 5 * time.Minute
 
-// WhyStopped returns why a database that should run does not, or "" if it serves or may be starting.
+// WhyStopped returns the reason why a database that should be running is stopped, such as a full disk or manual
+// hibernation. It returns an empty string if the database is serving or may still be starting.
 func WhyStopped(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	cluster := snap.ClusterOrEmpty()
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
-	isChanging := app.Status.ObservedGeneration != app.Generation // it may be on its way back from a suspension
+	// If the Application's spec has just changed, the database may be resuming from a suspension.
+	isChanging := app.Status.ObservedGeneration != app.Generation
 	switch {
 	case snap.ClusterServes(), cnpg.AcceptsWrites(cluster) && !cluster.Status.IsDown():
 		return ""

@@ -7,20 +7,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// The backup plugin stops CloudNativePG while any ObjectStore that a Cluster names is missing, even the store of a restore
-// that has long finished. A lost pod is then not replaced.
+// The backup plugin blocks CloudNativePG from reconciling a Cluster while any ObjectStore that the Cluster refers to is
+// missing. This includes the source of a restore that finished long ago. CloudNativePG then does not even replace a
+// lost pod, so the functions in this file keep the references pointing to ObjectStores that exist.
 
-// Stores says which ObjectStores exist. The zero value changes nothing.
+// Stores records whether the ObjectStores that matter to a Cluster exist. With the zero value, no ObjectStore counts as
+// missing or as available to replace another.
 type Stores struct {
-	// Site is the site's store, or "" if the namespace lacks it.
+	// Site is the name of the ObjectStore from the site settings. It is empty if that ObjectStore does not exist in the
+	// namespace.
 	Site string
-	// SourceIsGone and ArchiveIsGone are true if the restore or the archiver names a missing store.
+	// SourceIsGone is true if the ObjectStore that the Cluster was restored from no longer exists. ArchiveIsGone is
+	// true if the ObjectStore that the Cluster writes its backups to no longer exists.
 	SourceIsGone, ArchiveIsGone bool
 }
 
-// nextSourceStore returns the store that the restore of a Cluster should name, or "" for none. archiveStore is the store
-// that its archiver is about to have, or "". The archiver's sidecar has the certificates and variables of both stores, so
-// a change could restart the database, and waits until the archiver changes too or the source is gone.
+// nextSourceStore returns the ObjectStore that a restored Cluster should name as its restore source, or "" for none.
+// archiveStore is the ObjectStore that the Cluster is about to use for its own backups, or "" if it has no backups.
+//
+// The backup sidecar is configured with the certificates and environment variables of both ObjectStores, so changing
+// the source could restart the database. For a Cluster with backups, the source therefore changes only when the backup
+// ObjectStore changes too, or when the source no longer exists.
 func nextSourceStore(cluster *cnpg.Cluster, stores Stores, archiveStore string) string {
 	source, _ := cluster.Spec.SourceStore()
 	inUse, _ := cnpg.Archive(cluster)
@@ -35,14 +42,16 @@ func nextSourceStore(cluster *cnpg.Cluster, stores Stores, archiveStore string) 
 	return source
 }
 
-// rendersSourceStore reports whether the store of the restore is changed by rendering. Otherwise it is patched: an apply
-// would remove the external clusters that an administrator has added.
+// rendersSourceStore reports whether the ObjectStore of the Cluster's restore source can be updated by applying the
+// rendered Cluster. Otherwise it has to be patched, because the database is no longer in the spec, or because an apply
+// would remove the entries that an administrator has added to spec.externalClusters.
 func rendersSourceStore(app *v1alpha1.Application, cluster *cnpg.Cluster) bool {
 	return len(cluster.Spec.ExternalClusters) == 1 && spec.Database(app).Managed
 }
 
-// appliedArchiveStore returns the store that the archiver has once desired is applied, or "". A repair stays while the
-// rendered store does.
+// appliedArchiveStore returns the ObjectStore that the Cluster will write backups to after desired is applied, or "" if
+// there is none. If an administrator has changed the ObjectStore manually, that change stays in effect until the
+// operator renders a different ObjectStore than before.
 func appliedArchiveStore(cluster *cnpg.Cluster, desired, previous *cnpg.ClusterSpec) string {
 	if storeOf(desired) == storeOf(previous) {
 		return storeOf(&cluster.Spec)
@@ -50,7 +59,8 @@ func appliedArchiveStore(cluster *cnpg.Cluster, desired, previous *cnpg.ClusterS
 	return storeOf(desired)
 }
 
-// storeOf returns the store of the archiver, or "".
+// storeOf returns the name of the ObjectStore that a Cluster spec writes backups to. It returns an empty string if the
+// spec does not use the backup plugin.
 func storeOf(cluster *cnpg.ClusterSpec) string {
 	if archiver := cluster.Archiver(); archiver != nil {
 		return archiver.Parameters.Store
@@ -58,7 +68,8 @@ func storeOf(cluster *cnpg.ClusterSpec) string {
 	return ""
 }
 
-// storeRefs are the names by which a Cluster refers to backups. Each may be "".
+// storeRefs contains a Cluster's references to backup locations: the ObjectStore and the archive folder that it writes
+// to, and the ObjectStore that it was restored from. Each of them may be empty.
 type storeRefs struct {
 	store, archive, sourceStore string
 }
@@ -69,8 +80,9 @@ func storeRefsOf(cluster *cnpg.Cluster) (refs storeRefs) {
 	return refs
 }
 
-// patchedStoreRefs returns the references of an existing Cluster, with the changes that rendering does not make, because
-// the Cluster is retained or was repaired by hand.
+// patchedStoreRefs returns the ObjectStore and archive names that an existing Cluster should have after [PatchStores].
+// It includes only the changes that rendering cannot make, because the database is no longer in the spec or an
+// administrator has edited the Cluster manually.
 func patchedStoreRefs(app *v1alpha1.Application, snap *live.Snapshot, stores Stores) storeRefs {
 	cluster := snap.Database
 	refs := storeRefsOf(cluster)
@@ -86,7 +98,9 @@ func patchedStoreRefs(app *v1alpha1.Application, snap *live.Snapshot, stores Sto
 	return refs
 }
 
-// patchedArchive returns a new archive for a Cluster that needs one and gets none by rendering, or "".
+// patchedArchive returns a new archive name if the Cluster must stop using its current archive, and rendering will not
+// replace it. That can happen after the backups have moved or the Cluster was copied. Otherwise it returns an empty
+// string.
 func patchedArchive(app *v1alpha1.Application, snap *live.Snapshot) string {
 	cluster := snap.Database
 	store, archive := cnpg.Archive(cluster)

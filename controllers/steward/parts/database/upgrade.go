@@ -21,48 +21,57 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// A major upgrade has three steps:
+// A PostgreSQL major upgrade has three steps:
 //
-//  1. A Job runs the new image, because CloudNativePG stops all instances before it pulls that.
-//  2. A database with backups hibernates. Its last WAL file is archived as it stops, and belongs into the old archive.
-//  3. The Cluster gets the new image and a new archive, and wakes.
+//  1. A Job tests that the new image runs, because CloudNativePG stops all instances before it pulls the image.
+//  2. A database with backups is hibernated. PostgreSQL archives its last WAL file while it shuts down, and that file
+//     must go to the old archive.
+//  3. The operator sets the new image and a new archive on the Cluster, and ends the hibernation.
 
 const (
-	// catalogMajor is the version of a new database with an image catalog.
+	// catalogMajor is the default PostgreSQL major version for a new database that uses an image catalog.
 	catalogMajor = 18
-	// postgresImage is the format of the image of a new database with a version.
+	// postgresImage is the format string for the image of a new database that requests a major version and does not use
+	// an image catalog.
 	postgresImage = "ghcr.io/cloudnative-pg/postgresql:%d-standard-trixie"
 )
 
-// Upgrade is a major upgrade that the spec asks for and the Cluster does not have yet.
+// Upgrade describes a PostgreSQL major upgrade that the Application requests and that has not been applied to the
+// Cluster yet.
 type Upgrade struct {
+	// Major is the PostgreSQL major version to upgrade to.
 	Major int
-	// Image is "" if the catalog has none.
+	// Image is the image of the new version. It is empty if the image catalog has no entry for that version or cannot
+	// be read.
 	Image string
-	// Catalog is the name of the catalog that the image comes from, or "".
+	// Catalog is the name of the ClusterImageCatalog that provides the image. It is empty if the database does not use
+	// a catalog.
 	Catalog string
 }
 
-// UpgradeFacts describes a major upgrade that has not begun.
+// UpgradeFacts contains the cluster state that determines whether a pending major upgrade can start.
 type UpgradeFacts struct {
-	// Check is the Job of [ImageCheckRef], or nil.
+	// Check is the Job that tests the new image (see [ImageCheckRef]). It is nil if the Job does not exist.
 	Check *batchv1.Job
-	// LimitRanges has the rules that a new Job has to meet.
+	// LimitRanges contains the namespace's resource limits, which the Job that tests the new image must satisfy.
 	LimitRanges []corev1.LimitRangeItem
-	// CatalogImage is the image that the catalog has for the version, or "".
+	// CatalogImage is the image that the image catalog lists for the new version. It is empty if there is none.
 	CatalogImage string
-	// CatalogHidden is true if there is no right to read the catalog. The upgrade then begins without a check.
+	// CatalogHidden is true if permission to read the image catalog was denied. The upgrade then starts without testing
+	// the new image.
 	CatalogHidden bool
-	// AssumeChecked is for previews: the Job counts as complete, and the database as stopped.
+	// AssumeChecked is set when previewing a change. The upgrade is then rendered as if the image test had succeeded
+	// and the database had already been stopped.
 	AssumeChecked bool
 }
 
-// ImageCheckRef returns the Job that runs the image of a major upgrade.
+// ImageCheckRef returns a reference to the Job that tests the new PostgreSQL image before a major upgrade.
 func ImageCheckRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(spec.Database(app).Name + "-image")
 }
 
-// PendingUpgrade returns the major upgrade that has not begun, or nil.
+// PendingUpgrade returns the major upgrade that the Application requests and that has not been applied to the Cluster
+// yet. It returns nil if there is none.
 func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *Upgrade {
 	if snap.Database == nil || !spec.Database(app).Managed {
 		return nil
@@ -77,13 +86,15 @@ func PendingUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	return &Upgrade{Major: major, Image: cmp.Or(image, facts.Upgrade.CatalogImage), Catalog: catalog.Name}
 }
 
-// wantedMajor returns the version of the spec, or 0.
+// wantedMajor returns the PostgreSQL major version in spec.database.version. It returns 0 if the field is not set.
 func wantedMajor(app *v1alpha1.Application) int {
 	major, _ := strconv.Atoi(app.Spec.Database.Version)
 	return major
 }
 
-// isChecked reports whether the image of an upgrade is known to run. A suspended database is not upgraded.
+// isChecked reports whether a major upgrade may proceed, because the test Job has run the new image successfully. The
+// test is skipped if the image catalog cannot be read. It always returns false while the Application is suspended,
+// because a suspended database is not upgraded.
 func isChecked(app *v1alpha1.Application, facts *Facts, upgrade *Upgrade) bool {
 	switch {
 	case app.Spec.Suspended:
@@ -98,7 +109,8 @@ func isChecked(app *v1alpha1.Application, facts *Facts, upgrade *Upgrade) bool {
 	}
 }
 
-// StopsForUpgrade reports whether the database hibernates, so that its archive is complete before a major upgrade.
+// StopsForUpgrade reports whether the database must be hibernated now, so that its last WAL file is archived before a
+// major upgrade. It returns false again once hibernation is complete.
 func StopsForUpgrade(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
 	upgrade := PendingUpgrade(app, snap, facts)
 	if upgrade == nil || !isChecked(app, facts, upgrade) || facts.Upgrade.AssumeChecked {
@@ -112,7 +124,8 @@ func checksImage(job *batchv1.Job, image string) bool {
 	return job != nil && job.Annotations[spec.AnnotationMadeFor] == image
 }
 
-// renderImageCheck returns the Job that runs the image of a pending upgrade, with the pull secrets of the instances.
+// renderImageCheck returns the Job that runs "postgres --version" in the image for a pending major upgrade. The Job
+// uses the ServiceAccount of the database pods, so that it has the same image pull secrets.
 func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	upgrade := PendingUpgrade(app, snap, facts)
 	if upgrade == nil || upgrade.Image == "" || app.Spec.Suspended {
@@ -136,23 +149,28 @@ func renderImageCheck(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 	return []child.Child{{Ref: ref, Object: job, Lifecycle: child.Once, Obsolete: isObsolete}}
 }
 
-// chooseImage returns the image or the catalog of the database, or neither for the default of CloudNativePG.
+// chooseImage returns either the image name or the image catalog reference for the Cluster. If both results are empty,
+// CloudNativePG uses its default image.
 func chooseImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, cnpg.CatalogRef) {
 	major := cmp.Or(wantedMajor(app), restoreMajor(app, snap))
 	upgrade := PendingUpgrade(app, snap, facts)
 	if upgrade != nil && (!isChecked(app, facts, upgrade) || StopsForUpgrade(app, snap, facts)) {
-		major = 0 // the database keeps its version for now
+		// The upgrade cannot start yet, so keep the current version.
+		major = 0
 	}
 	source := imageSource(app, snap)
 	data := snap.ClusterOrEmpty().Status.Data
 	if data.Image != "" && source.ImageName != "" && major == data.MajorVersion && major != source.Major() {
-		return data.Image, cnpg.CatalogRef{} // a failed upgrade is taken back
+		// The user has returned to the version of the data after a failed upgrade, so go back to the image that last
+		// ran on it.
+		return data.Image, cnpg.CatalogRef{}
 	}
 	return imageForVersion(snap, source, major)
 }
 
-// imageForVersion returns the image or the catalog for a major version. An existing database keeps its source of images.
-// If major is 0, it keeps its version too.
+// imageForVersion returns either the image name or the image catalog reference for a PostgreSQL major version. A
+// database that names an image keeps using that repository, and one that uses a catalog keeps using a catalog. If major
+// is 0, an existing database also keeps its version.
 func imageForVersion(snap *live.Snapshot, existing *cnpg.ClusterSpec, major int) (string, cnpg.CatalogRef) {
 	catalog := existing.ImageCatalogRef
 	if name := snap.Site.ImageCatalog; name != "" {
@@ -161,7 +179,8 @@ func imageForVersion(snap *live.Snapshot, existing *cnpg.ClusterSpec, major int)
 	switch {
 	case existing.ImageName != "" && (major == 0 || major == existing.Major()):
 		return existing.ImageName, cnpg.CatalogRef{}
-	case existing.ImageName != "": // the distribution stays, because collations depend on it
+	// Change only the version and keep the image's Linux distribution, because the collations depend on it.
+	case existing.ImageName != "":
 		replacement := fmt.Sprintf("${repository}:%d${flavor}", major)
 		return cnpg.ImageTag.ReplaceAllString(existing.ImageName, replacement), cnpg.CatalogRef{}
 	case catalog.Name != "":
@@ -173,8 +192,9 @@ func imageForVersion(snap *live.Snapshot, existing *cnpg.ClusterSpec, major int)
 	return "", cnpg.CatalogRef{}
 }
 
-// checkDowngrade returns a problem if the spec asks for an earlier version than the data has, or nil.
-// The version of the data counts, so that a failed upgrade can be taken back.
+// checkDowngrade returns an error if the Application requests an older PostgreSQL major version than the one that wrote
+// the data. It compares with the version of the data rather than the Cluster's image, so that the user can revert a
+// failed upgrade.
 func checkDowngrade(app *v1alpha1.Application, snap *live.Snapshot, major int) *status.Error {
 	cluster := snap.ClusterOrEmpty()
 	stored := cmp.Or(cluster.Status.Data.MajorVersion, cluster.Spec.Major())
@@ -202,7 +222,7 @@ func upgradeWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 	return nil
 }
 
-// IsReady reports whether the database serves, with no major upgrade ahead.
+// IsReady reports whether the database is serving, and no major upgrade is pending or in progress.
 func IsReady(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	data := snap.ClusterOrEmpty().Status.Data.MajorVersion
 	return snap.ClusterServes() && (data == 0 || data >= wantedMajor(app))
