@@ -17,8 +17,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RecordPlaces notes on the Cluster and the claim where their backups go, and updates the snapshot. The record is patched
-// and not rendered, so that it also reaches data that is retained, or whose new spec is refused.
+// RecordPlaces records the current backup location in an annotation on the database Cluster and on the volume's PVC, so
+// that a later change of location can be detected. It updates snap to match. The annotation is patched rather than
+// rendered, so that it is also set on objects that are retained after their removal from the spec, or whose new spec is
+// rejected.
 func RecordPlaces(ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	err := errors.Join(recordDatabasePlace(ctx, w, app, snap), recordVolumePlace(ctx, w, app, snap))
 	if databaseIsMoving(snap) {
@@ -55,7 +57,9 @@ func recordVolumePlace(ctx context.Context, w *status.Writer, app *v1alpha1.Appl
 	return err
 }
 
-// recordPlace writes the record, and announces a move. A first record that is refused is only tried again later.
+// recordPlace patches the backup location annotation onto a Cluster or PVC, and records an Event if the backups have
+// moved. If the backups have never moved, a failed patch does not fail the reconcile: it is logged and retried later.
+// An error that means the object has changed since it was read is always returned.
 func recordPlace(ctx context.Context, w *status.Writer, snap *live.Snapshot, ref kinds.Ref, place live.Place) error {
 	data := snap.Owned(ref).DeepCopyObject().(client.Object)
 	err := apply.Patch(ctx, w.Client, data, func(o client.Object) { live.Annotate(o, live.AnnotationPlace, place.String()) })

@@ -15,8 +15,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// AnnounceEnd records a Warning Event if the schedule of the volume is pruned although its tier asks for backups.
-// No condition says so, because VolumeBackupReady goes with the schedule.
+// AnnounceEnd records a Warning Event when the volume's backup CronJob is removed because the site settings no longer
+// support volume backups, although the Application should still have them. An Event is needed because the
+// VolumeBackupReady condition is removed together with the CronJob.
 func AnnounceEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
 	isWanted := spec.VolumeBackupSchedule(app, site.Settings{VolumeBackupSecret: "any"}) != ""
 	if snap.Volume.Schedule != nil && isWanted && spec.VolumeBackupSchedule(app, snap.Site) == "" {
@@ -25,8 +26,9 @@ func AnnounceEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapsho
 	}
 }
 
-// DeleteRunWithoutPod deletes a scheduled backup of the volume that gets no pod, and would block all others until its deadline.
-// It then counts as failed, and is repeated by a Job of our own, which follows changes of the settings.
+// DeleteRunWithoutPod deletes a scheduled volume backup Job that has not been able to create a pod. Otherwise that Job
+// would block all other backups until its deadline. The deleted run counts as a failed backup, so the operator retries
+// it with a one-off Job, which is rendered from the current settings.
 func DeleteRunWithoutPod(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
 	schedule := currentSchedule(app, snap)
 	if schedule.Name == "" || volumeStop(app, snap) != "" {
@@ -45,7 +47,8 @@ func DeleteRunWithoutPod(ctx context.Context, reader *live.Reader, w *status.Wri
 			return nil
 		}
 	}
-	w.RequeueAfter(live.PodTimeout) // neither this Job nor its pod is watched
+	// Requeue, because neither the CronJob's Job nor its pod is watched.
+	w.RequeueAfter(live.PodTimeout)
 	object, err := reader.Get(ctx, app, kinds.Job.Named(active.Name), reader.API)
 	job, _ := object.(*batchv1.Job)
 	if job == nil || job.UID != active.UID || !getsNoPod(snap, job) {

@@ -17,38 +17,44 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A promoted standby does not archive the WAL that it has streamed. If the former primary had not archived all of that, a
-// restore ends at the gap without an error. A backup of the new primary begins behind the gap.
+// After a failover, the promoted standby does not archive the WAL that it received through streaming. If the former
+// primary had not archived all of that WAL, the archive has a gap, and a restore silently stops there. The operator
+// therefore takes a base backup of every new primary, so that a restore can start after the gap.
 
 const (
-	// failoverBackupInterval is the least time between the backups after two changes of primary, as in a rolling drain.
+	// failoverBackupInterval is the minimum time between two backups that are triggered by a change of primary. It
+	// limits the number of backups when the primary changes repeatedly, for example while nodes are drained one by one.
 	failoverBackupInterval = 5 * time.Minute
-	// catchUpPeriod is the time over which the backups are spread for changes that the operator finds late, as it does for
-	// all databases at once after its upgrade or outage.
+	// catchUpPeriod is the period over which post-failover backups are spread when the operator notices the failovers
+	// late. After an upgrade or outage of the operator, it notices them for all databases at the same time.
 	catchUpPeriod = 30 * time.Minute
 )
 
-// failoverBackupRef returns the Backup that follows a change of primary.
+// failoverBackupRef returns a reference to the Backup that is taken after the database's primary changes.
 func failoverBackupRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Backup.Named(spec.Database(app).Name + "-failover")
 }
 
-// primaryIsNewerThanBackup reports whether the archive has backups, and all are from before the last change of primary.
+// primaryIsNewerThanBackup reports whether the database's primary has changed since the last successful backup. It
+// returns false if the archive has no backup yet.
 func primaryIsNewerThanBackup(snap *live.Snapshot) bool {
 	return snap.Window.LastBackup.Before(&snap.ClusterOrEmpty().Status.PrimarySince)
 }
 
-// promotionTime returns when the primary has changed. It is the subject of the Backup.
+// promotionTime returns the time at which the current primary was promoted, in RFC 3339 format. The post-failover
+// Backup is annotated with this value to record which failover it was created for.
 func promotionTime(snap *live.Snapshot) string {
 	return snap.Database.Status.PrimarySince.UTC().Format(time.RFC3339)
 }
 
-// isForCurrentPrimary reports whether a Backup, which may be nil, was made for the last change of primary.
+// isForCurrentPrimary reports whether backup was created for the most recent change of primary. It returns false if
+// backup is nil.
 func isForCurrentPrimary(snap *live.Snapshot, backup *cnpg.Backup) bool {
 	return backup != nil && backup.Annotations[spec.AnnotationMadeFor] == promotionTime(snap)
 }
 
-// renderFailoverBackup returns a Backup until the current primary has been backed up. CloudNativePG runs one at a time.
+// renderFailoverBackup returns a Backup if the database's primary has changed since the last successful backup. It does
+// not need to wait for other backups, because CloudNativePG runs only one at a time.
 func renderFailoverBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	if !primaryIsNewerThanBackup(snap) || !canBackUpDatabase(app, snap) || isThrottled(app, snap, facts) {
 		return nil
@@ -56,7 +62,11 @@ func renderFailoverBackup(app *v1alpha1.Application, snap *live.Snapshot, facts 
 	return []child.Child{oneShotBackup(app, snap, failoverBackupRef(app), promotionTime(snap), facts.FailoverBackup)}
 }
 
-// isThrottled reports whether the backup after a change of primary has to wait.
+// isThrottled reports whether the backup after a change of primary must be delayed. There are two reasons for a delay:
+//
+//   - The Backup for the previous change of primary was created less than failoverBackupInterval ago.
+//   - The operator noticed the change late. Each Application then waits for its own offset within catchUpPeriod, so
+//     that the backups do not all start together.
 func isThrottled(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
 	previous := facts.FailoverBackup
 	if isForCurrentPrimary(snap, previous) {
@@ -75,7 +85,8 @@ func isThrottled(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) b
 	return isLate && snap.Now.Sub(noticed) < turn
 }
 
-// failoverProblem returns what a restore may lack after a change of primary, and how far the next backup is.
+// failoverProblem returns an error that warns that a restore may lose recent writes because the primary has changed.
+// The message also describes the state of the backup that will remove this risk.
 func failoverProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
 	backup := facts.FailoverBackup
 	problem := archivingProblem(app, snap)
@@ -95,8 +106,8 @@ func failoverProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 	return problem
 }
 
-// FailoverGrace returns how long the backup after a change of primary may take before an alert fires, or 0 if none is due.
-// That is an hour, and a minute for each GiB of storage.
+// FailoverGrace returns how long the backup after a change of primary may take before an alert fires: one hour, plus
+// one minute for each GiB of database storage. It returns 0 if no such backup is outstanding.
 func FailoverGrace(snap *live.Snapshot) time.Duration {
 	if !primaryIsNewerThanBackup(snap) {
 		return 0

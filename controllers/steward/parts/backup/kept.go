@@ -5,7 +5,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// keptDatabaseWarnings returns a warning if the database is backed up although the operator has no store.
+// keptDatabaseWarnings returns a warning if the backupStore site setting has been removed, and the database is still
+// backed up only because its ObjectStore continues to exist.
 func keptDatabaseWarnings(snap *live.Snapshot) []warning.Warning {
 	if !snap.Kept.DatabaseStore {
 		return nil
@@ -13,7 +14,8 @@ func keptDatabaseWarnings(snap *live.Snapshot) []warning.Warning {
 	return []warning.Warning{keptWarning("database", "backupStore", "ObjectStore "+snap.Site.BackupStore)}
 }
 
-// keptVolumeWarnings returns a warning for each setting that the backups of the volume use, and the operator lacks.
+// keptVolumeWarnings returns a warning for each site setting that has been removed from the operator's configuration
+// while the volume's existing backups still depend on its former value.
 func keptVolumeWarnings(snap *live.Snapshot) (warnings []warning.Warning) {
 	if snap.Kept.VolumeStore != "" {
 		warnings = append(warnings, keptWarning("volume", "backupStore", "ObjectStore "+snap.Kept.VolumeStore))

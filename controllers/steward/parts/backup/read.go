@@ -16,18 +16,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Facts holds the existing Backups that we have created. Each may be nil.
+// Facts contains the one-off CloudNativePG Backups that the operator has created for the database. A field is nil if
+// its Backup does not exist or was not read.
 type Facts struct {
-	// FirstBackup is read only while the archive has no backup.
+	// FirstBackup is the initial Backup of a new archive. It is read only while the archive has no successful backup.
 	FirstBackup *cnpg.Backup
-	// FailoverBackup is read only while the last backup is older than the primary.
+	// FailoverBackup is the Backup taken after a change of primary. It is read only while the last successful backup is
+	// older than that change.
 	FailoverBackup *cnpg.Backup
-	// RequestedBackup is read only while a requested backup of the database has no result, or the store lacks it.
+	// RequestedBackup is the Backup that a user has requested. It is read only while the request is running, or has
+	// succeeded but is not yet reflected in the ObjectStore's status.
 	RequestedBackup *cnpg.Backup
 }
 
-// Read fills in the facts, and adds the recovery window and the pods of the volume's backups to the snapshot. Between two
-// backups it sends no request.
+// Read loads the database's one-off Backups into facts. It also adds the database's recovery window and the pods of
+// volume backups to snap. It makes no API requests while no backup is running or due.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if err := readWindow(ctx, reader, app, snap); err != nil {
 		return err
@@ -41,18 +44,22 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return volume.ReadPods(ctx, reader, app, snap)
 }
 
-// readWindow reads where the store is, and what it says about the archive of the database.
+// readWindow reads the ObjectStore that the database writes to. It stores a digest of the ObjectStore's location in
+// snap, along with the recovery window that the ObjectStore reports for the database's archive.
 func readWindow(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if !hasArchive(app, snap) {
 		return nil
 	}
-	storeName, folder := cnpg.Archive(snap.Database) // a repair may have chosen another store than the site's
+	// Use the ObjectStore in the live Cluster, because an administrator may have changed it from the one in the site
+	// settings.
+	storeName, folder := cnpg.Archive(snap.Database)
 	store, err := reader.ObjectStore(ctx, app, storeName)
 	if err != nil {
 		return err
 	}
 	snap.ArchiveDigest = live.PlaceDigest(storeName, store)
-	if snap.AwaitsNewArchive() { // the store still reports the backups of the old place
+	// After the backup location has changed, the ObjectStore's status still describes the backups at the old location.
+	if snap.AwaitsNewArchive() {
 		return nil
 	}
 	field, _, _ := unstructured.NestedFieldNoCopy(store, "status", "serverRecoveryWindow", folder)
@@ -60,8 +67,8 @@ func readWindow(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 	return runtime.DefaultUnstructuredConverter.FromUnstructured(window, &snap.Window)
 }
 
-// readDatabaseBackups reads the Backups whose result is awaited, and adds those that have completed to the window.
-// Backups are not cached.
+// readDatabaseBackups reads the one-off Backups whose results are still needed, and extends the recovery window in snap
+// with those that have completed. Backups are not cached, so each read is an API request.
 func readDatabaseBackups(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts,
 ) (errs error) {
@@ -87,7 +94,8 @@ func readDatabaseBackups(
 	return errs
 }
 
-// needsPods reports whether the pods of the volume's backups have to be read. Between two backups they do not.
+// needsPods reports whether this reconcile has to list the pods of the volume's backup Jobs. They are needed only while
+// a backup is running, has failed, or has a result that is not yet in the Application's status.
 func needsPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if snap.Claims[spec.Volume(app).Name] == nil || guard.RestoresVolume(app, snap) {
 		return false

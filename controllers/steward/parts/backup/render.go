@@ -20,7 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// backupSpec is the spec of a Backup or a ScheduledBackup.
+// backupSpec is the spec of a CloudNativePG Backup or ScheduledBackup.
 type backupSpec struct {
 	Cluster  corev1.LocalObjectReference `json:"cluster"`
 	Method   string                      `json:"method"`
@@ -30,7 +30,8 @@ type backupSpec struct {
 	Suspend  bool                        `json:"suspend,omitempty"`
 }
 
-// RenderDatabase returns the schedule of the database, and the Backups that cannot wait for it.
+// RenderDatabase returns the database's ScheduledBackup, and any one-off Backups that cannot wait for the schedule: the
+// first backup of a new archive, and the backup after a change of primary.
 func RenderDatabase(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	return slices.Concat(
 		renderSchedule(app, snap),
@@ -45,12 +46,14 @@ func newBackupSpec(app *v1alpha1.Application) backupSpec {
 		Cluster: corev1.LocalObjectReference{Name: spec.Database(app).Name},
 		Method:  "plugin",
 		Plugin:  corev1.LocalObjectReference{Name: cnpg.BackupPlugin},
-		Target:  "primary", // a standby's backup can be restored only after the next WAL file is archived
+		// Back up the primary, because a backup of a standby cannot be restored until the next WAL file has been
+		// archived.
+		Target: "primary",
 	}
 }
 
-// renderSchedule returns the ScheduledBackup. The Cluster is its second owner, so a retained database is still
-// backed up.
+// renderSchedule returns the database's ScheduledBackup. It lists the Cluster as a second owner, so that backups
+// continue if the Application is deleted and its database is retained.
 func renderSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	if !database.HasArchive(app, snap) {
 		return nil
@@ -58,7 +61,8 @@ func renderSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Chil
 	cluster := spec.Database(app).Ref
 	times := spec.SundayAsZero(spec.Effective(app).BackupSchedule)
 	desired := newBackupSpec(app)
-	desired.Schedule = "0 " + times // it begins with the seconds
+	// CloudNativePG's cron format starts with a field for seconds.
+	desired.Schedule = "0 " + times
 	desired.Suspend = app.Spec.Suspended
 	metadata := metav1.ObjectMeta{
 		Labels:          child.Labels(app),
@@ -79,13 +83,14 @@ func renderSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Chil
 	return []child.Child{schedule}
 }
 
-// firstBackupRef returns the Backup that an archive begins with.
+// firstBackupRef returns a reference to the Backup that is taken as soon as the database starts a new archive.
 func firstBackupRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Backup.Named(spec.Database(app).Name + "-first")
 }
 
-// renderFirstBackup returns a Backup while the archive has none. The field immediate of the schedule would
-// not do: it acts once for a name, so neither after a failure, a restore nor a major upgrade.
+// renderFirstBackup returns a Backup if the database's archive does not contain one yet. The ScheduledBackup's
+// "immediate" field cannot do this job. It triggers only once per ScheduledBackup name, so it would not trigger again
+// after a failed backup, a restore or a major upgrade.
 func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	if snap.Window.LastBackup != nil || !canBackUpDatabase(app, snap) {
 		return nil
@@ -93,25 +98,30 @@ func renderFirstBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Fa
 	return []child.Child{oneShotBackup(app, snap, firstBackupRef(app), archivePath(snap), facts.FirstBackup)}
 }
 
-// renderRetainedBackup returns the first Backup of a retained database after a move.
+// renderRetainedBackup returns the first Backup at a new backup location for a retained database, which is one that has
+// been removed from the Application's spec but still exists.
 func renderRetainedBackup(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	isDue := retainsDatabase(app, snap) && snap.DatabasePlace().HasMoved() && snap.Window.LastBackup == nil
 	if !isDue || snap.ArchiveDigest == "" || app.Spec.Suspended || !snap.ClusterServes() || databaseIsMoving(snap) {
 		return nil
 	}
 	backup := oneShotBackup(app, snap, firstBackupRef(app), archivePath(snap), facts.FirstBackup)
-	backup.Needs = nil // the Cluster is not rendered
+	// The Backup cannot depend on the Cluster, because a retained Cluster is not among the rendered objects.
+	backup.Needs = nil
 	return []child.Child{backup}
 }
 
-// canBackUpDatabase reports whether the database serves, and has an archive of its own in a store that exists.
+// canBackUpDatabase reports whether a Backup can start now. The database must be serving and not suspended, and its
+// ObjectStore must exist. It must also write to its own archive, rather than to the archive of a Cluster that it was
+// copied from or to one at a previous backup location.
 func canBackUpDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	archives := hasArchive(app, snap) && database.HasArchive(app, snap) && snap.BackupStoreExists && !databaseIsMoving(snap)
 	return archives && !app.Spec.Suspended && snap.ClusterServes() && !database.WritesToOriginal(app, snap)
 }
 
-// oneShotBackup returns a Backup for a subject. The existing Backup is replaced if it was made for another subject. If it
-// has failed, it is replaced after a while or on request.
+// oneShotBackup returns a one-off Backup. subject identifies what the Backup is for, such as a particular request or
+// failover. The existing Backup is deleted and recreated if it was created for a different subject. A failed Backup is
+// also recreated, either after a delay or when the user requests a retry.
 func oneShotBackup(
 	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, existing *cnpg.Backup,
 ) child.Child {
@@ -125,7 +135,8 @@ func oneShotBackup(
 	return backup
 }
 
-// databaseRetryInterval returns the least time between a Backup that has failed and the next attempt.
+// databaseRetryInterval returns how long after the creation of a failed Backup the operator tries again. failure is the
+// Backup's error message.
 func databaseRetryInterval(failure string) time.Duration {
 	if cnpg.PluginPending(failure) {
 		return 10 * time.Second
@@ -133,14 +144,16 @@ func databaseRetryInterval(failure string) time.Duration {
 	return 2 * time.Minute
 }
 
-// howToCheckBackups returns a sentence on where to find out why the database is not backed up.
+// howToCheckBackups returns a sentence that tells the user how to find out why database backups are failing.
 func howToCheckBackups(app *v1alpha1.Application, settings site.Settings) string {
 	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
 		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud --tail=200",
 		settings.BackupStore, app.Namespace, spec.Database(app).Name)
 }
 
-// archivingProblem returns why WAL is not archived, or nil. That may also be why the database is not ready.
+// archivingProblem returns an error if the Cluster is failing to archive WAL, which may also explain why the database
+// is not ready. It ignores the temporary failures that occur before the backup plugin is loaded and during a
+// switchover.
 func archivingProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	failure := cnpg.ArchivingError(snap.ClusterOrEmpty())
 	if failure == "" || cnpg.PluginPending(failure) || cnpg.PromotionPending(failure) {
@@ -149,12 +162,14 @@ func archivingProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 	return failedCondition(app, snap, "ContinuousArchiving", failure)
 }
 
-// failedCondition returns the problem for a condition of the Cluster that reports a failure of its backups.
+// failedCondition converts a failing backup-related condition of the Cluster into an error for the Application's
+// status. name is the condition's type, and failure is its message.
 func failedCondition(app *v1alpha1.Application, snap *live.Snapshot, name, failure string) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s", name, status.Shorten(failure), howToCheckBackups(app, snap.Site))
 }
 
-// lacksDatabaseStore returns why the database cannot use the site's store, or nil.
+// lacksDatabaseStore returns an error if the site settings do not name an ObjectStore, or the named ObjectStore does
+// not exist in the Application's namespace.
 func lacksDatabaseStore(snap *live.Snapshot) *status.Error {
 	const problem = "the database is not backed up, because %s: ask the platform team"
 	switch store := snap.Site.BackupStore; {

@@ -16,23 +16,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A new value of the annotation backup asks for a backup. The database goes first, so that the snapshot of the volume
-// has the files that its rows refer to.
+// A user requests a backup by setting the Application's backup annotation to a new value. The database is backed up
+// before the volume, so that the volume snapshot contains every file that the database rows refer to.
 //
-//  1. status.backup takes the request, once the previous request has ended.
-//  2. Each part that is Running in the saved status gets a Backup or a Job. All requests use the same names for these.
-//  3. The status gets the result, and never changes it.
+//  1. Once the previous request has finished, the operator records the new request in status.backup.
+//  2. It creates a Backup for the database and a Job for the volume, but only if the persisted status lists them as
+//     Running. Every request reuses the same object names.
+//  3. It records the result in status.backup, and never changes that result afterwards.
 
 const (
-	// requestPrefix begins the subject of a requested backup.
+	// requestPrefix starts the subject of a requested backup, and so distinguishes it from the backups that the
+	// operator starts by itself. See subjectOf.
 	requestPrefix = "request "
-	// startTimeout ends a request whose object is refused, or gets no running pod.
+	// startTimeout is how long a requested backup may take to start. After that, the request fails if its Backup or Job
+	// is still being rejected, or if the Job's pod cannot start.
 	startTimeout = 5 * time.Minute
 
 	seeStatus = "see kubectl terdut status -n %s sapp/%s"
 )
 
-// NextStatus returns status.backup after this reconcile. refusals say why objects could not be created.
+// NextStatus returns the new value of status.backup, which tracks the most recent backup request. It accepts a new
+// request if the previous one has finished, and updates the progress of a running one. rejections contains the error
+// message for each Backup or Job that could not be created.
 func NextStatus(
 	app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, refusals map[kinds.Ref]string,
 ) *steward.BackupStatus {
@@ -63,7 +68,9 @@ func NextStatus(
 	return request
 }
 
-// takeRequest returns the first status of a request.
+// takeRequest returns the initial status.backup for a new request. token is the value of the backup annotation. If the
+// annotation was already present when the Application was created or restored, the request is marked as failed, because
+// it may be an old one.
 func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *steward.BackupStatus {
 	first := runningPart("")
 	if app.Status.Effective == nil {
@@ -79,7 +86,9 @@ func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *s
 	return request
 }
 
-// failIfOverdue fails a running part that has taken too long, or whose object has been refused for too long.
+// failIfOverdue applies the timeouts to the database or volume portion of a requested backup. A running backup fails
+// after runTimeout, or already after startTimeout if its object could not be created. rejection is the error from
+// creating that object, or empty if there was none.
 func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
 	switch age := snap.Now.Sub(begun.Time); {
 	case !part.Is(steward.BackupRunning):
@@ -93,7 +102,8 @@ func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.T
 	return part
 }
 
-// subjectOf identifies a request, even if its value was used before.
+// subjectOf returns a string that uniquely identifies a backup request. It includes the start time, so two requests
+// differ even if they use the same annotation value.
 func subjectOf(request *steward.BackupStatus) string {
 	return requestPrefix + spec.Digest(fmt.Appendf(nil, "%d %s", request.StartTime.Unix(), request.Request))
 }

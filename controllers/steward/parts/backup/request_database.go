@@ -11,8 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// RenderRequested returns the Backup while a request needs it. Backups are never pruned, so it then stays until the next
-// request.
+// RenderRequested returns the database Backup for a running backup request. Backups are never pruned, so the object
+// remains after the request has finished, until the next request replaces it.
 func RenderRequested(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts) []child.Child {
 	if !backsUpDatabase(app) || databaseObstacle(app, snap, dbFacts) != nil {
 		return nil
@@ -24,22 +24,25 @@ func RenderRequested(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *da
 	return []child.Child{oneShotBackup(app, snap, requestedBackupRef(app), databaseSubject(snap, request), facts.RequestedBackup)}
 }
 
-// requestedBackupRef returns the Backup of the last request.
+// requestedBackupRef returns a reference to the database Backup for the most recent backup request.
 func requestedBackupRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Backup.Named(spec.Database(app).Name + "-requested")
 }
 
-// backsUpDatabase reports whether a requested backup of the database has no result yet.
+// backsUpDatabase reports whether a requested backup of the database is still running, according to the Application's
+// status.
 func backsUpDatabase(app *v1alpha1.Application) bool {
 	return app.Status.Backup != nil && app.Status.Backup.Database.Is(v1alpha1.BackupRunning)
 }
 
-// databaseSubject returns what the Backup of a request is made for. Another archive needs another Backup.
+// databaseSubject returns the value for the made-for annotation of a requested Backup. It identifies both the request
+// and the archive, so the Backup is recreated if the database starts a new archive during the request.
 func databaseSubject(snap *live.Snapshot, request *v1alpha1.BackupStatus) string {
 	return subjectOf(request) + " " + archivePath(snap)
 }
 
-// backupOfRequest returns the existing Backup if it was made for a request, or nil.
+// backupOfRequest returns the existing Backup if it was created for the given request and the current archive.
+// Otherwise it returns nil.
 func backupOfRequest(snap *live.Snapshot, facts *Facts, request *v1alpha1.BackupStatus) *cnpg.Backup {
 	existing := facts.RequestedBackup
 	if existing != nil && existing.Annotations[spec.AnnotationMadeFor] == databaseSubject(snap, request) {
@@ -48,7 +51,8 @@ func backupOfRequest(snap *live.Snapshot, facts *Facts, request *v1alpha1.Backup
 	return nil
 }
 
-// databaseObstacle returns a failed or waiting part if the Backup of a request cannot be created now, or nil.
+// databaseObstacle checks whether a requested database backup can start now, and returns nil if it can. Otherwise it
+// returns the status to report: Running if the request should wait for the database, or Failed if it should not.
 func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts) *v1alpha1.BackupPart {
 	cluster := snap.Database
 	_, folder := cnpg.Archive(cluster)
@@ -76,8 +80,8 @@ func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *d
 	return nil
 }
 
-// databaseProgress returns how far the backup of the database is. A backup of the primary completes only once the WAL
-// that it needs is archived, so it can be restored at once.
+// databaseProgress returns the current status of a requested database backup. A completed Backup can be restored
+// immediately, because a backup of the primary completes only after the WAL that it needs has been archived.
 func databaseProgress(
 	app *v1alpha1.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, request *v1alpha1.BackupStatus,
 ) *v1alpha1.BackupPart {

@@ -12,8 +12,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// requestedSubject returns the subject of the Job that a request needs now, or "". It lets another run end first. After
-// a failure, the Job stays for its log, and is repeated like any failed backup.
+// requestedSubject returns the identifier of the current backup request if a volume backup Job should exist for it now,
+// and "" otherwise. The Job waits until the database backup and any other one-off volume backup have finished. If the
+// request fails, the Job is kept so that its logs remain available, and is retried like any other failed backup.
 func requestedSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
 	request := app.Status.Backup
 	if request == nil || backsUpDatabase(app) {
@@ -28,7 +29,8 @@ func requestedSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return ""
 }
 
-// jobOfRequest returns the existing Job if it was made for a request, or nil.
+// jobOfRequest returns the existing volume backup Job if it was created for the given request and the current
+// repository. Otherwise it returns nil.
 func jobOfRequest(app *v1alpha1.Application, snap *live.Snapshot, request *v1alpha1.BackupStatus) *batchv1.Job {
 	job := snap.Volume.Backup
 	if job != nil && job.Annotations[spec.AnnotationMadeFor] == repositoryName(app, snap)+" "+subjectOf(request) {
@@ -37,7 +39,7 @@ func jobOfRequest(app *v1alpha1.Application, snap *live.Snapshot, request *v1alp
 	return nil
 }
 
-// volumeProgress returns how far the backup of the volume is.
+// volumeProgress returns the current status of a requested volume backup.
 func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1alpha1.BackupStatus) *v1alpha1.BackupPart {
 	job := jobOfRequest(app, snap, request)
 	switch obstacle := cmp.Or(lacksVolumeStore(snap), volume.AwaitSELinuxLevel(app, snap)); {
@@ -68,7 +70,7 @@ func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1a
 	return runningPart("waiting for another backup to end")
 }
 
-// runProgress returns how far a Job is that has not ended.
+// runProgress returns the status of a requested volume backup whose Job exists and has not finished.
 func runProgress(app *v1alpha1.Application, snap *live.Snapshot, job *batchv1.Job) *v1alpha1.BackupPart {
 	isLate := snap.Now.Sub(job.CreationTimestamp.Time) >= startTimeout
 	hasPod := len(snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(job.UID))) > 0

@@ -19,10 +19,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// requestPollInterval is how often a requested backup is polled. Somebody waits for it, and Backups are not watched.
+// requestPollInterval is how often the operator checks on a requested backup. It has to poll because Backups are not
+// watched, and the interval is short because a user is waiting for the result.
 const requestPollInterval = 5 * time.Second
 
-// DatabaseStatus returns the message of the condition BackupReady, or why the database is not backed up.
+// DatabaseStatus computes the Application's BackupReady condition. It returns the condition's message if the database
+// is backed up, and otherwise an error that explains why it is not. Both results are empty if database backups are
+// disabled.
 func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (string, error) {
 	if spec.Effective(app).BackupSchedule == "" {
 		return "", nil
@@ -37,15 +40,17 @@ func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 		return "", status.RetryAfter(failoverProblem(app, snap, facts), status.PollInterval)
 	}
 	err := lastBackupProblem(app, snap)
-	if snap.Window.LastBackup == nil { // the conditions may be about an earlier archive
+	// The current archive has no backup yet. Successes in the Cluster's conditions may refer to a previous archive.
+	if snap.Window.LastBackup == nil {
 		waiting := status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
 		err = status.RetryAfter(cmp.Or[error](err, waiting), status.PollInterval)
 	}
 	return "the last backup has succeeded, and WAL is archived", err
 }
 
-// lastBackupProblem returns what the conditions of the Cluster say against its backups, or nil. While a backup runs, they
-// do not say how the previous one has ended.
+// lastBackupProblem returns an error unless the Cluster's conditions show that WAL archiving works and the last backup
+// succeeded. While a backup is running, those conditions do not show the result of the previous one, so the
+// Application's existing BackupReady condition is used instead.
 func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending error) {
 	succeededBefore := meta.IsStatusConditionTrue(app.Status.Conditions, v1alpha1.ConditionBackupReady)
 	for _, name := range []string{"ContinuousArchiving", "LastBackupSucceeded"} {
@@ -63,7 +68,9 @@ func lastBackupProblem(app *v1alpha1.Application, snap *live.Snapshot) (pending 
 	return pending
 }
 
-// VolumeStatus returns the message of the condition VolumeBackupReady, or why the volume is not backed up.
+// VolumeStatus computes the Application's VolumeBackupReady condition. It returns the condition's message if the volume
+// is backed up, and otherwise an error that explains why it is not. Both results are empty if volume backups are
+// disabled.
 func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error) {
 	if spec.VolumeBackupSchedule(app, snap.Site) == "" {
 		return "", nil
@@ -79,7 +86,9 @@ func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error
 	return "the last backup has succeeded", nil
 }
 
-// AnswerRequest sets status.backup. Objects are rendered from the saved status, so each change needs another reconcile.
+// AnswerRequest updates status.backup with the progress of the current backup request. Backups and Jobs are rendered
+// from the persisted status, so it requeues the Application immediately after every change. It also polls while a
+// request is running.
 func AnswerRequest(
 	w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	dbFacts *database.Facts, facts *Facts, rep *report.Report,
@@ -95,7 +104,8 @@ func AnswerRequest(
 	app.Status.Backup = next
 }
 
-// refusalsOf returns why the objects of backups were refused, or belong to others.
+// rejectionsOf returns an error message for the requested Backup and for the volume backup Job if this reconcile could
+// not create them, because the API server rejected them or their names are taken by another owner's objects.
 func refusalsOf(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]string {
 	if app.Status.Backup == nil {
 		return nil

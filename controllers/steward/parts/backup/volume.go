@@ -26,13 +26,14 @@ import (
 
 const (
 	defaultSnapshots = 14
-	// runTimeout ends a run that hangs, which would hold back all later ones.
+	// runTimeout is the maximum duration of a backup. Without it, a hanging backup would block all later ones.
 	runTimeout = 12 * time.Hour
-	// volumeRetryInterval is the time between a failed backup and the next attempt.
+	// volumeRetryInterval is the time between a failed volume backup and the next attempt.
 	volumeRetryInterval = 5 * time.Minute
 )
 
-// RenderVolume returns the schedule, and a Job while a backup is due outside of it.
+// RenderVolume returns the CronJob that backs up the Application's volume. It also returns a one-off Job when a backup
+// is needed outside the schedule.
 func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	times := spec.VolumeBackupSchedule(app, snap.Site)
 	existing := snap.Volume.Schedule
@@ -40,7 +41,8 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 		return nil
 	}
 	jobs := renderJob(app, snap, dueSubject(app, snap))
-	// Two runs that create the repository at once would break it.
+	// Suspend the CronJob while the one-off Job runs. If two runs initialized the restic repository at the same time,
+	// they would corrupt it.
 	pausesForJob := len(jobs) > 0 && !live.JobHasEnded(snap.Volume.Backup)
 	template := batchv1ac.JobTemplateSpec().
 		WithLabels(spec.Selector(spec.BackupLabel(app))).
@@ -66,7 +68,8 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 		Needs:     []kinds.Ref{spec.Volume(app).Ref, kinds.ServiceAccount.Named(app.Name)},
 		SkipApply: lacksVolumeStore(snap),
 		Stop:      volumeStop(app, snap),
-		// Deleting it deletes its runs. A run that waits for a lost claim would back up the empty successor.
+		// Recreate a CronJob that was made for a previous PVC, which also deletes its Jobs. Otherwise, a Job that is
+		// still waiting for the lost PVC would back up the empty replacement.
 		Obsolete: existing != nil && existing != currentSchedule(app, snap),
 		Warnings: append(keptVolumeWarnings(snap), volume.ResticWarnings(app, snap)...),
 	}
@@ -77,7 +80,8 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 	return append([]child.Child{schedule}, jobs...)
 }
 
-// volumeStop returns why no backup of the volume may start, or "".
+// volumeStop returns the reason why no volume backup may start now: the Application is suspended, or the volume is
+// waiting for its SELinux level. It returns an empty value if backups may run.
 func volumeStop(app *v1alpha1.Application, snap *live.Snapshot) child.Stop {
 	if app.Spec.Suspended {
 		return child.StopRequested
@@ -85,7 +89,9 @@ func volumeStop(app *v1alpha1.Application, snap *live.Snapshot) child.Stop {
 	return child.StopIf(volume.AwaitSELinuxLevel(app, snap) != nil, child.StopForVolume)
 }
 
-// dueSubject returns the subject of a backup that does not wait for the schedule, or "".
+// dueSubject returns a string that identifies the one-off volume backup that should run now: a requested backup, the
+// first backup of a repository, or the retry of a failed scheduled backup. It returns "" if no one-off backup is
+// needed.
 func dueSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
 	workload := snap.Workload.Deployment
 	isMounted := snap.MountsVolumeNow(app, kinds.Deployment.Named(app.Name))
@@ -102,8 +108,9 @@ func dueSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return ""
 }
 
-// renderJob returns the Job that backs up the volume once for a subject, or nothing if the subject is "". A failed
-// Job is replaced after a while. A success shows in status.volume, and the Job is pruned when it is no longer asked for.
+// renderJob returns a one-off Job that backs up the volume. subject identifies the reason for the backup, and no Job is
+// returned if it is empty. A failed Job is recreated after volumeRetryInterval. A successful Job is recorded in
+// status.volume, after which it is no longer rendered and is pruned.
 func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) []child.Child {
 	existing := snap.Volume.Backup
 	isBound := snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase == corev1.ClaimBound
@@ -121,7 +128,8 @@ func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) [
 	return []child.Child{job}
 }
 
-// jobSpec returns a run for a subject, which is "" for the schedule.
+// jobSpec returns the spec of a Job that backs up the volume with restic. subject identifies the reason for a one-off
+// backup, and is empty for the CronJob's template.
 func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, subject string) *batchv1ac.JobSpecApplyConfiguration {
 	keep := cmp.Or(ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{}).Keep, defaultSnapshots)
 	variables := map[string]string{
@@ -129,7 +137,8 @@ func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, subject string) *ba
 		"CLAIM_NAMESPACE": app.Namespace,
 	}
 	if strings.HasPrefix(subject, requestPrefix) {
-		// Snapshots are counted for each set of tags, so a pipeline's requests displace no scheduled snapshot.
+		// restic applies the KEEP limit separately to each set of tags. With their own tag, frequent requested backups,
+		// such as those from a CI pipeline, do not cause scheduled snapshots to be deleted.
 		variables["TAGS"] = "complete,requested"
 	}
 	return volume.ResticJob(app, snap, spec.BackupLabel(app), restic.BackupScript, repositoryName(app, snap), variables).
@@ -137,7 +146,8 @@ func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, subject string) *ba
 		WithActiveDeadlineSeconds(int64(runTimeout.Seconds()))
 }
 
-// repositoryName returns the repository of the claim, or "" if the claim is missing, being deleted or being restored.
+// repositoryName returns the name of the restic repository for the volume's PVC. It returns an empty string if the PVC
+// is missing, is being deleted, or is being restored.
 func repositoryName(app *v1alpha1.Application, snap *live.Snapshot) string {
 	claim := snap.Claims[spec.Volume(app).Name]
 	if claim == nil || claim.DeletionTimestamp != nil || guard.AwaitsFiles(claim) {
@@ -146,7 +156,8 @@ func repositoryName(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return volume.Repository(app, claim)
 }
 
-// lastSnapshotTime returns when the last backup of this claim has ended according to the status, or nil.
+// lastSnapshotTime returns the time at which the last successful volume backup finished, according to status.volume. It
+// returns nil if the status has no backup for the current PVC's repository.
 func lastSnapshotTime(app *v1alpha1.Application, snap *live.Snapshot) *metav1.Time {
 	if last := app.Status.Volume; last != nil && last.Repository == repositoryName(app, snap) {
 		return last.LastSuccessfulBackup
@@ -154,13 +165,16 @@ func lastSnapshotTime(app *v1alpha1.Application, snap *live.Snapshot) *metav1.Ti
 	return nil
 }
 
-// isAfterLastSnapshot reports whether a time, which may be nil, is after the last backup in the status.
+// isAfterLastSnapshot reports whether t is later than the last successful volume backup in the status. If there has
+// been no backup, any time counts as later. It returns false if t is nil.
 func isAfterLastSnapshot(app *v1alpha1.Application, snap *live.Snapshot, t *metav1.Time) bool {
 	return cmp.Or(lastSnapshotTime(app, snap), &metav1.Time{}).Before(t)
 }
 
-// currentSchedule returns the CronJob if it writes to the repository of this claim, or an empty one. A move keeps
-// the CronJob, which may be the only record of the site's settings.
+// currentSchedule returns the volume's backup CronJob if it was created for the current PVC, and an empty CronJob
+// otherwise. After the backup location has changed, a CronJob that names the PVC's previous repository still counts.
+// That CronJob must be kept, because it may be the only remaining record of backup settings that were removed from the
+// site settings.
 func currentSchedule(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.CronJob {
 	schedule := snap.Volume.Schedule
 	if schedule == nil {
@@ -174,14 +188,16 @@ func currentSchedule(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Cr
 	return &batchv1.CronJob{}
 }
 
-// missedBackup reports whether the last scheduled run has ended without success, and no backup has succeeded since.
+// missedBackup reports whether the last scheduled volume backup finished without success, and no backup has succeeded
+// since.
 func missedBackup(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	runs := currentSchedule(app, snap).Status
 	return len(runs.Active) == 0 && isAfterLastSnapshot(app, snap, runs.LastScheduleTime) &&
 		cmp.Or(runs.LastSuccessfulTime, &metav1.Time{}).Before(runs.LastScheduleTime)
 }
 
-// lacksVolumeStore returns why the volume cannot use the site's store, or nil. An existing schedule then stays as it is.
+// lacksVolumeStore returns an error if the ObjectStore or the password Secret for volume backups is missing or
+// unusable. An existing backup CronJob is left unchanged while this error persists.
 func lacksVolumeStore(snap *live.Snapshot) *status.Error {
 	if schedule := snap.Volume.Schedule; schedule != nil && !live.IsStopped(schedule) && snap.Volume.HasPassword {
 		return volume.LacksStore(snap, "scheduled backups keep their bucket, but no backup can be requested or restored")

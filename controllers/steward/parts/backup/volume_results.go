@@ -25,8 +25,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// VolumeSummary returns status.volume, which says what can be restored. The summary of a lost or retained claim stays
-// until another claim has its files.
+// VolumeSummary returns the Application's status.volume, which describes the volume backups that can be restored. If
+// the PVC is lost or is removed from the spec, the existing summary is kept until a new PVC exists and any restore into
+// it has finished.
 func VolumeSummary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeStatus {
 	if app.Spec.Volume == nil {
 		return app.Status.Volume
@@ -45,7 +46,8 @@ func VolumeSummary(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Vol
 	return &summary
 }
 
-// setRepository sets the repository of the claim, and what its last backup has reported.
+// setRepository updates summary with the restic repository of the current PVC, and with the results of the last
+// successful backup to that repository.
 func setRepository(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alpha1.VolumeStatus) {
 	repository := repositoryName(app, snap)
 	place := volumePlace(app, snap)
@@ -61,7 +63,9 @@ func setRepository(app *v1alpha1.Application, snap *live.Snapshot, summary *v1al
 	}
 	successes := []*metav1.Time{schedule.Status.LastSuccessfulTime}
 	if place.HasMoved() && summary.LastSuccessfulBackup == nil {
-		successes = nil // that run may have written to the old place; the first backup waits for it to end
+		// Ignore the CronJob's last success, because that run may have written to the old backup location. The one-off
+		// Job that takes the first backup at the new location waits for that run to finish.
+		successes = nil
 	}
 	if job := snap.Volume.Backup; job != nil && strings.HasPrefix(job.Annotations[spec.AnnotationMadeFor], repository+" ") {
 		successes = append(successes, job.Status.CompletionTime)
@@ -75,7 +79,8 @@ func setRepository(app *v1alpha1.Application, snap *live.Snapshot, summary *v1al
 	}
 }
 
-// setSnapshots sets what the last successful pod has found in the repository. If that pod is gone, it changes nothing.
+// setSnapshots updates summary with the number of restic snapshots and the time of the oldest one. Both come from the
+// termination message of the last successful backup pod. If no such pod exists any more, summary is left unchanged.
 func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alpha1.VolumeStatus) {
 	for _, pod := range runPods(app, snap) {
 		exit := restic.ExitOf(&pod)
@@ -84,7 +89,8 @@ func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alp
 		}
 		var count int32
 		var oldest string
-		_, _ = fmt.Sscan(exit.Message, &count, &oldest) // without both, there is no time
+		// If either value is missing, oldest stays empty and fails to parse below.
+		_, _ = fmt.Sscan(exit.Message, &count, &oldest)
 		if first, err := time.Parse(time.RFC3339, oldest); err == nil {
 			summary.Snapshots = count
 			summary.FirstRecoverabilityPoint = &metav1.Time{Time: first}
@@ -92,7 +98,9 @@ func setSnapshots(app *v1alpha1.Application, snap *live.Snapshot, summary *v1alp
 	}
 }
 
-// VolumeAlerts returns what the alerts need to know, or nil if backups are off, or were never set up in the namespace.
+// VolumeAlerts returns the inputs for the alert rules on volume backups. It returns nil if no backups are expected:
+// they are disabled, the Application is suspended, the PVC is not ready for backups, or backups have never been set up
+// in the namespace.
 func VolumeAlerts(app *v1alpha1.Application, snap *live.Snapshot) *alerts.VolumeBackups {
 	times := spec.VolumeBackupSchedule(app, snap.Site)
 	if times == "" || app.Spec.Suspended || repositoryName(app, snap) == "" {
@@ -114,7 +122,8 @@ func VolumeAlerts(app *v1alpha1.Application, snap *live.Snapshot) *alerts.Volume
 	}
 }
 
-// volumeProblem returns why a volume that should have backups is not backed up, or nil.
+// volumeProblem returns an error that explains why a volume with backups enabled is not backed up. It returns nil if
+// the last backup succeeded.
 func volumeProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if problem := lacksVolumeStore(snap); problem != nil {
 		return problem
@@ -146,7 +155,8 @@ func volumeProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 	return problem
 }
 
-// runFailure returns why the last run has failed or does not start, or nil. A failure stays until a backup has succeeded.
+// runFailure returns an error if the last volume backup failed or the current one cannot start. A failure that the
+// status already reports is repeated until a backup succeeds.
 func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	runs := runPods(app, snap)
 	if stuck := stuckRun(app, snap); stuck != nil {
@@ -154,7 +164,8 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	}
 	if !missedBackup(app, snap) && live.JobCondition(snap.Volume.Backup, batchv1.JobFailed) == nil {
 		if reported := reportedFailure(app); reported != nil {
-			message, _ := warning.Cut(reported.Message) // today's warnings are appended again
+			// Remove the warnings from the old message, because the current warnings are appended to it later.
+			message, _ := warning.Cut(reported.Message)
 			return status.Waiting("", reported.Reason, "%s", message)
 		}
 		return nil
@@ -174,7 +185,7 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		volumeRetryInterval.Minutes(), spec.RetryCommand(app))
 }
 
-// stuckRun returns why a backup gets no pod, or why its pod does not start, or nil.
+// stuckRun returns an error if the one-off volume backup Job cannot create a pod, or if a backup pod cannot start.
 func stuckRun(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if job := snap.Volume.Backup; job != nil && getsNoPod(snap, job) {
 		return status.Waiting("", v1alpha1.ReasonBackupFailed,
@@ -189,7 +200,8 @@ func stuckRun(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup does not start: %s", stuck.Message)
 }
 
-// getsNoPod reports whether a Job should have a pod by now, and has none. A pod that was evicted does not count.
+// getsNoPod reports whether a Job has existed long enough to have created a pod, but has none. Evicted pods are
+// ignored.
 func getsNoPod(snap *live.Snapshot, job *batchv1.Job) bool {
 	if live.JobHasEnded(job) || job.DeletionTimestamp != nil || snap.Now.Sub(job.CreationTimestamp.Time) <= live.PodTimeout {
 		return false
@@ -203,7 +215,8 @@ func getsNoPod(snap *live.Snapshot, job *batchv1.Job) bool {
 	return !slices.ContainsFunc(attempts, func(pod corev1.Pod) bool { return pod.Status.Phase != corev1.PodFailed })
 }
 
-// reportedFailure returns the condition if it says that the last backup has failed, or nil.
+// reportedFailure returns the Application's VolumeBackupReady condition if it reports that the last backup failed.
+// Otherwise it returns nil.
 func reportedFailure(app *v1alpha1.Application) *metav1.Condition {
 	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionVolumeBackupReady)
 	if condition == nil || condition.Reason != v1alpha1.ReasonBackupFailed {
@@ -212,7 +225,7 @@ func reportedFailure(app *v1alpha1.Application) *metav1.Condition {
 	return condition
 }
 
-// runPods returns the pods that back up this claim, the oldest first.
+// runPods returns the backup pods that write to the restic repository of the current PVC, oldest first.
 func runPods(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
 	runs := snap.Volume.PodsWithLabel(v1alpha1.LabelApplication, spec.BackupLabel(app))
 	return slices.DeleteFunc(runs, func(pod corev1.Pod) bool {

@@ -15,17 +15,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// driller reads and writes the objects of restore drills during one reconcile.
+// driller reads, creates and deletes the objects of an Application's restore drills during one reconcile.
 type driller struct {
 	reader *live.Reader
 	app    *v1alpha1.Application
 	Facts
-	// found has the objects that the facts describe, so that they can be deleted.
+	// found contains the objects that were read into Facts, so that they can be deleted later.
 	found map[kinds.Ref]client.Object
 }
 
-// Advance takes the next step of the restore drills. An error does not concern the rest of the Application: it is logged,
-// and the step is tried again.
+// Advance performs the next step of the Application's restore drills and updates status.drill. It does not return
+// errors, because they must not affect the rest of the Application. Instead it logs them and requeues the Application.
 func Advance(
 	ctx context.Context, reader *live.Reader, w *status.Writer, batch *apply.Batch, app *v1alpha1.Application, snap *live.Snapshot,
 ) Decision {
@@ -47,7 +47,8 @@ func Advance(
 	}
 
 	if err != nil && decision.Status == nil {
-		return decision // the status stays, and shows that something may be left to delete
+		// Leave status.drill in place, so that the next reconcile still looks for objects to delete.
+		return decision
 	}
 	app.Status.Drill = decision.Status
 	if drills := decision.Status; drills != nil && drills.Due != nil && drills.Due.After(d.Now) {
@@ -56,7 +57,8 @@ func Advance(
 	return decision
 }
 
-// step reads, decides and writes. The decision is valid also with an error.
+// step reads the drill's objects, decides what to do next, and deletes or creates objects accordingly. The returned
+// Decision is valid even if the error is not nil.
 func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch, snap *live.Snapshot) (Decision, error) {
 	if err := d.read(ctx); err != nil {
 		return unchanged(d.app, d.Facts), err
@@ -65,7 +67,9 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 	if len(decision.Delete) == 0 && decision.Create == nil {
 		return decision, nil
 	}
-	if err := w.CheckFresh(ctx); err != nil { // an old status would revive a drill, or end its successor
+	// Make sure that the cached Application is current before writing. Acting on an outdated status could recreate the
+	// objects of a finished drill, or delete those of the next one.
+	if err := w.CheckFresh(ctx); err != nil {
 		return decision, err
 	}
 	for _, ref := range decision.Delete {
@@ -86,7 +90,8 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 		return decision, err
 	}
 	refusal, isRefusal := errors.AsType[*status.Error](status.Refused(err, "", ref.String()))
-	if !isRefusal { // such as a webhook that is down
+	// Other errors, such as an unreachable admission webhook, are handled like a rejection.
+	if !isRefusal {
 		refusal = status.Waiting("", v1alpha1.ReasonApplyFailed, "%s cannot be created: %s", ref, status.Shorten(err.Error()))
 	}
 	return refused(d.app, d.Facts, refusal), nil

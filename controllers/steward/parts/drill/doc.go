@@ -1,13 +1,18 @@
-// Package drill proves that the backups of a database can be restored.
+// Package drill runs restore drills, which verify that the backups of a database can be restored. A drill restores the
+// backups into a temporary CloudNativePG Cluster, called the "copy", checks it, and deletes it again. Start reading at
+// [Advance].
 //
 // A drill has three stages:
 //
-//  1. A Job asks the database for the WAL file that it has archived last.
-//  2. CloudNativePG restores the archive into a copy. At a gap, that ends without an error.
-//  3. A Job asks the copy where its recovery has ended, and sends the query of the spec.
+//  1. A Job queries the live database for the name of the last WAL file that it has archived.
+//  2. CloudNativePG restores the backups into the copy. If a WAL file is missing, the restore stops there without an
+//     error.
+//  3. A second Job checks that the copy has replayed the WAL up to the file from stage 1, and then runs the query from
+//     the Application's spec.
 //
-// Its state is status.drill. An object is created only for a drill that the stored status has, and a result is stored before
-// the objects that show it are deleted. So the operator may stop at any point.
+// The state of a drill is stored in status.drill. Objects are created only for a drill that the persisted status lists
+// as running, and a result is persisted before the objects that produced it are deleted. The operator can therefore be
+// restarted at any point.
 package drill
 
 // +kubebuilder:rbac:groups=postgresql.cnpg.io,resources=clusters,verbs=get;list;watch;create;patch;delete

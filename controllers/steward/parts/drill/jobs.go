@@ -16,24 +16,29 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// The containers of the Jobs of a drill. Each sends one query, and has the answer in its termination message.
+// These are the names of the containers in the drill Jobs. Each container runs one SQL query and writes the result to
+// its termination message.
 const (
-	// containerArchived asks the database for the name of the WAL file that it has archived last. No status has that.
+	// containerArchived queries the live database for the name of the last WAL file that it has archived. No Kubernetes
+	// object reports that name in its status.
 	containerArchived = "archived"
-	// containerReplayed asks the copy for the name of the WAL file in which its recovery has ended.
+	// containerReplayed queries the restored database for the name of the WAL file at which its recovery ended.
 	containerReplayed = "replayed"
-	// containerQuery sends the query of the spec to the copy.
+	// containerQuery runs the query from the Application's drill settings against the restored database.
 	containerQuery = "query"
 )
 
-// archivedSQL takes the file before the current one if the statistics name no whole file, as after a crash or a failover.
+// archivedSQL selects the name of the last archived WAL file from pg_stat_archiver. After a crash or a failover, the
+// statistics may not name a complete WAL file. The query then falls back to the file before the one currently being
+// written.
 const archivedSQL = `SELECT coalesce(
   substring(last_archived_wal FROM '^([0-9A-F]{24})(?:[.][0-9A-F]{8}[.]backup)?$'),
   pg_walfile_name(pg_current_wal_lsn() - pg_size_bytes(current_setting('wal_segment_size'))))
 FROM pg_catalog.pg_stat_archiver`
 
-// replayedSQL reads where the timeline of the copy has branched off. The current position would not do: the copy has
-// written WAL files of its own since, which could cover a gap.
+// replayedSQL selects the name of the WAL file at which the recovery ended, by reading where the restored database's
+// timeline branched off. The current WAL position cannot be used, because the restored database has written its own WAL
+// since then, which could hide a gap in the archive.
 const replayedSQL = `SELECT lpad(upper(to_hex(branch[1]::int)), 8, '0') || right(pg_walfile_name(branch[2]::pg_lsn - 1), 16)
 FROM regexp_matches(
   pg_read_file('pg_wal/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) || '.history'), '^(\d+)\t(\S+)', 'gn') AS branch
@@ -42,7 +47,8 @@ ORDER BY branch[1]::int DESC LIMIT 1`
 //go:embed drill.sh
 var script string
 
-// renderJob returns one of the two Jobs, with the image and the pull secrets of the instances.
+// renderJob returns the drill Job that ref identifies: either the one that queries the live database, or the one that
+// checks the restored database. Both use the same image and image pull secrets as the database pods.
 func renderJob(
 	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string, limitRanges []corev1.LimitRangeItem,
 ) *batchv1ac.JobApplyConfiguration {
@@ -62,12 +68,13 @@ func renderJob(
 	}
 	template := child.Pod(app, snap, Label(app), containers[0], child.ProfileRestricted, defaults.Latest).
 		WithLabels(markerLabels(app)).
-		WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name}) // by which an isolated database admits it
+		// The NetworkPolicy of an isolated database admits pods with this label.
+		WithLabels(map[string]string{v1alpha1.LabelProcessOf: app.Name})
 	for _, container := range containers[1:] {
 		template.Spec.WithContainers(container.WithSecurityContext(containers[0].SecurityContext))
 	}
 	template.Spec.WithRestartPolicy(corev1.RestartPolicyNever).
-		WithTerminationGracePeriodSeconds(1). // the shell would not pass a signal on
+		WithTerminationGracePeriodSeconds(1). // the shell does not forward SIGTERM, so waiting is pointless
 		WithServiceAccountName(cmp.Or(cluster.Spec.ServiceAccountName, cluster.Name)).
 		SecurityContext.WithRunAsUser(cnpg.PostgresUser)
 	child.InheritReadOnlyRoot(app, template.Spec)
@@ -77,8 +84,8 @@ func renderJob(
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 }
 
-// psqlContainer returns a container that sends a query to the primary of a Cluster. The user has a database of the same
-// name.
+// psqlContainer returns a container that runs an SQL query against the primary of a Cluster. It connects as user, to
+// the database that has the same name as that user.
 func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
 	secret := cluster + "-app"
 	if user == "postgres" {
@@ -97,17 +104,18 @@ func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1
 		)
 }
 
-// startJob returns the Job that asks the database before the copy is created.
+// startJob returns a reference to the Job that queries the live database for its last archived WAL file, before the
+// drill restores the backups.
 func startJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".drill-start")
 }
 
-// checkJob returns the Job that asks the copy.
+// checkJob returns a reference to the Job that queries the restored database at the end of a drill.
 func checkJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".drill-check")
 }
 
-// IsJob reports whether ref is a Job of a drill.
+// IsJob reports whether ref identifies one of the two Jobs of the Application's restore drills.
 func IsJob(app *v1alpha1.Application, ref kinds.Ref) bool {
 	return ref == startJob(app) || ref == checkJob(app)
 }

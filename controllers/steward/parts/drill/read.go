@@ -16,7 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// concernsDrills reports whether an Application has drills, or objects that a drill has left. It sends no request.
+// concernsDrills reports whether an Application has drills configured, or may still have objects left over from a
+// drill. It reads only from the cache.
 func concernsDrills(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if spec.HasDrill(app) || app.Status.Drill != nil {
 		return true
@@ -27,16 +28,20 @@ func concernsDrills(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 	if !reader.Watches.Has(kinds.Cluster) {
 		return false
 	}
-	restored, _ := reader.Get(ctx, app, copyRef(app), reader.Cached) // a cache that fails has ended the reconcile before
+	// The error can be ignored, because a failing cache would already have aborted this reconcile.
+	restored, _ := reader.Get(ctx, app, copyRef(app), reader.Cached)
 	return restored != nil && restored.GetLabels()[v1alpha1.LabelDrillOf] == app.Name
 }
 
-// read reads the Jobs and the copy. It sends requests only while a drill is due or runs.
+// read loads the drill Jobs and the temporary Cluster into d.Facts. It reads them from the cache, and also queries the
+// API server while a drill is due or running.
 func (d *driller) read(ctx context.Context) error {
 	isRunning := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
 	readers := []client.Reader{d.reader.Cached}
 	if isRunning || isActive(d.app, d.Facts) {
-		readers = append(readers, d.reader.API) // the cache lacks new objects, and Jobs of others
+		// Fall back to the API server, because the cache lacks newly created objects and Jobs that the operator does
+		// not manage.
+		readers = append(readers, d.reader.API)
 	}
 	for _, ref := range []kinds.Ref{startJob(d.app), checkJob(d.app), copyRef(d.app)} {
 		existing, err := d.reader.Get(ctx, d.app, ref, readers...)
@@ -61,7 +66,8 @@ func (d *driller) read(ctx context.Context) error {
 	return d.readRemains(ctx)
 }
 
-// describe remembers an object, and returns what its metadata says.
+// describe converts the metadata of an existing object into an [Object]. It also saves the object in d.found, so that
+// it can be deleted later.
 func (d *driller) describe(ref kinds.Ref, existing client.Object) Object {
 	d.found[ref] = existing
 	return Object{
@@ -74,7 +80,7 @@ func (d *driller) describe(ref kinds.Ref, existing client.Object) Object {
 	}
 }
 
-// readProgress reads how far a Job or the copy is.
+// readProgress fills in whether a drill Job or the temporary Cluster has succeeded or failed, and lists its pods.
 func (d *driller) readProgress(ctx context.Context, existing client.Object, object *Object) (err error) {
 	if job, isJob := existing.(*batchv1.Job); isJob {
 		object.Done = live.JobCondition(job, batchv1.JobComplete) != nil
@@ -93,7 +99,8 @@ func (d *driller) readProgress(ctx context.Context, existing client.Object, obje
 	return err
 }
 
-// readRemains reads the objects that CloudNativePG would take over for a new copy. No cache has them.
+// readRemains reads the existing PVCs, Services, Secrets and ServiceAccount that CloudNativePG would reuse if the
+// drill's temporary Cluster were created now. It queries the API server, because these objects are not cached.
 func (d *driller) readRemains(ctx context.Context) error {
 	claims := &corev1.PersistentVolumeClaimList{}
 	err := d.reader.API.List(ctx, claims, client.InNamespace(d.app.Namespace), client.MatchingLabels(CopyLabels(d.app)))

@@ -16,19 +16,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/database"
 )
 
-// The objects of a drill are not among the rendered children: they follow from the time, and not from the spec.
+// The objects of a drill are not rendered together with the Application's other children, because their existence
+// depends on the time rather than on the spec.
 
-// annotationRun is on the copy and the Jobs, and names the drill that has created them.
+// annotationRun is the annotation on the drill Jobs and the temporary Cluster that identifies the drill that created
+// them.
 const annotationRun = v1alpha1.Domain + "/drill-run"
 
-// copySpec is the spec of the copy. It has no plugins, so it cannot archive.
+// copySpec is the spec of the temporary Cluster into which a drill restores the backups. It configures no plugins, so
+// the temporary Cluster cannot write to the WAL archive.
 type copySpec struct {
 	cnpg.ClusterSpec `json:",inline"`
-	// Superuser can read where the recovery has ended.
+	// Superuser enables logins as the postgres user, which the drill needs to read where the recovery ended.
 	Superuser bool `json:"enableSuperuserAccess"`
 }
 
-// render returns the copy or a Job of a drill. The [Source] must have no obstacle.
+// render returns the drill object that ref identifies, which is either a Job or the temporary Cluster. It may only be
+// called when [Source.Obstacle] is nil.
 func render(
 	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, run string, limitRanges []corev1.LimitRangeItem,
 ) runtime.ApplyConfiguration {
@@ -39,7 +43,8 @@ func render(
 	return child.Custom(app, ref, metadata, newCopySpec(app, snap)).Object
 }
 
-// newCopySpec returns a single instance with the settings of the database, which restores the whole archive.
+// newCopySpec returns the spec of a drill's temporary Cluster. It has a single instance with the same image, resources
+// and parameters as the live database, and it restores the entire archive.
 func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 	original := &snap.Database.Spec
 	store, archive := cnpg.Archive(snap.Database)
@@ -53,17 +58,21 @@ func newCopySpec(app *v1alpha1.Application, snap *live.Snapshot) *copySpec {
 		ServiceAccountName:   copyAccount(snap),
 		SmartShutdownTimeout: 1,
 	}}
-	// The identity with which a pod reads the bucket may depend on a label.
+	// Copy the pod labels of the live database, because the cloud identity that grants access to the bucket may depend
+	// on one of them.
 	desired.Inherited.Labels = labels.Merge(original.Inherited.Labels, markerLabels(app))
 	desired.PostgreSQL.Parameters = original.PostgreSQL.Parameters
-	desired.PostgreSQL.Parameters.LogLevel = "log" // which is above error: the message of a failed query may quote a row
+	// In log_min_messages, "log" ranks above "error", so errors are not logged. The error message of a failed query
+	// could contain data from a row.
+	desired.PostgreSQL.Parameters.LogLevel = "log"
 	desired.SetMaxConnections(max(original.MaxConnections(), database.ArchivedMaxConnections(app, archive)))
 	desired.RecoverFrom(store, archive)
 	return desired
 }
 
-// copyAccount returns the ServiceAccount of the database if that may have an IAM role, or "". A copy of its template would
-// not do, because a role trusts an account by its name.
+// copyAccount returns the name of the ServiceAccount for a drill's temporary Cluster. It reuses the live database's
+// ServiceAccount if that one may be bound to an IAM role, and otherwise returns "" so that CloudNativePG creates one.
+// Copying the serviceAccountTemplate would not work, because an IAM role trusts a ServiceAccount by its name.
 func copyAccount(snap *live.Snapshot) string {
 	original := &snap.Database.Spec
 	if original.ServiceAccountTemplate != nil || snap.Site.BackupServiceAccount != "" {
@@ -72,18 +81,19 @@ func copyAccount(snap *live.Snapshot) string {
 	return original.ServiceAccountName
 }
 
-// copyRef returns the Cluster that a drill restores.
+// copyRef returns a reference to the temporary Cluster into which a drill restores the backups.
 func copyRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Cluster.Named(v1alpha1.DrillName(app.Name))
 }
 
-// CopyLabels returns the labels of the pods and claims of the copy.
+// CopyLabels returns the labels that select the pods and PVCs of a drill's temporary Cluster.
 func CopyLabels(app *v1alpha1.Application) map[string]string {
 	return map[string]string{cnpg.LabelCluster: copyRef(app).Name}
 }
 
-// copyNames returns the objects that CloudNativePG creates for the copy, and whose names a worker or another Application
-// may have. It would use them as they are.
+// copyNames lists the objects that CloudNativePG creates for a drill's temporary Cluster and whose names could already
+// be taken by a worker or by another Application. CloudNativePG would use such existing objects unchanged, so the drill
+// checks for them first.
 func copyNames(app *v1alpha1.Application) []kinds.Ref {
 	name := copyRef(app).Name
 	return []kinds.Ref{
@@ -96,15 +106,16 @@ func copyNames(app *v1alpha1.Application) []kinds.Ref {
 	}
 }
 
-// Label returns the value of the label application on the objects of a drill.
+// Label returns the value of the application label on the objects of a restore drill.
 func Label(app *v1alpha1.Application) string { return app.Name + ".drill" }
 
-// markerLabels returns the labels of everything that belongs to a drill. They keep it out of backups of the namespace.
+// markerLabels returns the labels for every object that belongs to a drill. They name the Application, and exclude the
+// object from Velero backups of the namespace.
 func markerLabels(app *v1alpha1.Application) map[string]string {
 	return map[string]string{v1alpha1.LabelDrillOf: app.Name, "velero.io/exclude-from-backup": "true"}
 }
 
-// objectLabels returns the labels of the copy and the Jobs.
+// objectLabels returns the labels for the drill Jobs and the temporary Cluster.
 func objectLabels(app *v1alpha1.Application) map[string]string {
 	return labels.Merge(child.LabelsOf(app, Label(app)), markerLabels(app))
 }

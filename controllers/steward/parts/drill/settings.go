@@ -22,26 +22,27 @@ const (
 	defaultTimeout  = "2h"
 )
 
-// settings is spec.database.backup.drill with its defaults.
+// settings contains the parsed values of spec.database.backup.drill, with defaults applied.
 type settings struct {
-	// Schedule is nil if it cannot be parsed, and Invalid then says why.
+	// Schedule is nil if the cron expression cannot be parsed. Invalid then contains the error.
 	Schedule cron.Schedule
 	Invalid  *status.Error
 	Query    string
 	Timeout  time.Duration
 }
 
-// Source is the state of the database that a drill copies.
+// Source describes the state of the live database whose backups a drill restores.
 type Source struct {
-	// Archive is the folder that it writes to, or "".
+	// Archive is the folder in the bucket to which the database writes its backups. It is empty if there is none.
 	Archive string
-	// Obstacle is why no drill can start or go on, or nil.
+	// Obstacle explains why no drill can start or continue, for example because there is no backup yet. It is nil if
+	// drills can run.
 	Obstacle *status.Error
-	// Serves is true if it can be asked for its last archived WAL file.
+	// Serves is true if the database is available, so that a drill can query it for its last archived WAL file.
 	Serves bool
 }
 
-// settingsOf returns the settings of the drills of an Application, or nil if it has none.
+// settingsOf returns the drill settings of an Application. It returns nil if the Application has no drills configured.
 func settingsOf(app *v1alpha1.Application) *settings {
 	if !spec.HasDrill(app) {
 		return nil
@@ -51,7 +52,8 @@ func settingsOf(app *v1alpha1.Application) *settings {
 	var checked child.Child
 	checked.CheckSchedule("database.backup.drill", times)
 	schedule, _ := cron.ParseStandard(times)
-	timeout, _ := time.ParseDuration(cmp.Or(string(drill.Timeout), defaultTimeout)) // the API server has checked it
+	// already validated by the API server
+	timeout, _ := time.ParseDuration(cmp.Or(string(drill.Timeout), defaultTimeout))
 	return &settings{
 		Schedule: schedule,
 		Invalid:  checked.SkipApply,
@@ -60,7 +62,7 @@ func settingsOf(app *v1alpha1.Application) *settings {
 	}
 }
 
-// sourceOf returns the state of the database of an Application with drills.
+// sourceOf returns the state of the Application's live database, including any reason why drills cannot run.
 func sourceOf(app *v1alpha1.Application, snap *live.Snapshot) Source {
 	source := Source{Serves: snap.ClusterServes()}
 	_, source.Archive = cnpg.Archive(snap.Database)
@@ -80,7 +82,8 @@ func sourceOf(app *v1alpha1.Application, snap *live.Snapshot) Source {
 	return source
 }
 
-// Alerts returns what the alerts on drills depend on, or nil if there are none.
+// Alerts returns the inputs for the alert rules on restore drills. It returns nil if the Application has no drills
+// configured or is suspended.
 func Alerts(app *v1alpha1.Application) *alerts.Drill {
 	settings := settingsOf(app)
 	if settings == nil || app.Spec.Suspended {

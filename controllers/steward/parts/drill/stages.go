@@ -15,19 +15,23 @@ import (
 )
 
 const (
-	// podTimeout is how long a Job or the copy may be without a pod. Nothing but an Event shows that a quota refuses it.
+	// podTimeout is how long a drill Job or the temporary Cluster may exist without a pod before the drill fails. A
+	// timeout is needed because a pod that is rejected by a quota is reported only in an Event.
 	podTimeout = 5 * time.Minute
-	// restoreAttempts is the number of failed attempts that end a drill. CloudNativePG would try at least seven times.
+	// restoreAttempts is the number of failed restore attempts after which a drill fails. CloudNativePG itself would
+	// try at least seven times.
 	restoreAttempts = 3
 )
 
-// What the containers of the Jobs report. Nothing else of their messages reaches the status.
+// These patterns match the termination messages of the drill containers. Only text that matches one of them is copied
+// into the Application's status.
 var (
 	walFile  = regexp.MustCompile(`^[0-9A-F]{24}$`)
 	sqlError = regexp.MustCompile(`^error ([0-9A-Z]{5})$`)
 )
 
-// advance takes the next step of the running drill. leftover is an object that has to go first, or nil.
+// advance performs the next step of the running drill, and fails the drill if it has exceeded its timeout. If leftover
+// is not nil, the drill waits until that object has been deleted.
 func (m *machine) advance(leftover *kinds.Ref) {
 	m.Busy = true
 	run := m.Status.Running
@@ -38,7 +42,8 @@ func (m *machine) advance(leftover *kinds.Ref) {
 		m.progress = fmt.Sprintf("a drill waits until %s is gone", leftover)
 	case run.WAL == "":
 		m.askDatabase()
-	case restored == nil && check != nil: // somebody has deleted the copy
+	// The temporary Cluster was deleted while it was being checked. Delete the check Job as well, and restore again.
+	case restored == nil && check != nil:
 		m.Delete = append(m.Delete, check.Ref)
 		m.progress = "a drill begins its restore again"
 	case restored == nil, !restored.Done && check == nil:
@@ -53,7 +58,9 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	}
 }
 
-// await returns an object of the running drill, or nil if it has to be created first or has got no pod in time.
+// await returns the Job or Cluster that the current stage of the drill needs, and sets the progress message to doing.
+// If the object does not exist, it requests its creation and returns nil. If the object has had no pod within
+// podTimeout, it fails the drill and returns nil.
 func (m *machine) await(ref kinds.Ref, doing string) *Object {
 	m.progress = doing
 	o := m.find(ref)
@@ -73,7 +80,8 @@ func (m *machine) await(ref kinds.Ref, doing string) *Object {
 	return o
 }
 
-// answer returns what a container of a Job has reported, or "" while it has not.
+// queryResult returns the result that a container of a drill Job has written to its termination message. It returns an
+// empty string if there is no result yet. If the Job has failed without a result, it also fails the drill.
 func (m *machine) answer(job *Object, container string) string {
 	for i := range job.Pods {
 		end := pods.ContainerStatus(job.Pods[i].Status.ContainerStatuses, container).State.Terminated
@@ -85,13 +93,15 @@ func (m *machine) answer(job *Object, container string) string {
 	case job.Failed:
 		m.fail(v1alpha1.ReasonDrillFailed, "container %s of %s has failed in each attempt. It may have lost its connection, "+
 			"or a query may return more rows than fit into its memory", container, job.Ref)
-	case job.Done: // somebody has deleted the pod with the answer
+	// The Job has completed, but the pod with the result was deleted. Delete the Job so that it runs again.
+	case job.Done:
 		m.Delete = append(m.Delete, job.Ref)
 	}
 	return ""
 }
 
-// askDatabase is the first stage: it records the last archived WAL file.
+// queryDatabase runs the first stage of a drill, which records the name of the last WAL file that the live database has
+// archived.
 func (m *machine) askDatabase() {
 	job := m.await(startJob(m.app), "a drill asks the database for its last archived WAL file")
 	if job == nil {
@@ -101,14 +111,17 @@ func (m *machine) askDatabase() {
 	case answer == "":
 	case walFile.MatchString(answer):
 		m.Status.Running.WAL = answer
-	case !m.Serves: // that says nothing about the backups
+	// The query failed while the live database is unavailable, which is not a problem with the backups. Cancel the
+	// drill without a result.
+	case !m.Serves:
 		m.Status.Running = nil
 	default:
 		m.fail(v1alpha1.ReasonDrillFailed, "the database did not name its last archived WAL file: %s", m.explain(answer))
 	}
 }
 
-// restore is the second stage: it waits for the copy.
+// restore runs the second stage of a drill, which creates the temporary Cluster and waits for it to restore the
+// backups.
 func (m *machine) restore() {
 	restored := m.await(copyRef(m.app), "a drill restores "+m.Archive)
 	if restored == nil {
@@ -122,7 +135,8 @@ func (m *machine) restore() {
 	}
 }
 
-// askCopy is the third stage: it checks how far the copy has replayed the WAL, and then the answer to the query.
+// checkCopy runs the third stage of a drill. It verifies that the restored database has replayed all the WAL recorded
+// in the first stage, and then evaluates the result of the user's query.
 func (m *machine) askCopy() {
 	job := m.await(checkJob(m.app), "a drill checks the restored copy")
 	if job == nil {
@@ -142,13 +156,14 @@ func (m *machine) askCopy() {
 	}
 }
 
-// reaches reports whether the replayed WAL file is the archived file or a later one. The first eight digits are the
-// timeline.
+// reaches reports whether the WAL file named replayed is the same as the one named archived, or a later one. The first
+// eight digits of a name are the timeline, which is compared separately from the position.
 func reaches(replayed, archived string) bool {
 	return replayed[:8] >= archived[:8] && replayed[8:] >= archived[8:]
 }
 
-// judgeQuery ends the drill once the query of the spec has an answer.
+// judgeQuery ends the drill as passed or failed, based on the result of the user's query. It does nothing while the
+// result is empty.
 func (m *machine) judgeQuery(answer, replayed string) {
 	switch answer {
 	case "":
@@ -165,7 +180,7 @@ func (m *machine) judgeQuery(answer, replayed string) {
 	}
 }
 
-// explain describes an answer that is an error.
+// explain converts an error that a drill container has reported into a message for the user.
 func (m *machine) explain(answer string) string {
 	if match := sqlError.FindStringSubmatch(answer); match != nil {
 		return "PostgreSQL answered with SQLSTATE " + match[1]
@@ -176,8 +191,9 @@ func (m *machine) explain(answer string) string {
 	return "the answer is not understood"
 }
 
-// refused returns the decision after the API server has refused to create an object of the running drill. A quota may
-// be full for a moment, so the drill fails only once it has created nothing for podTimeout.
+// afterRejection returns the Decision to use after the API server has rejected the creation of a drill object. A quota
+// may be exhausted only briefly, so the drill keeps retrying. It fails once no object or pod has been created for
+// podTimeout.
 func refused(app *v1alpha1.Application, facts Facts, refusal *status.Error) Decision {
 	m := newMachine(app, facts)
 	m.Busy = true
@@ -188,7 +204,8 @@ func refused(app *v1alpha1.Application, facts Facts, refusal *status.Error) Deci
 	return m.Decision
 }
 
-// lastCreation returns when the running drill has begun, or has last got an object or a pod.
+// lastCreation returns the time at which the running drill last created an object or a pod. It returns the drill's
+// start time if nothing has been created yet.
 func (m *machine) lastCreation() time.Time {
 	times := []time.Time{m.Status.Running.StartTime.Time}
 	for i := range m.Objects {
@@ -201,12 +218,14 @@ func (m *machine) lastCreation() time.Time {
 	return slices.MaxFunc(times, time.Time.Compare)
 }
 
+// fail ends the running drill with a failure. The message includes the command that repeats the drill.
 func (m *machine) fail(reason, format string, args ...any) {
 	cause := fmt.Sprintf(format, args...)
 	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run %s", cause, spec.RetryCommand(m.app)))
 }
 
-// end records the result of the running drill. The next decision deletes its objects.
+// end records the result of the running drill in the status. The drill's objects are deleted by a later reconcile,
+// after that result has been persisted.
 func (m *machine) end(result, message string) {
 	run := m.Status.Running
 	m.Status.Last = &v1alpha1.DrillResult{

@@ -7,7 +7,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// Status returns the message of the condition RestoreVerified, or why the backups are not verified.
+// Status computes the Application's RestoreVerified condition. It returns the condition's message if the last drill
+// passed, and otherwise an error that explains why the backups are not verified.
 func Status(decision *Decision) (string, error) {
 	message, problem := decision.condition()
 	if problem != nil {
@@ -16,8 +17,9 @@ func Status(decision *Decision) (string, error) {
 	return message, nil
 }
 
-// condition returns the message of RestoreVerified if it is True, and otherwise its problem. Without drills it returns
-// neither. A result stands until the next result, but a success counts only for the archive that was restored.
+// condition returns the message for the RestoreVerified condition if it is True, and an error otherwise. Both results
+// are empty if the Application has no drills. The result of a drill is reported until the next drill finishes, except
+// that a success stops counting when the database starts a new archive.
 func (d *Decision) condition() (string, *status.Error) {
 	if d.Status == nil {
 		return "", nil

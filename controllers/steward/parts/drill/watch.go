@@ -10,7 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// Owner returns the Application whose drill has made an object, also if that has lost its owner reference.
+// Owner maps an object that a restore drill has created to a reconcile request for its Application. It uses a label, so
+// it also works for objects that have lost their owner reference.
 func Owner(_ context.Context, o client.Object) []reconcile.Request {
 	if app := o.GetLabels()[v1alpha1.LabelDrillOf]; app != "" {
 		return live.RequestsFor(o.GetNamespace(), app)
