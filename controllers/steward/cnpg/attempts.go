@@ -29,8 +29,8 @@ const (
 	bootstrapFailed = "Instance bootstrap failed"
 )
 
-// helpPhases are the Cluster phases with which CloudNativePG reports that it needs manual intervention.
-var helpPhases = sets.New(
+// interventionPhases are the Cluster phases with which CloudNativePG reports that it needs manual intervention.
+var interventionPhases = sets.New(
 	phaseUnrecoverable,
 	"Cluster has incomplete or invalid image catalog",
 	"Invalid cluster definition",
@@ -40,7 +40,7 @@ var helpPhases = sets.New(
 // AsksForHelp reports whether the Cluster is in a phase that calls for manual intervention. CloudNativePG may report
 // such a phase while a failed bootstrap is still being retried, so use [HasGivenUp] to find out whether intervention is
 // really needed.
-func (s *ClusterStatus) AsksForHelp() bool { return helpPhases.Has(s.Phase) }
+func (s *ClusterStatus) AsksForHelp() bool { return interventionPhases.Has(s.Phase) }
 
 // HasGivenUp reports whether a Cluster cannot make progress without manual intervention. members are the pods of the
 // Cluster.
@@ -52,17 +52,19 @@ func HasGivenUp(cluster *Cluster, members []corev1.Pod) bool {
 	// The Cluster still reports a failed bootstrap after the failed pod has been deleted. That pod may even have
 	// belonged to a deleted Cluster with the same name, so wait for the next pod.
 	awaitsNextPod := len(members) == 0 && strings.HasPrefix(cluster.Status.PhaseReason, bootstrapFailed)
-	isRetried := awaitsNextPod || slices.ContainsFunc(members, triesAgain)
+	isRetried := awaitsNextPod || slices.ContainsFunc(members, retriesBootstrap)
 	if cluster.Status.Phase != phaseUnrecoverable || !isRetried {
 		return cluster.Status.AsksForHelp()
 	}
 	return FailedAttempts(OwnPods(cluster, members)) >= maxAttempts && !AcceptsWrites(cluster)
 }
 
-// triesAgain reports whether a pod can still recover from a failed bootstrap. That is the case if the pod bootstraps in
-// an init container, which the kubelet retries, and its PostgreSQL container has never been restarted.
-func triesAgain(pod corev1.Pod) bool {
-	hasBootstrap := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool { return c.Name == bootstrapContainer })
+// retriesBootstrap reports whether a pod can still recover from a failed bootstrap. That is the case if the pod
+// bootstraps in an init container, which the kubelet retries, and its PostgreSQL container has never been restarted.
+func retriesBootstrap(pod corev1.Pod) bool {
+	hasBootstrap := slices.ContainsFunc(pod.Spec.InitContainers, func(c corev1.Container) bool {
+		return c.Name == bootstrapContainer
+	})
 	return hasBootstrap && pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer).RestartCount == 0
 }
 
@@ -91,7 +93,7 @@ func FailedAttempts(members []corev1.Pod) int {
 
 // failedRuns returns how many times a container has failed. It returns 0 if the last completed run succeeded.
 func failedRuns(container *corev1.ContainerStatus) int {
-	last := lastEnd(container)
+	last := lastTermination(container)
 	switch {
 	case last == nil, last.ExitCode == 0:
 		return 0

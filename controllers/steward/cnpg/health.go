@@ -69,7 +69,7 @@ type ClusterStatus struct {
 // IsDown reports whether a Cluster is hibernated, or has instances but none that is ready. The Ready condition does not
 // show this: it stays True during hibernation, and while the pods start again afterwards.
 func (s *ClusterStatus) IsDown() bool {
-	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || s.Instances > 0 && s.ReadyInstances == 0
+	return meta.IsStatusConditionTrue(s.Conditions, AnnotationHibernation) || (s.Instances > 0 && s.ReadyInstances == 0)
 }
 
 // PrimaryIsReady reports whether the current primary is listed as healthy.
@@ -115,7 +115,7 @@ func IsComplete(cluster *Cluster) bool {
 func IsChanging(cluster *Cluster) bool {
 	status := &cluster.Status
 	awaitsStandby := status.Phase == phaseApplying && status.PrimaryIsReady() && status.ReadyInstances < status.Instances
-	return changePhases.Has(status.Phase) && !awaitsStandby || status.Instances < int(cluster.Spec.Instances)
+	return (changePhases.Has(status.Phase) && !awaitsStandby) || status.Instances < int(cluster.Spec.Instances)
 }
 
 // AcceptsWrites reports whether a Cluster can currently commit transactions, even if some of its instances are down.

@@ -43,14 +43,15 @@ func hasOtherResources(pod *corev1.Pod, wanted corev1.ResourceRequirements) bool
 // KilledForMemory returns the time at which the PostgreSQL container of a pod was OOM-killed. It returns the zero time
 // if the container has never terminated, or last terminated for another reason.
 func KilledForMemory(pod *corev1.Pod) time.Time {
-	if end := lastEnd(pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer)); end != nil && end.Reason == "OOMKilled" {
+	end := lastTermination(pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer))
+	if end != nil && end.Reason == "OOMKilled" {
 		return end.FinishedAt.Time
 	}
 	return time.Time{}
 }
 
-// lastEnd returns the most recent terminated state of a container. It returns nil if the container has never
+// lastTermination returns the most recent terminated state of a container. It returns nil if the container has never
 // terminated.
-func lastEnd(container *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
+func lastTermination(container *corev1.ContainerStatus) *corev1.ContainerStateTerminated {
 	return cmp.Or(container.State.Terminated, container.LastTerminationState.Terminated)
 }

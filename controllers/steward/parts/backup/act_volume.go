@@ -29,7 +29,9 @@ func AnnounceEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapsho
 // DeleteRunWithoutPod deletes a scheduled volume backup Job that has not been able to create a pod. Otherwise that Job
 // would block all other backups until its deadline. The deleted run counts as a failed backup, so the operator retries
 // it with a one-off Job, which is rendered from the current settings.
-func DeleteRunWithoutPod(ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) error {
+func DeleteRunWithoutPod(
+	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
+) error {
 	schedule := currentSchedule(app, snap)
 	if schedule.Name == "" || volumeStop(app, snap) != "" {
 		return nil

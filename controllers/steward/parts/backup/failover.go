@@ -88,22 +88,27 @@ func isThrottled(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) b
 // failoverProblem returns an error that warns that a restore may lose recent writes because the primary has changed.
 // The message also describes the state of the backup that will remove this risk.
 func failoverProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
-	backup := facts.FailoverBackup
-	problem := archivingProblem(app, snap)
-	switch {
-	case problem != nil:
-	case isForCurrentPrimary(snap, backup) && cnpg.BackupHasFailed(backup):
-		problem = status.Waiting("", v1alpha1.ReasonNotReady, "%s has failed, and will be repeated: %s. %s",
-			failoverBackupRef(app), status.Shorten(backup.Status.Error), howToCheckBackups(app, snap.Site))
-	case isThrottled(app, snap, facts):
-		problem = status.Waiting("", v1alpha1.ReasonProgressing,
-			"That backup starts soon; to take it now, run kubectl terdut backup -n %s %s", app.Namespace, app.Name)
-	default:
-		problem = status.Waiting("", v1alpha1.ReasonProgressing, "%s is under way", failoverBackupRef(app))
-	}
+	problem := failoverBackupState(app, snap, facts)
 	problem.Message = fmt.Sprintf("the primary changed at %s, so a restore may lack recent writes until the next backup "+
 		"has succeeded. %s", promotionTime(snap), problem.Message)
 	return problem
+}
+
+// failoverBackupState returns an error that explains why the backup after a change of primary has not succeeded yet:
+// WAL archiving is failing, or the Backup has failed, is delayed or is still running.
+func failoverBackupState(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
+	if problem := archivingProblem(app, snap); problem != nil {
+		return problem
+	}
+	if backup := facts.FailoverBackup; isForCurrentPrimary(snap, backup) && cnpg.BackupHasFailed(backup) {
+		return status.Waiting("", v1alpha1.ReasonNotReady, "%s has failed, and will be repeated: %s. %s",
+			failoverBackupRef(app), status.Shorten(backup.Status.Error), howToCheckBackups(app, snap.Site))
+	}
+	if isThrottled(app, snap, facts) {
+		return status.Waiting("", v1alpha1.ReasonProgressing,
+			"That backup starts soon; to take it now, run kubectl terdut backup -n %s %s", app.Namespace, app.Name)
+	}
+	return status.Waiting("", v1alpha1.ReasonProgressing, "%s is under way", failoverBackupRef(app))
 }
 
 // FailoverGrace returns how long the backup after a change of primary may take before an alert fires: one hour, plus

@@ -44,7 +44,7 @@ func nextPlace(data metav1.Object, digest, folder string, now time.Time) live.Pl
 // could still be written to the old archive or the old bucket.
 func databaseIsMoving(snap *live.Snapshot) bool {
 	place := snap.DatabasePlace()
-	return snap.AwaitsNewArchive() || place.HasMoved() && snap.Now.Sub(place.MovedAt) < storeCacheTime
+	return snap.AwaitsNewArchive() || (place.HasMoved() && snap.Now.Sub(place.MovedAt) < storeCacheTime)
 }
 
 // retainsDatabase reports whether the database has been removed from the Application's spec, but its Cluster is

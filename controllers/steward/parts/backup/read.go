@@ -76,13 +76,16 @@ func readDatabaseBackups(
 		return nil
 	}
 	read := func(ref kinds.Ref, subject string) (backup *cnpg.Backup) {
-		errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.API), live.Decode(snap.Owned(ref), &backup))
+		// Load adds the Backup to snap, so it must run before the Backup is decoded.
+		loadErr := reader.Load(ctx, app, snap, ref, reader.API)
+		decodeErr := live.Decode(snap.Owned(ref), &backup)
+		errs = errors.Join(errs, loadErr, decodeErr)
 		snap.Window = windowWith(snap, backup, subject)
 		return backup
 	}
 	isRetained := retainsDatabase(app, snap)
 	archives := hasArchive(app, snap) && !app.Spec.Suspended && (!isRetained || snap.DatabasePlace().HasMoved())
-	if backsUpDatabase(app) || archives && windowLacksRequest(app, snap) {
+	if backsUpDatabase(app) || (archives && windowLacksRequest(app, snap)) {
 		facts.RequestedBackup = read(requestedBackupRef(app), databaseSubject(snap, app.Status.Backup))
 	}
 	if archives && snap.Window.LastBackup == nil {
@@ -102,5 +105,5 @@ func needsPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	}
 	runs := currentSchedule(app, snap).Status
 	hasNews := len(runs.Active) > 0 || missedBackup(app, snap) || isAfterLastSnapshot(app, snap, runs.LastSuccessfulTime)
-	return snap.Volume.Backup != nil || hasNews && volumeStop(app, snap) == ""
+	return snap.Volume.Backup != nil || (hasNews && volumeStop(app, snap) == "")
 }

@@ -39,12 +39,13 @@ const (
 // request if the previous one has finished, and updates the progress of a running one. rejections contains the error
 // message for each Backup or Job that could not be created.
 func NextStatus(
-	app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, refusals map[kinds.Ref]string,
+	app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, rejections map[kinds.Ref]string,
 ) *steward.BackupStatus {
 	request := app.Status.Backup.DeepCopy()
 	token := v1alpha1.Token(app, steward.AnnotationBackup)
 	isIdle := request == nil || request.CompletionTime != nil
-	if isIdle && (token == "" || request != nil && request.Request == token) {
+	isNewRequest := token != "" && (request == nil || request.Request != token)
+	if isIdle && !isNewRequest {
 		return request
 	}
 	if isIdle {
@@ -52,15 +53,16 @@ func NextStatus(
 	}
 	if request.Database.Is(steward.BackupRunning) {
 		progress := databaseProgress(app, snap, dbFacts, facts, request)
-		request.Database = failIfOverdue(snap, progress, request.StartTime, refusals[requestedBackupRef(app)])
+		request.Database = failIfOverdue(snap, progress, request.StartTime, rejections[requestedBackupRef(app)])
 	}
-	switch {
-	case !request.Volume.Is(steward.BackupRunning):
-	case request.Database.Is(steward.BackupRunning):
-		request.Volume = runningPart("waiting for the backup of the database")
-	default:
-		begun := cmp.Or(ptr.Deref(request.Database, steward.BackupPart{}).CompletionTime, &request.StartTime)
-		request.Volume = failIfOverdue(snap, volumeProgress(app, snap, request), *begun, refusals[spec.VolumeBackupJob(app)])
+	if request.Volume.Is(steward.BackupRunning) {
+		if request.Database.Is(steward.BackupRunning) {
+			request.Volume = runningPart("waiting for the backup of the database")
+		} else {
+			begun := cmp.Or(ptr.Deref(request.Database, steward.BackupPart{}).CompletionTime, &request.StartTime)
+			progress := volumeProgress(app, snap, request)
+			request.Volume = failIfOverdue(snap, progress, *begun, rejections[spec.VolumeBackupJob(app)])
+		}
 	}
 	if !request.Database.Is(steward.BackupRunning) && !request.Volume.Is(steward.BackupRunning) {
 		request.CompletionTime = timestamp(snap)
@@ -89,13 +91,15 @@ func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *s
 // failIfOverdue applies the timeouts to the database or volume portion of a requested backup. A running backup fails
 // after runTimeout, or already after startTimeout if its object could not be created. rejection is the error from
 // creating that object, or empty if there was none.
-func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.Time, refusal string) *steward.BackupPart {
+func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.Time, rejection string) *steward.BackupPart {
+	if !part.Is(steward.BackupRunning) {
+		return part
+	}
 	switch age := snap.Now.Sub(begun.Time); {
-	case !part.Is(steward.BackupRunning):
-	case refusal != "" && age >= startTimeout:
-		return failedPart(snap, "%s", refusal)
-	case refusal != "":
-		return runningPart("%s", refusal)
+	case rejection != "" && age >= startTimeout:
+		return failedPart(snap, "%s", rejection)
+	case rejection != "":
+		return runningPart("%s", rejection)
 	case age >= runTimeout:
 		return failedPart(snap, "it has no result after %.0f hours (%s)", runTimeout.Hours(), part.Message)
 	}

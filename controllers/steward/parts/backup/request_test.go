@@ -25,8 +25,8 @@ const (
 	requestedJob    = "Job shop.backup-now"
 )
 
-// backupIs creates the requested Backup with a status.
-func backupIs(f *stewardtest.Fixture, status cnpg.BackupStatus) {
+// createRequestedBackup creates the requested Backup with a status.
+func createRequestedBackup(f *stewardtest.Fixture, status cnpg.BackupStatus) {
 	f.Facts.Backup.RequestedBackup = apply.As[cnpg.Backup](f.Child(requestedBackup).Object)
 	f.Facts.Backup.RequestedBackup.CreationTimestamp = metav1.NewTime(f.Snap.Now)
 	f.Facts.Backup.RequestedBackup.Status = status
@@ -39,7 +39,7 @@ func TestRequestedBackup(t *testing.T) {
 	f.Expect(f.Field(requestedBackup, "{.spec.target}")).To(Equal("primary"))
 	f.Expect(f.Child(requestedJob).Object).To(BeNil(), "the files come after the rows")
 
-	backupIs(f, cnpg.BackupStatus{Phase: "completed", BackupID: "20261203T101200"})
+	createRequestedBackup(f, cnpg.BackupStatus{Phase: "completed", BackupID: "20261203T101200"})
 	f.App.Annotations[v1alpha1.AnnotationBackup] = "2"
 	f.Expect(f.AnswerBackupRequest()).To(And(HaveField("Request", "1"), HaveField("CompletionTime", BeNil())), "the next request waits")
 	f.Expect(f.Field(requestedJob, `{..env[?(@.name=="TAGS")].value}`)).To(Equal("complete,requested"))
@@ -156,12 +156,12 @@ func TestRequestWithoutBackups(t *testing.T) {
 func TestRequestedBackupFails(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.AnswerBackupRequest()
-	backupIs(f, cnpg.BackupStatus{Phase: "failed", Error: "requested plugin is not available"})
+	createRequestedBackup(f, cnpg.BackupStatus{Phase: "failed", Error: "requested plugin is not available"})
 	f.Snap.Now = f.Snap.Now.Add(10 * time.Second)
 	f.Expect(f.Child(requestedBackup).Obsolete).To(BeTrue(), "that passes by itself")
 	f.Expect(f.AnswerBackupRequest().Database.Phase).To(Equal(v1alpha1.BackupRunning))
 
-	backupIs(f, cnpg.BackupStatus{Phase: "failed", Error: "exit status 4"})
+	createRequestedBackup(f, cnpg.BackupStatus{Phase: "failed", Error: "exit status 4"})
 	f.Expect(f.AnswerBackupRequest().Database).To(And(
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
 	f.Snap.Volume.Backup = f.EndedJob("shop.backup-now", batchv1.JobFailed)
@@ -184,13 +184,13 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 	f.Expect(f.Child(requestedJob).Object).To(BeNil())
 
 	f.Snap.Volume.Schedule.Status.Active = nil
-	refusals := map[kinds.Ref]string{spec.VolumeBackupJob(f.App): "exceeded quota"}
-	f.Expect(backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume).To(
+	rejections := map[kinds.Ref]string{spec.VolumeBackupJob(f.App): "exceeded quota"}
+	f.Expect(backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, rejections).Volume).To(
 		Equal(&v1alpha1.BackupPart{Phase: v1alpha1.BackupRunning, Message: "exceeded quota"}))
 	job := apply.As[batchv1.Job](f.Child(requestedJob).Object)
 	job.CreationTimestamp = metav1.NewTime(f.Snap.Now)
 	f.Snap.Now = f.Snap.Now.Add(5 * time.Minute)
-	f.Expect(backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, refusals).Volume.Phase).To(
+	f.Expect(backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, rejections).Volume.Phase).To(
 		Equal(v1alpha1.BackupFailed))
 	f.Snap.Volume.Backup = job
 	f.Expect(f.AnswerBackupRequest().Volume).To(And(

@@ -23,7 +23,9 @@ func requestedSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
 	job := snap.Volume.Backup
 	hasTurn := job == nil || live.JobHasEnded(job) || jobOfRequest(app, snap, request) != nil
 	stillFails := reportedFailure(app) != nil && isAfterLastSnapshot(app, snap, &request.StartTime)
-	if request.Volume.Is(v1alpha1.BackupRunning) && hasTurn || request.Volume.Is(v1alpha1.BackupFailed) && stillFails {
+	mayRun := request.Volume.Is(v1alpha1.BackupRunning) && hasTurn
+	needsRetry := request.Volume.Is(v1alpha1.BackupFailed) && stillFails
+	if mayRun || needsRetry {
 		return subjectOf(request)
 	}
 	return ""

@@ -93,24 +93,25 @@ func AnswerRequest(
 	w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	dbFacts *database.Facts, facts *Facts, rep *report.Report,
 ) {
-	next := NextStatus(app, snap, dbFacts, facts, refusalsOf(app, rep))
-	switch {
-	case next == nil:
-	case !equality.Semantic.DeepEqual(next, app.Status.Backup):
-		w.RequeueAfter(0)
-	case next.CompletionTime == nil:
-		w.RequeueAfter(requestPollInterval)
+	next := NextStatus(app, snap, dbFacts, facts, rejectionsOf(app, rep))
+	if next != nil {
+		switch {
+		case !equality.Semantic.DeepEqual(next, app.Status.Backup):
+			w.RequeueAfter(0)
+		case next.CompletionTime == nil:
+			w.RequeueAfter(requestPollInterval)
+		}
 	}
 	app.Status.Backup = next
 }
 
 // rejectionsOf returns an error message for the requested Backup and for the volume backup Job if this reconcile could
 // not create them, because the API server rejected them or their names are taken by another owner's objects.
-func refusalsOf(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]string {
+func rejectionsOf(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]string {
 	if app.Status.Backup == nil {
 		return nil
 	}
-	refusals := map[kinds.Ref]string{}
+	rejections := map[kinds.Ref]string{}
 	for _, ref := range []kinds.Ref{requestedBackupRef(app), spec.VolumeBackupJob(app)} {
 		result := rep.Results.Find(ref)
 		if result == nil {
@@ -118,8 +119,8 @@ func refusalsOf(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]str
 		}
 		problem, known := errors.AsType[*status.Error](status.Refused(result.Err, "", ref.String()))
 		if known && (result.Conflict || problem.Unwrap() != nil) {
-			refusals[ref] = problem.Message
+			rejections[ref] = problem.Message
 		}
 	}
-	return refusals
+	return rejections
 }

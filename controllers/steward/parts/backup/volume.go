@@ -37,7 +37,7 @@ const (
 func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	times := spec.VolumeBackupSchedule(app, snap.Site)
 	existing := snap.Volume.Schedule
-	if times == "" || existing == nil && lacksVolumeStore(snap) != nil {
+	if times == "" || (existing == nil && lacksVolumeStore(snap) != nil) {
 		return nil
 	}
 	jobs := renderJob(app, snap, dueSubject(app, snap))
@@ -115,7 +115,7 @@ func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) [
 	existing := snap.Volume.Backup
 	isBound := snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase == corev1.ClaimBound
 	canRun := isBound && repositoryName(app, snap) != "" && lacksVolumeStore(snap) == nil && volumeStop(app, snap) == ""
-	if subject == "" || !canRun || existing == nil && len(currentSchedule(app, snap).Status.Active) > 0 {
+	if subject == "" || !canRun || (existing == nil && len(currentSchedule(app, snap).Status.Active) > 0) {
 		return nil
 	}
 	madeFor := repositoryName(app, snap) + " " + subject
@@ -182,7 +182,7 @@ func currentSchedule(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Cr
 	}
 	madeFor := schedule.Annotations[spec.AnnotationMadeFor]
 	repository := repositoryName(app, snap)
-	if madeFor == repository || repository != "" && volumePlace(app, snap).HasLeft(madeFor) {
+	if madeFor == repository || (repository != "" && volumePlace(app, snap).HasLeft(madeFor)) {
 		return schedule
 	}
 	return &batchv1.CronJob{}

@@ -57,7 +57,9 @@ func DetachRetained(ctx context.Context, w *status.Writer, app *v1alpha1.Applica
 
 // patchStoreRefs patches the ObjectStore and archive names in a Cluster to match refs, and records an Event. It edits
 // the unstructured object so that plugin parameters unknown to the operator are preserved.
-func patchStoreRefs(ctx context.Context, c client.Client, w *status.Writer, object *unstructured.Unstructured, refs storeRefs) error {
+func patchStoreRefs(
+	ctx context.Context, c client.Client, w *status.Writer, object *unstructured.Unstructured, refs storeRefs,
+) error {
 	cluster := apply.As[cnpg.Cluster](object)
 	before := storeRefsOf(cluster)
 	changesArchiver := refs.store != before.store || refs.archive != before.archive

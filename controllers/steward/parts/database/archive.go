@@ -90,7 +90,8 @@ func backupPlugins(
 	if snap.BackupStoreExists {
 		archiver.Parameters.Store = snap.Site.BackupStore
 	}
-	if previous.Archiver() == nil || isCopy || liveMajor != 0 && liveMajor != major || predatesMove(snap, archiver) {
+	changesMajor := liveMajor != 0 && liveMajor != major
+	if previous.Archiver() == nil || isCopy || changesMajor || predatesMove(snap, archiver) {
 		archiver.Parameters.ServerName = newArchive(app, snap, major)
 	}
 	return []cnpg.Plugin{*archiver}

@@ -26,14 +26,18 @@ type FailedBootstrap struct {
 // because CloudNativePG does not let an existing Cluster change its restore source or locale, or lower its version. If
 // a PVC may contain data, the Cluster is kept and a warning is added instead.
 func retryBootstrap(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, cluster *child.Child, isDowngrade bool) {
-	switch bootstrap := facts.Bootstrap; {
-	case !mayRecreate(app, snap), !bootstrap.Failed && !isDowngrade:
-	case bootstrap.ClaimWithData != "":
-		cluster.Warnings = append(cluster.Warnings, warning.Hint(
-			"%s is not created again, because its claim %s may have data: ask the platform team", cluster.Ref, bootstrap.ClaimWithData))
-	default:
-		cluster.Obsolete = true
+	bootstrap := facts.Bootstrap
+	needsRecreation := bootstrap.Failed || isDowngrade
+	if !mayRecreate(app, snap) || !needsRecreation {
+		return
 	}
+	if bootstrap.ClaimWithData != "" {
+		cluster.Warnings = append(cluster.Warnings, warning.Hint(
+			"%s is not created again, because its claim %s may have data: ask the platform team",
+			cluster.Ref, bootstrap.ClaimWithData))
+		return
+	}
+	cluster.Obsolete = true
 }
 
 // mayRecreate reports whether the user has requested a retry through the reconcile annotation, and neither the

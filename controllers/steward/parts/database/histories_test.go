@@ -48,13 +48,13 @@ func TestDatabaseHistories(t *testing.T) {
 		h.Facts.Database.Nodes = h.nodes
 		h.events = []string{fmt.Sprintf("%s on %d nodes", tier, h.nodes)}
 		if seed%2 == 0 {
-			createdBy03(h.Fixture)
+			createLegacyCluster(h.Fixture)
 			h.events = append(h.events, "created by 0.3")
 		} else {
 			h.Applied()
 		}
 		for range 15 {
-			h.happens(databaseEvents[random.IntN(len(databaseEvents))])
+			h.applyEvent(databaseEvents[random.IntN(len(databaseEvents))])
 			for range 2 {
 				if broken := h.reconcile(); broken != "" {
 					t.Fatalf("seed %d: %s, after:\n%s", seed, broken, strings.Join(h.events, "\n"))
@@ -64,7 +64,7 @@ func TestDatabaseHistories(t *testing.T) {
 	}
 }
 
-func (h *databaseHistory) happens(event string) {
+func (h *databaseHistory) applyEvent(event string) {
 	h.events = append(h.events, event)
 	switch verb, argument, _ := strings.Cut(event, " "); verb {
 	case "edit":

@@ -112,11 +112,10 @@ func readLogicalDatabases(
 	facts.LogicalDatabases = map[string]*cnpg.Database{}
 	for _, logical := range logicalDatabases(app) {
 		var existing *cnpg.Database
-		err := cmp.Or(
-			reader.LoadChild(ctx, app, snap, logical.Ref, true),
-			live.Decode(snap.Owned(logical.Ref), &existing),
-		)
-		if err != nil {
+		// LoadChild adds the object to snap, so it must run before the object is decoded.
+		loadErr := reader.LoadChild(ctx, app, snap, logical.Ref, true)
+		decodeErr := live.Decode(snap.Owned(logical.Ref), &existing)
+		if err := cmp.Or(loadErr, decodeErr); err != nil {
 			return err
 		}
 		facts.LogicalDatabases[logical.Name] = existing
@@ -136,7 +135,8 @@ func readNodes(
 	placement := effectivePlacement(snap)
 	for next := ""; ; {
 		page := &corev1.NodeList{}
-		err := reader.API.List(ctx, page, client.MatchingLabels(placement.NodeSelector), client.Limit(nodesPerPage), client.Continue(next))
+		err := reader.API.List(ctx, page, client.MatchingLabels(placement.NodeSelector),
+			client.Limit(nodesPerPage), client.Continue(next))
 		if apierrors.IsForbidden(err) {
 			return nil
 		}

@@ -12,7 +12,9 @@ import (
 
 // readStores checks in the cache whether the ObjectStores that the Cluster refers to still exist. It does so only for a
 // database that was restored from a backup, or that is retained after its removal from the spec.
-func readStores(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, stores *Stores) (errs error) {
+func readStores(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, stores *Stores,
+) (errs error) {
 	if reader.SiteUnknown || !cnpg.HasStarted(snap.Database) {
 		return nil
 	}
@@ -21,7 +23,7 @@ func readStores(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 		return nil
 	}
 	isGone := func(name string) bool {
-		if name == "" || name == snap.Site.BackupStore && snap.BackupStoreExists {
+		if name == "" || (name == snap.Site.BackupStore && snap.BackupStoreExists) {
 			return false
 		}
 		store, err := reader.ObjectStore(ctx, app, name)

@@ -110,7 +110,7 @@ func previousSpec(snap *live.Snapshot) cnpg.ClusterSpec {
 // latest defaults when it has to restart anyway, or when the user requests them. Adding standbys or setting the
 // anti-affinity explicitly changes the pods' placement, so it restarts the database just as a new size does.
 func clusterDefaults(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) defaults.Set {
-	if getsStandbys(app, snap, previous) || hasStandbys(app) && app.Spec.Database.AntiAffinity != "" {
+	if getsStandbys(app, snap, previous) || (hasStandbys(app) && app.Spec.Database.AntiAffinity != "") {
 		return defaults.Latest
 	}
 	resources := spec.ResourcesOf(app.Spec.Database.Size)
@@ -184,8 +184,11 @@ func chooseLocale(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg
 // backup or was created with a different locale.
 func localeWarnings(app *v1alpha1.Application, snap *live.Snapshot, desired *cnpg.ClusterSpec) []warning.Warning {
 	locale := app.Spec.Database.Locale
-	switch created := cmp.Or(desired.Bootstrap.InitDB.CType, snap.ClusterOrEmpty().Spec.Bootstrap.InitDB.CType, "C"); {
-	case locale == "":
+	if locale == "" {
+		return nil
+	}
+	created := cmp.Or(desired.Bootstrap.InitDB.CType, snap.ClusterOrEmpty().Spec.Bootstrap.InitDB.CType, "C")
+	switch {
 	case guard.DatabaseSource(app, snap) != nil:
 		return []warning.Warning{warning.Mistake(
 			"spec.database.locale has no effect: a restored database has the locale of its archive")}
@@ -220,8 +223,11 @@ func changeWarnings(
 	if desired.Instances == 1 && previous.EnablePDB {
 		warnings = append(warnings, warning.Pending("the database loses its standbys: set spec.database.highAvailability to keep them"))
 	}
-	switch before, after := previous.Archiver(), desired.Archiver(); {
-	case before == nil:
+	before, after := previous.Archiver(), desired.Archiver()
+	if before == nil {
+		return warnings
+	}
+	switch {
 	case after == nil:
 		warnings = append(warnings, endOfBackupsWarning(app, before))
 	case isArchiveOfOriginal(app, snap, before):

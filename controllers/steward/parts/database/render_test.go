@@ -27,8 +27,8 @@ const (
 	noPrimary   = "{instances: 3, readyInstances: 1, currentPrimary: a, instancesStatus: {healthy: [b], replicating: [a, c]}}"
 )
 
-// createdBy03 lets the Cluster exist as release 0.3 has rendered it.
-func createdBy03(f *stewardtest.Fixture) {
+// createLegacyCluster lets the Cluster exist as release 0.3 has rendered it.
+func createLegacyCluster(f *stewardtest.Fixture) {
 	f.Applied()
 	cluster := f.Snap.Database
 	cluster.Annotations = defaults.Release03.Annotations()
@@ -128,7 +128,7 @@ func TestLocale(t *testing.T) {
 			f := stewardtest.New(t, "database: "+c.before)
 			switch c.createdBy {
 			case "0.3":
-				createdBy03(f)
+				createLegacyCluster(f)
 			case "0.4":
 				f.Applied()
 			}

@@ -24,22 +24,24 @@ var archiveVersion = regexp.MustCompile(`-\d{8}t\d+-(\d+)$`)
 // setRecovery configures a new Cluster to bootstrap from an archive if the Application requests a restore. An existing
 // Cluster keeps the restore settings that it was created with, except that the ObjectStore named in them may change.
 func setRecovery(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired, previous *cnpg.ClusterSpec) {
-	switch restore := guard.DatabaseSource(app, snap); {
-	case restore == nil:
-	case snap.Database != nil:
+	restore := guard.DatabaseSource(app, snap)
+	if restore == nil {
+		return
+	}
+	if snap.Database != nil {
 		desired.Bootstrap = previous.Bootstrap
 		desired.ExternalClusters = previous.ExternalClusters
 		if rendersSourceStore(app, snap.Database) {
 			archiveStore := appliedArchiveStore(snap.Database, desired, previous)
 			desired.SetSourceStore(nextSourceStore(snap.Database, facts.Stores, archiveStore))
 		}
-	default:
-		desired.RecoverFrom(snap.Site.BackupStore, restore.Archive)
-		target := &desired.Bootstrap.Recovery.Target
-		target.Time = restore.Time
-		target.Backup = restore.Backup
-		target.Immediate = restore.Backup != ""
+		return
 	}
+	desired.RecoverFrom(snap.Site.BackupStore, restore.Archive)
+	target := &desired.Bootstrap.Recovery.Target
+	target.Time = restore.Time
+	target.Backup = restore.Backup
+	target.Immediate = restore.Backup != ""
 }
 
 // restoreMajor returns the PostgreSQL major version that a new Cluster must run to restore the requested archive. It

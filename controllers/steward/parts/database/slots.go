@@ -26,10 +26,10 @@ import (
 const (
 	// slotShare limits the WAL that a replication slot may retain to 1/slotShare of the database's storage.
 	slotShare = 4
-	// refusesInvalidSlots is the first PostgreSQL major version in which a standby can never resume streaming after its
+	// noSlotsSince is the first PostgreSQL major version in which a standby can never resume streaming after its
 	// replication slot has exceeded the WAL limit. CloudNativePG does not replace an invalidated slot, so from this
 	// version on the operator disables slots when it sets the limit.
-	refusesInvalidSlots = 18
+	noSlotsSince = 18
 	// annotationUnlimitedSpec stores the digest of spec.database from when the operator first saw an existing database
 	// without a WAL limit for replication slots. The limit is added once the digest changes. The annotation is set on
 	// the ScheduledBackup, because upgrading the operator must not modify a Cluster.
@@ -48,7 +48,7 @@ func limitSlots(app *v1alpha1.Application, snap *live.Snapshot, desired, previou
 	}
 	megabytes := spec.QuantityBytes(desired.Storage.Size) / slotShare >> 20
 	desired.PostgreSQL.Parameters.MaxSlotWAL = fmt.Sprintf("%dMB", megabytes)
-	if cmp.Or(desired.Major(), snap.ClusterOrEmpty().Status.Data.MajorVersion) >= refusesInvalidSlots {
+	if cmp.Or(desired.Major(), snap.ClusterOrEmpty().Status.Data.MajorVersion) >= noSlotsSince {
 		desired.ReplicationSlots.HighAvailability.Enabled = new(false)
 	}
 }
@@ -104,10 +104,10 @@ func rebuildAdvice(missing []string) string {
 // unlimitedWALWarning returns a warning that the disks will fill up, because the Cluster retains an unlimited amount of
 // WAL for the standbys listed in missing.
 func unlimitedWALWarning(cluster *cnpg.Cluster, missing []string) warning.Warning {
-	wayOut := "any change of spec.database sets one"
+	remedy := "any change of spec.database sets one"
 	if cluster.Spec.Archiver() == nil {
-		wayOut = "only a database with backups has one: see spec.database.backup.enabled"
+		remedy = "only a database with backups has one: see spec.database.backup.enabled"
 	}
 	return warning.Data("the WAL that is kept for %s fills the disks, and then stops the database. It has no limit, and %s",
-		strings.Join(missing, " and "), wayOut)
+		strings.Join(missing, " and "), remedy)
 }

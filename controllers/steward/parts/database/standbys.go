@@ -69,11 +69,11 @@ func chooseAffinity(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 		return previous.Affinity
 	case explicit != "":
 		affinity.Type = strings.ToLower(string(explicit))
-	case affinity.Type != "":
-	case facts.Nodes >= nodesForStandbys && mayTighten(app, snap, previous):
-		affinity.Type = cnpg.Required
-	default:
+	case affinity.Type == "":
 		affinity.Type = cnpg.Preferred
+		if facts.Nodes >= nodesForStandbys && mayTighten(app, snap, previous) {
+			affinity.Type = cnpg.Required
+		}
 	}
 	affinity.Zones = child.PreferApart(child.ApartBy(corev1.LabelTopologyZone, spec.DatabasePods(app)))
 	return affinity
@@ -108,7 +108,7 @@ func getsStandbys(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg
 func mayTighten(app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec) bool {
 	cluster := snap.ClusterOrEmpty()
 	apart := cluster.Status.Topology.NodesUsed >= nodesForStandbys
-	return getsStandbys(app, snap, previous) || apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations))
+	return getsStandbys(app, snap, previous) || (apart && defaults.NewerRequested(app, defaults.Of(cluster.Annotations)))
 }
 
 // standbyWarnings returns a warning if losing a node could do more harm than a failover, by losing acknowledged commits

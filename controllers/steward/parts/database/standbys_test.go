@@ -64,7 +64,7 @@ func TestStandbys(t *testing.T) {
 			f := stewardtest.New(t, c.spec)
 			f.Facts.Database.Nodes = c.nodesThen
 			if c.of03 {
-				createdBy03(f)
+				createLegacyCluster(f)
 			} else if c.status != "" {
 				f.Applied()
 			}

@@ -91,7 +91,7 @@ func instancesStatus(
 	ref := spec.Database(app).Ref
 	ready := meta.FindStatusCondition(cluster.Status.Conditions, "Ready")
 	isComplete := cnpg.IsComplete(cluster)
-	if ready == nil || cluster.DeletionTimestamp != nil || isComplete && !reportsMemoryKill(app) {
+	if ready == nil || cluster.DeletionTimestamp != nil || (isComplete && !reportsMemoryKill(app)) {
 		return report.FromCondition(app, snap, ref, ready, phase)
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
@@ -280,24 +280,23 @@ func pendingUpgradeProblem(
 	check := ImageCheckRef(app)
 	problem := status.Waiting("", v1alpha1.ReasonProgressing,
 		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
-	wayOut := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
+	remedy := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
 		"correct that, or spec.database.version", upgrade.Major)
 	switch {
 	case upgrade.Image == "" && !facts.Upgrade.CatalogHidden:
 		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
-			kinds.ImageCatalog.Named(upgrade.Catalog), wayOut)
-	case job == nil:
-	case live.JobCondition(job, batchv1.JobFailed) != nil:
+			kinds.ImageCatalog.Named(upgrade.Catalog), remedy)
+	case job != nil && live.JobCondition(job, batchv1.JobFailed) != nil:
 		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
 			"see kubectl -n %s describe job %s, and delete that Job to try again. %s",
-			upgrade.Image, app.Namespace, check.Name, wayOut)
-	default:
+			upgrade.Image, app.Namespace, check.Name, remedy)
+	case job != nil:
 		attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
 		if err != nil {
 			return err
 		}
 		if stuck := pods.Problem(attempts); stuck != nil {
-			problem = status.Waiting("", stuck.Reason, "%s: %s. %s", upgrade.Image, stuck.Message, wayOut)
+			problem = status.Waiting("", stuck.Reason, "%s: %s. %s", upgrade.Image, stuck.Message, remedy)
 		} else if len(attempts) == 0 {
 			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", app.Namespace, check.Name)
 		}

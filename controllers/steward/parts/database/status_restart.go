@@ -70,7 +70,8 @@ func hasBrokenStandby(cluster *cnpg.Cluster, members []corev1.Pod, now time.Time
 			return false
 		}
 		problem := pods.Problem([]corev1.Pod{pod})
-		return problem != nil && problem.Reason != pods.Unschedulable || now.Sub(unreadySince(&pod)) >= restartTime
+		isFailing := problem != nil && problem.Reason != pods.Unschedulable
+		return isFailing || now.Sub(unreadySince(&pod)) >= restartTime
 	})
 }
 

@@ -211,8 +211,11 @@ func checkDowngrade(app *v1alpha1.Application, snap *live.Snapshot, major int) *
 }
 
 func upgradeWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []warning.Warning {
-	switch upgrade := PendingUpgrade(app, snap, facts); {
-	case upgrade == nil:
+	upgrade := PendingUpgrade(app, snap, facts)
+	if upgrade == nil {
+		return nil
+	}
+	switch {
 	case app.Spec.Suspended:
 		return []warning.Warning{warning.Hint("the upgrade to PostgreSQL %d begins when the Application is resumed", upgrade.Major)}
 	case facts.Upgrade.CatalogHidden:

@@ -39,6 +39,7 @@ func Advance(
 	case child.IsStale(err):
 		w.RequeueAfter(0)
 	case status.IsNamespaceTerminating(err):
+		// Nothing can be created in a namespace that is being deleted, so do not retry.
 	case err != nil:
 		logf.FromContext(ctx).Error(err, "take the next step of a restore drill")
 		w.RequeueAfter(status.PollInterval)
@@ -89,10 +90,10 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 	if err == nil || child.IsStale(err) {
 		return decision, err
 	}
-	refusal, isRefusal := errors.AsType[*status.Error](status.Refused(err, "", ref.String()))
+	rejection, isRejection := errors.AsType[*status.Error](status.Refused(err, "", ref.String()))
 	// Other errors, such as an unreachable admission webhook, are handled like a rejection.
-	if !isRefusal {
-		refusal = status.Waiting("", v1alpha1.ReasonApplyFailed, "%s cannot be created: %s", ref, status.Shorten(err.Error()))
+	if !isRejection {
+		rejection = status.Waiting("", v1alpha1.ReasonApplyFailed, "%s cannot be created: %s", ref, status.Shorten(err.Error()))
 	}
-	return refused(d.app, d.Facts, refusal), nil
+	return afterRejection(d.app, d.Facts, rejection), nil
 }

@@ -82,13 +82,24 @@ type machine struct {
 func decide(app *v1alpha1.Application, facts Facts) Decision {
 	m := newMachine(app, facts)
 	leftover := m.clean()
+	if m.settings == nil {
+		return m.Decision
+	}
 	switch {
-	case m.settings == nil:
 	case m.obstacle != nil:
 		m.Busy = m.Busy || m.obstacle.Reason == v1alpha1.ReasonNameConflict
 	case m.Status.Running != nil:
 		m.advance(leftover)
-	case !m.isDue():
+	case m.isDue():
+		m.start(leftover)
+	}
+	return m.Decision
+}
+
+// start begins a drill that is due. It waits instead if leftover is not nil, which means that an object of an earlier
+// drill still exists, or if the database is not ready.
+func (m *machine) start(leftover *kinds.Ref) {
+	switch {
 	case leftover != nil:
 		m.progress = fmt.Sprintf("a drill waits until %s of an earlier one is gone", leftover)
 	case !m.Serves:
@@ -98,7 +109,6 @@ func decide(app *v1alpha1.Application, facts Facts) Decision {
 		m.progress = "a drill begins"
 		m.Busy = true
 	}
-	return m.Decision
 }
 
 // newMachine returns a state machine that starts from a copy of status.drill, with the due time of the next drill
@@ -149,7 +159,7 @@ func needsRemains(app *v1alpha1.Application, facts Facts) bool {
 func isActive(app *v1alpha1.Application, facts Facts) bool { return newMachine(app, facts).isActive() }
 
 func (m *machine) isActive() bool {
-	return m.settings != nil && m.obstacle == nil && (m.Status.Running != nil || m.isDue() && m.Serves)
+	return m.settings != nil && m.obstacle == nil && (m.Status.Running != nil || (m.isDue() && m.Serves))
 }
 
 // runName returns the string that identifies a drill in [Object.Run]. It consists of the drill's start time and the
@@ -174,7 +184,8 @@ func (m *machine) setDue() {
 		next = m.settings.Schedule.Next(last.StartTime.UTC().Add(time.Duration(last.DurationSeconds) * time.Second))
 	}
 	switch {
-	case m.app.Spec.Suspended, next.IsZero(): // next is zero if the schedule never matches, such as on February 30
+	// next is zero if the schedule never matches a date, such as a schedule for February 30.
+	case m.app.Spec.Suspended, next.IsZero():
 		m.Status.Due = nil
 	case next.After(m.Now):
 		m.Status.Due = new(metav1.NewTime(next))

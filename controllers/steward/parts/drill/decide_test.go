@@ -51,8 +51,8 @@ func (w *world) newest() *Object { return &w.Objects[len(w.Objects)-1] }
 
 func (w *world) after(d time.Duration) { w.Now = w.Now.Add(d) }
 
-// answers gives the newest Job a pod whose containers have reported.
-func (w *world) answers(messages map[string]string) {
+// setResults gives the newest Job a pod whose containers have reported.
+func (w *world) setResults(messages map[string]string) {
 	var pod corev1.Pod
 	for name, message := range messages {
 		ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: message}}
@@ -73,14 +73,14 @@ func idle(*world) {}
 
 func begun(w *world) { w.step() }
 
-func asking(w *world) {
+func querying(w *world) {
 	begun(w)
 	w.step()
 }
 
 func restoring(w *world) {
-	asking(w)
-	w.answers(map[string]string{containerArchived: wal7})
+	querying(w)
+	w.setResults(map[string]string{containerArchived: wal7})
 	w.step()
 	w.step()
 }
@@ -94,7 +94,7 @@ func checking(w *world) {
 
 func reports(replayed, query string) func(*world) {
 	return func(w *world) {
-		w.answers(map[string]string{containerReplayed: replayed, containerQuery: query})
+		w.setResults(map[string]string{containerReplayed: replayed, containerQuery: query})
 	}
 }
 
@@ -149,20 +149,20 @@ func TestDecide(t *testing.T) {
 		"the first one starts at once": {idle, idle, "Progressing, runs", "begins"},
 		"it waits for the database":    {idle, func(w *world) { w.Serves = false }, "Progressing", "until the database is ready"},
 		"it asks the database first":   {begun, idle, "Progressing, runs, creates " + start, ""},
-		"it waits for the answer":      {asking, idle, "Progressing, runs", "last archived WAL"},
+		"it waits for the answer":      {querying, idle, "Progressing, runs", "last archived WAL"},
 		"the answer is stored before the copy is created": {
-			asking, func(w *world) { w.answers(map[string]string{containerArchived: wal7}) }, "Progressing, runs", "",
+			querying, func(w *world) { w.setResults(map[string]string{containerArchived: wal7}) }, "Progressing, runs", "",
 		},
 		"the database does not answer": {
-			asking, func(w *world) { w.answers(map[string]string{containerArchived: "unreachable"}) }, "DrillFailed", "no connection",
+			querying, func(w *world) { w.setResults(map[string]string{containerArchived: "unreachable"}) }, "DrillFailed", "no connection",
 		},
-		"the database has stopped": {asking, func(w *world) {
-			w.answers(map[string]string{containerArchived: "unreachable"})
+		"the database has stopped": {querying, func(w *world) {
+			w.setResults(map[string]string{containerArchived: "unreachable"})
 			w.Serves = false
 		}, "Progressing", ""},
-		"the pod with the answer is gone": {asking, func(w *world) { w.newest().Done = true },
+		"the pod with the answer is gone": {querying, func(w *world) { w.newest().Done = true },
 			"Progressing, runs, deletes [" + start + "]", ""},
-		"a Job gets no pod":    {asking, waits(podTimeout), "DrillFailed", "describe quota"},
+		"a Job gets no pod":    {querying, waits(podTimeout), "DrillFailed", "describe quota"},
 		"the copy gets no pod": {restoring, waits(podTimeout), "DrillFailed", restored + " got no pod"},
 		"two attempts fail":    {restoring, func(w *world) { w.attempts("Failed", "Failed") }, "Progressing, runs", ""},
 		"three attempts fail": {restoring, func(w *world) { w.attempts("Failed", "Failed", "Failed") },
@@ -264,7 +264,7 @@ func TestRefused(t *testing.T) {
 	w := newWorld()
 	begun(w)
 	for _, want := range []string{"Progressing, runs: ", "DrillFailed: "} {
-		decision := refused(w.app, w.Facts, status.Waiting("", "QuotaExceeded", "exceeded quota: jobs"))
+		decision := afterRejection(w.app, w.Facts, status.Waiting("", "QuotaExceeded", "exceeded quota: jobs"))
 		summary, message := describe(&decision)
 		NewWithT(t).Expect(summary + ": " + message).To(And(HavePrefix(want), ContainSubstring("exceeded quota: jobs")))
 		w.after(podTimeout)

@@ -41,7 +41,7 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	case leftover != nil:
 		m.progress = fmt.Sprintf("a drill waits until %s is gone", leftover)
 	case run.WAL == "":
-		m.askDatabase()
+		m.queryDatabase()
 	// The temporary Cluster was deleted while it was being checked. Delete the check Job as well, and restore again.
 	case restored == nil && check != nil:
 		m.Delete = append(m.Delete, check.Ref)
@@ -49,7 +49,7 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	case restored == nil, !restored.Done && check == nil:
 		m.restore()
 	default:
-		m.askCopy()
+		m.checkCopy()
 	}
 	if m.Status.Running != nil && m.Now.Sub(run.StartTime.Time) >= m.settings.Timeout {
 		m.Create = nil
@@ -82,7 +82,7 @@ func (m *machine) await(ref kinds.Ref, doing string) *Object {
 
 // queryResult returns the result that a container of a drill Job has written to its termination message. It returns an
 // empty string if there is no result yet. If the Job has failed without a result, it also fails the drill.
-func (m *machine) answer(job *Object, container string) string {
+func (m *machine) queryResult(job *Object, container string) string {
 	for i := range job.Pods {
 		end := pods.ContainerStatus(job.Pods[i].Status.ContainerStatuses, container).State.Terminated
 		if end != nil && end.ExitCode == 0 && end.Message != "" {
@@ -102,21 +102,24 @@ func (m *machine) answer(job *Object, container string) string {
 
 // queryDatabase runs the first stage of a drill, which records the name of the last WAL file that the live database has
 // archived.
-func (m *machine) askDatabase() {
+func (m *machine) queryDatabase() {
 	job := m.await(startJob(m.app), "a drill asks the database for its last archived WAL file")
 	if job == nil {
 		return
 	}
-	switch answer := m.answer(job, containerArchived); {
-	case answer == "":
-	case walFile.MatchString(answer):
-		m.Status.Running.WAL = answer
+	result := m.queryResult(job, containerArchived)
+	if result == "" {
+		return
+	}
+	switch {
+	case walFile.MatchString(result):
+		m.Status.Running.WAL = result
 	// The query failed while the live database is unavailable, which is not a problem with the backups. Cancel the
 	// drill without a result.
 	case !m.Serves:
 		m.Status.Running = nil
 	default:
-		m.fail(v1alpha1.ReasonDrillFailed, "the database did not name its last archived WAL file: %s", m.explain(answer))
+		m.fail(v1alpha1.ReasonDrillFailed, "the database did not name its last archived WAL file: %s", m.explain(result))
 	}
 }
 
@@ -137,14 +140,17 @@ func (m *machine) restore() {
 
 // checkCopy runs the third stage of a drill. It verifies that the restored database has replayed all the WAL recorded
 // in the first stage, and then evaluates the result of the user's query.
-func (m *machine) askCopy() {
+func (m *machine) checkCopy() {
 	job := m.await(checkJob(m.app), "a drill checks the restored copy")
 	if job == nil {
 		return
 	}
 	archived := m.Status.Running.WAL
-	switch replayed := m.answer(job, containerReplayed); {
-	case replayed == "":
+	replayed := m.queryResult(job, containerReplayed)
+	if replayed == "" {
+		return
+	}
+	switch {
 	case !walFile.MatchString(replayed):
 		m.fail(v1alpha1.ReasonDrillFailed, "the copy did not say where its recovery has ended: %s", m.explain(replayed))
 	case !reaches(replayed, archived):
@@ -152,7 +158,7 @@ func (m *machine) askCopy() {
 			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: "+
 			"take a new backup with kubectl terdut backup -n %s %s", m.Archive, replayed, archived, m.app.Namespace, m.app.Name)
 	default:
-		m.judgeQuery(m.answer(job, containerQuery), replayed)
+		m.judgeQuery(m.queryResult(job, containerQuery), replayed)
 	}
 }
 
@@ -164,9 +170,11 @@ func reaches(replayed, archived string) bool {
 
 // judgeQuery ends the drill as passed or failed, based on the result of the user's query. It does nothing while the
 // result is empty.
-func (m *machine) judgeQuery(answer, replayed string) {
-	switch answer {
-	case "":
+func (m *machine) judgeQuery(result, replayed string) {
+	if result == "" {
+		return
+	}
+	switch result {
 	case "true":
 		m.Status.LastSuccess = m.Status.Running.StartTime.DeepCopy()
 		m.end(v1alpha1.DrillPassed, fmt.Sprintf("has passed in %s: %s was restored up to WAL file %s, and the query returned true",
@@ -176,16 +184,16 @@ func (m *machine) judgeQuery(answer, replayed string) {
 			"check the data, and spec.database.backup.drill.query", m.Archive)
 	default:
 		m.fail(v1alpha1.ReasonQueryFailed, "%s was restored, but the query has failed: %s. Check spec.database.backup.drill.query",
-			m.Archive, m.explain(answer))
+			m.Archive, m.explain(result))
 	}
 }
 
 // explain converts an error that a drill container has reported into a message for the user.
-func (m *machine) explain(answer string) string {
-	if match := sqlError.FindStringSubmatch(answer); match != nil {
+func (m *machine) explain(result string) string {
+	if match := sqlError.FindStringSubmatch(result); match != nil {
 		return "PostgreSQL answered with SQLSTATE " + match[1]
 	}
-	if answer == "unreachable" {
+	if result == "unreachable" {
 		return fmt.Sprintf("no connection succeeded: see kubectl -n %s get networkpolicies", m.app.Namespace)
 	}
 	return "the answer is not understood"
@@ -194,12 +202,12 @@ func (m *machine) explain(answer string) string {
 // afterRejection returns the Decision to use after the API server has rejected the creation of a drill object. A quota
 // may be exhausted only briefly, so the drill keeps retrying. It fails once no object or pod has been created for
 // podTimeout.
-func refused(app *v1alpha1.Application, facts Facts, refusal *status.Error) Decision {
+func afterRejection(app *v1alpha1.Application, facts Facts, rejection *status.Error) Decision {
 	m := newMachine(app, facts)
 	m.Busy = true
-	m.progress = "a drill waits, because " + refusal.Message
+	m.progress = "a drill waits, because " + rejection.Message
 	if m.Now.Sub(m.lastCreation()) >= podTimeout {
-		m.fail(v1alpha1.ReasonDrillFailed, "%s", refusal.Message)
+		m.fail(v1alpha1.ReasonDrillFailed, "%s", rejection.Message)
 	}
 	return m.Decision
 }
