@@ -42,8 +42,8 @@ var interventionPhases = sets.New(
 // really needed.
 func (s *ClusterStatus) AsksForHelp() bool { return interventionPhases.Has(s.Phase) }
 
-// HasGivenUp reports whether a Cluster cannot make progress without manual intervention. members are the pods of the
-// Cluster.
+// HasGivenUp reports whether a Cluster cannot make progress without manual intervention. The members parameter lists
+// the pods of the Cluster.
 //
 // Usually the phase of the Cluster decides this. The exception is a failed bootstrap init container, which the kubelet
 // keeps retrying. It is allowed as many attempts as a bootstrap Job would be, and an unlimited number while the other
@@ -68,7 +68,7 @@ func retriesBootstrap(pod corev1.Pod) bool {
 	return hasBootstrap && pods.ContainerStatus(pod.Status.ContainerStatuses, postgresContainer).RestartCount == 0
 }
 
-// OwnPods returns the pods in members that are not older than the Cluster. Older pods are left over from a deleted
+// OwnPods returns those of the given pods that are not older than the Cluster. Older pods are left over from a deleted
 // Cluster with the same name.
 func OwnPods(cluster *Cluster, members []corev1.Pod) []corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(members), func(pod corev1.Pod) bool {

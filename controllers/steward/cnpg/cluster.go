@@ -175,7 +175,7 @@ func (s *ClusterSpec) MaxConnections() int32 {
 	return int32(number)
 }
 
-// SetMaxConnections sets the max_connections parameter. It does nothing if number is 0.
+// SetMaxConnections sets the max_connections parameter. It does nothing if the given number is 0.
 func (s *ClusterSpec) SetMaxConnections(number int32) {
 	if number != 0 {
 		s.PostgreSQL.Parameters.MaxConnections = strconv.Itoa(int(number))

@@ -21,7 +21,8 @@ const (
 )
 
 // NeedsRestart reports whether an instance is known to need a restart, because it does not yet run with the PostgreSQL
-// parameters or the CPU and memory resources in the Cluster's spec. members are the pods of the Cluster.
+// parameters or the CPU and memory resources in the Cluster's spec. The members parameter lists the pods of the
+// Cluster.
 func NeedsRestart(cluster *Cluster, members []corev1.Pod) bool {
 	return cluster.Status.Phase == phaseApplying || slices.ContainsFunc(members, func(pod corev1.Pod) bool {
 		return slices.Contains(cluster.Status.InstanceNames, pod.Name) && hasOtherResources(&pod, cluster.Spec.Resources)
@@ -29,7 +30,7 @@ func NeedsRestart(cluster *Cluster, members []corev1.Pod) bool {
 }
 
 // hasOtherResources reports whether CloudNativePG created the pod's PostgreSQL container with resources that differ
-// from wanted. It returns false if the pod's annotation with the original spec cannot be read.
+// from the wanted ones. It returns false if the pod's annotation with the original spec cannot be read.
 func hasOtherResources(pod *corev1.Pod, wanted corev1.ResourceRequirements) bool {
 	var written corev1.PodSpec
 	if json.Unmarshal([]byte(pod.Annotations[annotationPodSpec]), &written) != nil {

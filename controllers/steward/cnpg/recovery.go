@@ -57,8 +57,9 @@ func (s *ClusterSpec) SourceStore() (store string, index int) {
 	return "", -1
 }
 
-// SetSourceStore changes the ObjectStore that a Cluster names as the source of its completed restore. An empty store
-// also disables the plugin for that source, so that the source no longer depends on an ObjectStore or on the plugin.
+// SetSourceStore changes the ObjectStore that a Cluster names as the source of its completed restore. Passing an empty
+// name also disables the plugin for that source, so that the source no longer depends on an ObjectStore or on the
+// plugin.
 func (s *ClusterSpec) SetSourceStore(store string) {
 	current, index := s.SourceStore()
 	if index < 0 || current == store {
@@ -73,8 +74,8 @@ func (s *ClusterSpec) SetSourceStore(store string) {
 	}
 }
 
-// RecoverFrom configures a new Cluster to bootstrap by restoring the given archive (a folder in the ObjectStore named
-// store). It sets no recovery target, so the restore replays all archived WAL.
+// RecoverFrom configures a new Cluster to bootstrap by restoring the given archive, which is a folder in the given
+// ObjectStore. It sets no recovery target, so the restore replays all archived WAL.
 func (s *ClusterSpec) RecoverFrom(store, archive string) {
 	source := externalCluster{Name: restoreSourceName}
 	source.Plugin.Name = BackupPlugin

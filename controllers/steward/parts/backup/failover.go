@@ -47,8 +47,8 @@ func promotionTime(snap *live.Snapshot) string {
 	return snap.Database.Status.PrimarySince.UTC().Format(time.RFC3339)
 }
 
-// isForCurrentPrimary reports whether backup was created for the most recent change of primary. It returns false if
-// backup is nil.
+// isForCurrentPrimary reports whether the given Backup was created for the most recent change of primary. It returns
+// false if the Backup is nil.
 func isForCurrentPrimary(snap *live.Snapshot, backup *cnpg.Backup) bool {
 	return backup != nil && backup.Annotations[spec.AnnotationMadeFor] == promotionTime(snap)
 }

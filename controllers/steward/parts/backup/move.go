@@ -25,9 +25,9 @@ import (
 // to the old bucket.
 const storeCacheTime = 15 * time.Second
 
-// nextPlace returns the backup location to record on a Cluster or PVC. digest identifies the current location, and
-// folder is the archive or repository currently in use. If digest differs from the recorded one, the result describes a
-// move, with folder as the old folder.
+// nextPlace returns the backup location to record on a Cluster or PVC. The digest parameter identifies the current
+// location, and the folder parameter is the archive or repository in use. If the digest differs from the recorded one,
+// the result notes that the backups have moved away from that folder.
 func nextPlace(data metav1.Object, digest, folder string, now time.Time) live.Place {
 	recorded := live.PlaceOf(data.GetAnnotations())
 	if !recorded.DiffersFrom(digest) {

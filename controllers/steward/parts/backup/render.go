@@ -119,9 +119,9 @@ func canBackUpDatabase(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return archives && !app.Spec.Suspended && snap.ClusterServes() && !database.WritesToOriginal(app, snap)
 }
 
-// oneShotBackup returns a one-off Backup. subject identifies what the Backup is for, such as a particular request or
-// failover. The existing Backup is deleted and recreated if it was created for a different subject. A failed Backup is
-// also recreated, either after a delay or when the user requests a retry.
+// oneShotBackup returns a one-off Backup. The subject parameter identifies what the Backup is for, such as a particular
+// request or failover. The existing Backup is deleted and recreated if it was created for a different subject. A failed
+// Backup is also recreated, either after a delay or when the user requests a retry.
 func oneShotBackup(
 	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, subject string, existing *cnpg.Backup,
 ) child.Child {
@@ -135,8 +135,8 @@ func oneShotBackup(
 	return backup
 }
 
-// databaseRetryInterval returns how long after the creation of a failed Backup the operator tries again. failure is the
-// Backup's error message.
+// databaseRetryInterval returns how long after the creation of a failed Backup the operator tries again. The failure
+// parameter is the Backup's error message.
 func databaseRetryInterval(failure string) time.Duration {
 	if cnpg.PluginPending(failure) {
 		return 10 * time.Second
@@ -163,7 +163,7 @@ func archivingProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 }
 
 // failedCondition converts a failing backup-related condition of the Cluster into an error for the Application's
-// status. name is the condition's type, and failure is its message.
+// status. The name and failure parameters are the condition's type and message.
 func failedCondition(app *v1alpha1.Application, snap *live.Snapshot, name, failure string) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s", name, status.Shorten(failure), howToCheckBackups(app, snap.Site))
 }

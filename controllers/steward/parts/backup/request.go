@@ -25,8 +25,8 @@ import (
 //  3. It records the result in status.backup, and never changes that result afterwards.
 
 const (
-	// requestPrefix starts the subject of a requested backup, and so distinguishes it from the backups that the
-	// operator starts by itself. See subjectOf.
+	// requestPrefix is the start of the string that identifies a backup request (see subjectOf). It distinguishes
+	// requested backups from those that the operator starts by itself.
 	requestPrefix = "request "
 	// startTimeout is how long a requested backup may take to start. After that, the request fails if its Backup or Job
 	// is still being rejected, or if the Job's pod cannot start.
@@ -36,8 +36,8 @@ const (
 )
 
 // NextStatus returns the new value of status.backup, which tracks the most recent backup request. It accepts a new
-// request if the previous one has finished, and updates the progress of a running one. rejections contains the error
-// message for each Backup or Job that could not be created.
+// request if the previous one has finished, and updates the progress of a running one. The rejections map contains the
+// error message for each Backup or Job that could not be created.
 func NextStatus(
 	app *steward.Application, snap *live.Snapshot, dbFacts *database.Facts, facts *Facts, rejections map[kinds.Ref]string,
 ) *steward.BackupStatus {
@@ -70,9 +70,9 @@ func NextStatus(
 	return request
 }
 
-// takeRequest returns the initial status.backup for a new request. token is the value of the backup annotation. If the
-// annotation was already present when the Application was created or restored, the request is marked as failed, because
-// it may be an old one.
+// takeRequest returns the initial status.backup for a new request. The token parameter is the value of the backup
+// annotation. If the annotation was already present when the Application was created or restored, the request is marked
+// as failed, because it may be an old one.
 func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *steward.BackupStatus {
 	first := runningPart("")
 	if app.Status.Effective == nil {
@@ -89,8 +89,8 @@ func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *s
 }
 
 // failIfOverdue applies the timeouts to the database or volume portion of a requested backup. A running backup fails
-// after runTimeout, or already after startTimeout if its object could not be created. rejection is the error from
-// creating that object, or empty if there was none.
+// after runTimeout, or already after startTimeout if its object could not be created. The rejection parameter is the
+// error from creating that object, or empty if there was none.
 func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.Time, rejection string) *steward.BackupPart {
 	if !part.Is(steward.BackupRunning) {
 		return part

@@ -108,9 +108,9 @@ func dueSubject(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return ""
 }
 
-// renderJob returns a one-off Job that backs up the volume. subject identifies the reason for the backup, and no Job is
-// returned if it is empty. A failed Job is recreated after volumeRetryInterval. A successful Job is recorded in
-// status.volume, after which it is no longer rendered and is pruned.
+// renderJob returns a one-off Job that backs up the volume. The subject parameter identifies the reason for the backup,
+// and no Job is returned if it is empty. A failed Job is recreated after volumeRetryInterval. A successful Job is
+// recorded in status.volume, after which it is no longer rendered and is pruned.
 func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) []child.Child {
 	existing := snap.Volume.Backup
 	isBound := snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase == corev1.ClaimBound
@@ -128,8 +128,8 @@ func renderJob(app *v1alpha1.Application, snap *live.Snapshot, subject string) [
 	return []child.Child{job}
 }
 
-// jobSpec returns the spec of a Job that backs up the volume with restic. subject identifies the reason for a one-off
-// backup, and is empty for the CronJob's template.
+// jobSpec returns the spec of a Job that backs up the volume with restic. The subject parameter identifies the reason
+// for a one-off backup, and is empty for the CronJob's template.
 func jobSpec(app *v1alpha1.Application, snap *live.Snapshot, subject string) *batchv1ac.JobSpecApplyConfiguration {
 	keep := cmp.Or(ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{}).Keep, defaultSnapshots)
 	variables := map[string]string{

@@ -31,8 +31,9 @@ func archivePath(snap *live.Snapshot) string {
 	return store + "/" + folder
 }
 
-// windowWith returns the recovery window from snap, extended to include backup. The window is unchanged if backup is
-// nil, has not completed, is older than storeLag, or has a made-for annotation that differs from subject.
+// windowWith returns the recovery window from snap, extended to include the given Backup. The window is unchanged if
+// the Backup is nil, has not completed, is older than storeLag, or has a made-for annotation that differs from the
+// subject parameter.
 func windowWith(snap *live.Snapshot, backup *cnpg.Backup, subject string) cnpg.RecoveryWindow {
 	window := snap.Window
 	if backup == nil || backup.Annotations[spec.AnnotationMadeFor] != subject || backup.Status.Phase != "completed" {

@@ -97,9 +97,9 @@ func backupPlugins(
 	return []cnpg.Plugin{*archiver}
 }
 
-// predatesMove reports whether archiver needs a new archive because backups have moved to another location. That is the
-// case if archiver names the ObjectStore that the Cluster currently uses, but its archive was started before the last
-// move.
+// predatesMove reports whether the backup plugin configuration needs a new archive because backups have moved to
+// another location. That is the case if the configuration names the ObjectStore that the Cluster currently uses, but
+// its archive was started before the last move.
 func predatesMove(snap *live.Snapshot, archiver *cnpg.Plugin) bool {
 	place := snap.DatabasePlace()
 	if !place.HasMoved() || archiver.Parameters.Store != storeOf(&snap.Database.Spec) {

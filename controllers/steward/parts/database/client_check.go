@@ -17,15 +17,16 @@ const (
 )
 
 // clientCheck returns the value for the client_connection_check_interval parameter, or "" to leave it unset. Only new
-// databases receive the parameter; an existing database keeps the value that it was created with. major is 0 for
-// CloudNativePG's default image, which supports the parameter.
+// databases receive the parameter; an existing database keeps the value that it was created with. The major parameter
+// is 0 for CloudNativePG's default image, which supports the parameter.
 func clientCheck(snap *live.Snapshot, previous *cnpg.ClusterSpec, major int) string {
 	switch {
 	case major != 0 && major < clientCheckSince:
 		return ""
 	case snap.Database == nil:
 		return clientCheckInterval
-	// The Cluster has no annotation with the last rendered spec, so any value in the live spec was set manually.
+	// The Cluster has no annotation with the last rendered spec, so the operator did not set this parameter. Any value
+	// in the live spec was set manually and is not rendered.
 	case snap.Database.Annotations[apply.RenderedAnnotation] == "":
 		return ""
 	}

@@ -94,8 +94,9 @@ func standbysWithRoom(cluster *cnpg.Cluster, members []corev1.Pod) []string {
 	})
 }
 
-// growthProblem returns an error that describes the state of resizing a full disk to size: rejected, in progress, or
-// timed out. It returns nil if no resize is pending, which means that the disk is full at its current size.
+// growthProblem returns an error that describes the state of resizing a full disk to the given size: rejected, in
+// progress, or timed out. It returns nil if no resize is pending, which means that the disk is full at its current
+// size.
 func growthProblem(disk Disk, size string, now time.Time) *status.Error {
 	claim := disk.Claim
 	class := ptr.Deref(claim.Spec.StorageClassName, "")

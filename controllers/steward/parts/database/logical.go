@@ -104,7 +104,8 @@ func trackStatements(app *v1alpha1.Application, snap *live.Snapshot, previous *c
 	if slices.Contains(app.Spec.Database.GetExtensions(), "pg_stat_statements") {
 		return "top"
 	}
-	// The Cluster has no annotation with the last rendered spec, so any value in the live spec was set manually.
+	// The Cluster has no annotation with the last rendered spec, so the operator did not set this parameter. Any value
+	// in the live spec was set manually and is not rendered.
 	if snap.ClusterOrEmpty().Annotations[apply.RenderedAnnotation] == "" {
 		return ""
 	}

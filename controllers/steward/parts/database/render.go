@@ -76,8 +76,8 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 	)
 	downgrade := checkDowngrade(app, snap, desired.Major())
 	cluster.SkipApply = cmp.Or(
-		// In this case spec.database was written for a database that is yet to be restored. Applying it to the existing
-		// Cluster could upgrade the wrong database.
+		// Do not apply the Cluster if spec.database requests a restore that the existing Cluster would ignore. Those
+		// settings were written for a different database, and applying them could upgrade this one by mistake.
 		guard.SwitchWithoutRestore(app, snap),
 		downgrade,
 		guard.LostDatabase(app, snap),
@@ -117,8 +117,8 @@ func clusterDefaults(app *v1alpha1.Application, snap *live.Snapshot, previous *c
 	return defaults.ForData(app, snap.ClusterOrEmpty().ObjectMeta, previous.Resources, resources)
 }
 
-// desiredSpec returns the spec for the Cluster. previous is the spec that the operator last rendered, and d is the set
-// of operator defaults that applies to this database.
+// desiredSpec returns the spec for the Cluster. The previous parameter is the spec that the operator last rendered, and
+// d is the set of operator defaults that applies to this database.
 func desiredSpec(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, previous *cnpg.ClusterSpec, d defaults.Set,
 ) *cnpg.ClusterSpec {

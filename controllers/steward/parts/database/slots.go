@@ -38,7 +38,7 @@ const (
 
 // limitSlots limits the amount of WAL that is retained for a standby that is down. It applies only to a database with
 // standbys and backups. An older database without the limit receives it with the next change to spec.database. The
-// storage size and the image must already be set in desired.
+// storage size and the image must already be set in the desired spec.
 func limitSlots(app *v1alpha1.Application, snap *live.Snapshot, desired, previous *cnpg.ClusterSpec) {
 	if !hasStandbys(app) || !HasArchive(app, snap) {
 		return
@@ -102,7 +102,7 @@ func rebuildAdvice(missing []string) string {
 }
 
 // unlimitedWALWarning returns a warning that the disks will fill up, because the Cluster retains an unlimited amount of
-// WAL for the standbys listed in missing.
+// WAL for the given unavailable standbys.
 func unlimitedWALWarning(cluster *cnpg.Cluster, missing []string) warning.Warning {
 	remedy := "any change of spec.database sets one"
 	if cluster.Spec.Archiver() == nil {

@@ -146,7 +146,7 @@ func shortageStatus(
 
 // isBlockedByAntiAffinity reports whether a pod is unschedulable, and some node would accept it if not for pod
 // anti-affinity. Searching the scheduler's message is enough, because the scheduler checks anti-affinity last and
-// reports only the first check that each node fails. cause may be nil.
+// reports only the first check that each node fails. The cause parameter may be nil.
 func isBlockedByAntiAffinity(cause *status.Error) bool {
 	return cause != nil && cause.Reason == pods.Unschedulable && strings.Contains(cause.Message, "anti-affinity")
 }

@@ -22,9 +22,9 @@ import (
 // necessary because the Cluster's status has no observedGeneration.
 const reactionTime = 8 * time.Second
 
-// AwaitedRestart returns a progress message if the Cluster's spec was changed at or after since, and the resulting
-// restart may not have finished. It returns an empty string if there is nothing to wait for, or if a broken standby is
-// blocking the restart.
+// AwaitedRestart returns a progress message if the Cluster's spec was changed at or after the time in the since
+// parameter, and the resulting restart may not have finished. It returns an empty string if there is nothing to wait
+// for, or if a broken standby is blocking the restart.
 //
 // The kubectl plugin uses it when it waits for a change. The Application's Ready condition is not enough for that: it
 // stays True before the restart begins, and while standbys keep the database available.

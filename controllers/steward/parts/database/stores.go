@@ -49,9 +49,9 @@ func rendersSourceStore(app *v1alpha1.Application, cluster *cnpg.Cluster) bool {
 	return len(cluster.Spec.ExternalClusters) == 1 && spec.Database(app).Managed
 }
 
-// appliedArchiveStore returns the ObjectStore that the Cluster will write backups to after desired is applied, or "" if
-// there is none. If an administrator has changed the ObjectStore manually, that change stays in effect until the
-// operator renders a different ObjectStore than before.
+// appliedArchiveStore returns the ObjectStore that the Cluster will write backups to after the desired spec is applied,
+// or "" if there is none. If an administrator has changed the ObjectStore manually, that change stays in effect until
+// the operator renders a different ObjectStore than before.
 func appliedArchiveStore(cluster *cnpg.Cluster, desired, previous *cnpg.ClusterSpec) string {
 	if storeOf(desired) == storeOf(previous) {
 		return storeOf(&cluster.Spec)

@@ -96,8 +96,8 @@ func decide(app *v1alpha1.Application, facts Facts) Decision {
 	return m.Decision
 }
 
-// start begins a drill that is due. It waits instead if leftover is not nil, which means that an object of an earlier
-// drill still exists, or if the database is not ready.
+// start begins a drill that is due. It waits instead if the database is not ready, or if the leftover parameter names
+// an object of an earlier drill that still exists.
 func (m *machine) start(leftover *kinds.Ref) {
 	switch {
 	case leftover != nil:

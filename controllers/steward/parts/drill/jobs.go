@@ -84,8 +84,8 @@ func renderJob(
 		WithSpec(batchv1ac.JobSpec().WithBackoffLimit(2).WithTemplate(template))
 }
 
-// psqlContainer returns a container that runs an SQL query against the primary of a Cluster. It connects as user, to
-// the database that has the same name as that user.
+// psqlContainer returns a container that runs an SQL query against the primary of a Cluster. It logs in as the given
+// user, and connects to the database that has the same name as that user.
 func psqlContainer(snap *live.Snapshot, name, cluster, user, sql string) *corev1ac.ContainerApplyConfiguration {
 	secret := cluster + "-app"
 	if user == "postgres" {

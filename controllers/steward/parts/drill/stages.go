@@ -30,8 +30,8 @@ var (
 	sqlError = regexp.MustCompile(`^error ([0-9A-Z]{5})$`)
 )
 
-// advance performs the next step of the running drill, and fails the drill if it has exceeded its timeout. If leftover
-// is not nil, the drill waits until that object has been deleted.
+// advance performs the next step of the running drill, and fails the drill if it has exceeded its timeout. The leftover
+// parameter names an object that must be deleted before the drill continues, or is nil.
 func (m *machine) advance(leftover *kinds.Ref) {
 	m.Busy = true
 	run := m.Status.Running
@@ -58,9 +58,9 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	}
 }
 
-// await returns the Job or Cluster that the current stage of the drill needs, and sets the progress message to doing.
-// If the object does not exist, it requests its creation and returns nil. If the object has had no pod within
-// podTimeout, it fails the drill and returns nil.
+// await returns the Job or Cluster that the current stage of the drill needs, and uses the doing parameter as the
+// drill's progress message. If the object does not exist, it requests its creation and returns nil. If the object has
+// had no pod within podTimeout, it fails the drill and returns nil.
 func (m *machine) await(ref kinds.Ref, doing string) *Object {
 	m.progress = doing
 	o := m.find(ref)
@@ -162,8 +162,8 @@ func (m *machine) checkCopy() {
 	}
 }
 
-// reaches reports whether the WAL file named replayed is the same as the one named archived, or a later one. The first
-// eight digits of a name are the timeline, which is compared separately from the position.
+// reaches reports whether a restore has replayed the WAL at least up to the given archived file. Both parameters are
+// WAL file names. The first eight digits of a name are the timeline, which is compared separately from the position.
 func reaches(replayed, archived string) bool {
 	return replayed[:8] >= archived[:8] && replayed[8:] >= archived[8:]
 }
