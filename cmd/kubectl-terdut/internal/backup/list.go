@@ -60,7 +60,8 @@ type Folder struct {
 const earlier = "earlier"
 
 // EarlierFolderNote is the advice that is printed whenever a command suggests restoring from a previous backup folder.
-const EarlierFolderNote = spec.EarlierFolderAdvice + ".\nFor other folders, list the bucket: see docs/services/restore.md#earlier-folders"
+const EarlierFolderNote = spec.EarlierFolderAdvice +
+	".\nFor other folders, list the bucket: see docs/services/restore.md#earlier-folders"
 
 // List builds the catalog of restorable backups from the status of an Application.
 func List(app *steward.Application, usage database.Usage) *Catalog {
@@ -156,16 +157,17 @@ func (c *Catalog) Text() string {
 	if len(c.Forgotten) > 0 {
 		sections = append(sections, "The backups have moved. Earlier backups may be in:\n  "+strings.Join(c.Forgotten, "\n  ")+"\n")
 	}
-	switch requested := c.Requested; {
-	case requested == nil:
-	case requested.Restore != nil:
-		sections = append(sections, requested.Text())
-	case requested.CompletionTime == nil:
-		sections = append(sections, fmt.Sprintf("The backup that was requested at %s goes on: %s\n",
-			timeText(&requested.StartTime), progress(requested.BackupStatus)))
-	case failures(requested.BackupStatus) != "":
-		sections = append(sections, fmt.Sprintf("The backup that was requested at %s has failed: %s\n",
-			timeText(&requested.StartTime), failures(requested.BackupStatus)))
+	if requested := c.Requested; requested != nil {
+		switch {
+		case requested.Restore != nil:
+			sections = append(sections, requested.Text())
+		case requested.CompletionTime == nil:
+			sections = append(sections, fmt.Sprintf("The backup that was requested at %s goes on: %s\n",
+				timeText(&requested.StartTime), progress(requested.BackupStatus)))
+		case failures(requested.BackupStatus) != "":
+			sections = append(sections, fmt.Sprintf("The backup that was requested at %s has failed: %s\n",
+				timeText(&requested.StartTime), failures(requested.BackupStatus)))
+		}
 	}
 	if len(c.Forgotten) > 0 || slices.ContainsFunc(c.Folders, func(f Folder) bool { return f.State == earlier }) {
 		sections = append(sections, EarlierFolderNote+"\n")
@@ -179,8 +181,8 @@ func (c *Catalog) offersEarlierFolder() bool {
 	if c.Latest == nil {
 		return false
 	}
-	return c.Latest.Database != nil && c.app.Status.Database.LastSuccessfulBackup == nil ||
-		c.Latest.Volume != nil && c.app.Status.Volume.LastSuccessfulBackup == nil
+	return (c.Latest.Database != nil && c.app.Status.Database.LastSuccessfulBackup == nil) ||
+		(c.Latest.Volume != nil && c.app.Status.Volume.LastSuccessfulBackup == nil)
 }
 
 // whyNoBackup explains why an Application has no backups. For its database and its volume, the text tells the user what
@@ -194,8 +196,10 @@ func whyNoBackup(app *steward.Application) string {
 		{spec.Database(app), steward.ConditionBackupReady},
 		{spec.Volume(app), steward.ConditionVolumeBackupReady},
 	} {
+		if !part.Managed {
+			continue
+		}
 		switch condition := meta.FindStatusCondition(app.Status.Conditions, part.backupCondition); {
-		case !part.Managed:
 		case condition != nil:
 			reasons = append(reasons, fmt.Sprintf("  %s: %s\n", part.Block, condition.Message))
 		case meta.FindStatusCondition(app.Status.Conditions, part.Condition) == nil:

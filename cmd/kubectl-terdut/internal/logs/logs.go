@@ -40,7 +40,9 @@ var colours = []terminal.Colour{terminal.Cyan, terminal.Green, terminal.Yellow, 
 type Options struct {
 	// Processes lists the processes whose logs are printed. If it is empty, all processes except one-off commands are
 	// included.
-	Processes                    []string
+	Processes []string
+	// Follow keeps printing new lines. Previous prints the logs of the last terminated instance of each container.
+	// Timestamps prints the time of each line.
 	Follow, Previous, Timestamps bool
 	// Tail is the number of existing lines to print for each container. A negative value prints all lines.
 	Tail int64
@@ -206,13 +208,15 @@ func (r *Reader) unread(pods []corev1.Pod) (idle []source) {
 			t = &tail{}
 		}
 		r.tails[s.Container] = t
-		switch {
-		case !t.TryLock():
-		case t.finished == s.instance:
-			t.Unlock()
-		default:
-			idle = append(idle, s)
+		if !t.TryLock() {
+			// A goroutine is already following this log.
+			continue
 		}
+		if t.finished == s.instance {
+			t.Unlock()
+			continue
+		}
+		idle = append(idle, s)
 	}
 	return idle
 }

@@ -1,6 +1,7 @@
 package oneoff
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -102,16 +103,16 @@ func (r *Runner) inDatabasePod(
 		return fmt.Errorf("%s has no database: name an Application with spec.database", app.Name)
 	}
 	instance, itsImage, err := r.instance(ctx, spec.Provider(database.Secret))
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case image != "":
-	case itsImage != "":
-		image = itsImage
-	case database.Managed:
-		return fmt.Errorf("the database of %s has no instance: see %s", app.Name, resource.Application.Command("status", app))
-	default:
-		return fmt.Errorf("the operator does not run the database of %s: name an image with its version of PostgreSQL in --image", app.Name)
+	}
+	image = cmp.Or(image, itsImage)
+	if image == "" {
+		if database.Managed {
+			return fmt.Errorf("the database of %s has no instance: see %s", app.Name, resource.Application.Command("status", app))
+		}
+		return fmt.Errorf("the operator does not run the database of %s: name an image with its version of PostgreSQL in --image",
+			app.Name)
 	}
 	return r.inPod(ctx, kind, databasePod(image, database.Secret, instance, r.Limit), func(ctx context.Context, s *session) error {
 		version, awaitErr := s.awaitDatabase(ctx)
@@ -191,7 +192,8 @@ func (s *session) exec(ctx context.Context, command []string, streams podstream.
 	if !streams.TTY {
 		in, release := heldOpen(streams.In)
 		defer release()
-		defer context.AfterFunc(ctx, release)()
+		stopReleaseOnCancel := context.AfterFunc(ctx, release)
+		defer stopReleaseOnCancel()
 		wrapper = lingering
 		streams.In = in
 		streams.Out = releasingWriter{marked, release}

@@ -89,7 +89,8 @@ func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, 
 		return &d.Spec.Template, nil
 	}
 	list := &appsv1.ReplicaSetList{}
-	if err := r.Client.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels(d.Spec.Selector.MatchLabels)); err != nil {
+	selector := client.MatchingLabels(d.Spec.Selector.MatchLabels)
+	if err := r.Client.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
 		return nil, err
 	}
 	for i := range list.Items {

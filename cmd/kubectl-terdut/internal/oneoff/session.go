@@ -159,8 +159,10 @@ func (s *session) keepLease(ctx context.Context) {
 		err := s.extend(attempt, lease, keepEnded)
 		suspension := s.suspension(attempt)
 		cancel()
+		if ctx.Err() != nil {
+			return
+		}
 		switch {
-		case ctx.Err() != nil:
 		case suspension != nil:
 			s.abort(suspension)
 		case err == nil:
@@ -208,14 +210,17 @@ func (s *session) cleanUp(ctx context.Context, result error) error {
 	attempt, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	err := s.Client.Delete(attempt, s.job, client.PropagationPolicy(metav1.DeletePropagationBackground))
-	switch {
-	case client.IgnoreNotFound(err) != nil:
+	if client.IgnoreNotFound(err) != nil {
 		s.Status.Say("Job %s cannot be deleted from here. The cluster stops it within %d seconds, and then deletes it.",
 			s.job.Name, seconds(lease))
-	case hasEnded:
-	case s.awaitRemoval(ctx) != nil:
+		return result
+	}
+	if hasEnded {
+		return result
+	}
+	if s.awaitRemoval(ctx) != nil {
 		s.Status.Say("Job %s is deleted, and its pod is still stopping.", s.job.Name)
-	default:
+	} else {
 		s.Status.Say("Job %s is deleted, and nothing of it runs.", s.job.Name)
 	}
 	return result

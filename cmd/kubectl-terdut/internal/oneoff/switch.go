@@ -34,10 +34,13 @@ func (r *Runner) checkSwitch(ctx context.Context, kind string) error {
 		return fmt.Errorf("%s is stopped for a switch of databases: try again when %s shows its new pods",
 			app.Name, resource.Application.Command("status", app))
 	case !spec.IsSwitch(ofPods, named):
+		return nil
 	case kind == "run":
-		r.Status.Say("The command gets the database of Secret %s, as the pods of %s do. The spec names Secret %s.", ofPods, app.Name, named)
+		r.Status.Say("The command gets the database of Secret %s, as the pods of %s do. The spec names Secret %s.",
+			ofPods, app.Name, named)
 	default:
-		r.Status.Say("This is the database of Secret %s, which the spec names. The pods of %s have Secret %s.", named, app.Name, ofPods)
+		r.Status.Say("This is the database of Secret %s, which the spec names. The pods of %s have Secret %s.",
+			named, app.Name, ofPods)
 	}
 	return nil
 }

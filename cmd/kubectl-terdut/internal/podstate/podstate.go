@@ -30,13 +30,14 @@ func Containers(pod *corev1.Pod) []corev1.ContainerStatus {
 // such as an image that cannot be pulled. It returns "" if there is no such problem.
 func Obstacle(pod *corev1.Pod) string {
 	for _, status := range Containers(pod) {
-		switch waiting := status.State.Waiting; {
-		case waiting == nil, waiting.Reason == "", waiting.Reason == "ContainerCreating", waiting.Reason == "PodInitializing":
-		case strings.Contains(waiting.Reason, "Image"):
-			return fmt.Sprintf("the image %s cannot be pulled: check its name and the pull secrets", status.Image)
-		default:
-			return fmt.Sprintf("container %s: %s", status.Name, strings.TrimSuffix(waiting.Reason+": "+waiting.Message, ": "))
+		waiting := status.State.Waiting
+		if waiting == nil || slices.Contains([]string{"", "ContainerCreating", "PodInitializing"}, waiting.Reason) {
+			continue
 		}
+		if strings.Contains(waiting.Reason, "Image") {
+			return fmt.Sprintf("the image %s cannot be pulled: check its name and the pull secrets", status.Image)
+		}
+		return fmt.Sprintf("container %s: %s", status.Name, strings.TrimSuffix(waiting.Reason+": "+waiting.Message, ": "))
 	}
 	return ""
 }

@@ -27,7 +27,8 @@ type Container struct{ Namespace, Pod, Name string }
 // IO contains the local streams that are connected to the stdin, stdout and stderr of a process in a container.
 type IO struct {
 	// In is the input of the process. It may be nil.
-	In       io.Reader
+	In io.Reader
+	// Out and Err receive the stdout and stderr of the process.
 	Out, Err io.Writer
 	// TTY allocates a terminal for the remote process and keeps it the same size as the local terminal. Both stdout and
 	// stderr are then written to Out.
@@ -37,7 +38,9 @@ type IO struct {
 // Streams opens connections to containers. Attach and Exec may return nil even though the connection broke, so a nil
 // error does not prove that the process finished.
 type Streams interface {
+	// Logs opens the log of the container. The caller must close it.
 	Logs(ctx context.Context, c Container, options corev1.PodLogOptions) (io.ReadCloser, error)
+	// Attach connects the streams to the main process of the container.
 	Attach(ctx context.Context, c Container, streams IO) error
 	// Exec runs a command in the container. If the command fails, Exec returns an ExitError from
 	// k8s.io/client-go/util/exec.
@@ -64,7 +67,9 @@ func (s *server) Logs(ctx context.Context, c Container, options corev1.PodLogOpt
 }
 
 func (s *server) Attach(ctx context.Context, c Container, streams IO) error {
-	options := &corev1.PodAttachOptions{Container: c.Name, Stdin: streams.In != nil, Stdout: true, Stderr: !streams.TTY, TTY: streams.TTY}
+	options := &corev1.PodAttachOptions{
+		Container: c.Name, Stdin: streams.In != nil, Stdout: true, Stderr: !streams.TTY, TTY: streams.TTY,
+	}
 	executor, err := s.executor(s.url(c, "attach", options), false)
 	if err != nil {
 		return err

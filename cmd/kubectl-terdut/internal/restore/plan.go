@@ -18,6 +18,8 @@ const archiveTimeout = 5 * time.Minute
 
 // Options contains the command-line flags that configure a restore.
 type Options struct {
+	// Time is the target time, as a timestamp or a duration before now. Name is the name of the restored copy, and is
+	// chosen automatically if it is empty.
 	Time, Name string
 	// Production prepares the restored copy to replace the original database.
 	Production bool
@@ -99,11 +101,14 @@ func (p *Plan) chooseName(given string, all applications) (string, error) {
 		return b.CreationTimestamp.Compare(a.CreationTimestamp.Time)
 	})
 	for _, app := range newestFirst {
-		switch original, at := originOf(&app); {
-		case original != p.Original.Name:
-		case p.moment.isRelative:
+		original, at := originOf(&app)
+		if original != p.Original.Name {
+			continue
+		}
+		if p.moment.isRelative {
 			return "", p.otherMoment(app.Name, at)
-		case at == p.moment.String():
+		}
+		if at == p.moment.String() {
 			return app.Name, nil
 		}
 	}
@@ -128,7 +133,8 @@ func (p *Plan) checkCopy(app *steward.Application) error {
 // otherMoment returns the error for an existing copy that the user may have meant to continue with, but that was
 // restored to a different time than --time selects now.
 func (p *Plan) otherMoment(name, at string) error {
-	return fmt.Errorf("the copy %s is of %s, but --time now means %s. For a second copy, give a new --name. To continue with %[1]s: %[4]s",
+	return fmt.Errorf("the copy %s is of %s, but --time now means %s. For a second copy, give a new --name. "+
+		"To continue with %[1]s: %[4]s",
 		name, at, p.moment, p.command(name, at, p.Production))
 }
 

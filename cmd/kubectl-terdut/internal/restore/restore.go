@@ -39,6 +39,7 @@ var errRefused = errors.New("the cluster refuses the copy")
 
 // Console runs psql against the database of the original Application.
 type Console interface {
+	// PSQL runs psql with the given options. It is implemented by [oneoff.Runner].
 	PSQL(ctx context.Context, options oneoff.Database, tty bool) error
 }
 
@@ -102,7 +103,8 @@ func (r Restorer) create(ctx context.Context) error {
 // the error wraps errRefused.
 func (r Restorer) submit(ctx context.Context, options ...client.CreateOption) error {
 	err := r.Client.Create(ctx, r.Copy.DeepCopy(), options...)
-	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || apierrors.IsForbidden(err) && !resource.IsMissingRight(err) {
+	isDeniedByAdmission := apierrors.IsForbidden(err) && !resource.IsMissingRight(err)
+	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || isDeniedByAdmission {
 		return fmt.Errorf("%w: %w", errRefused, err)
 	}
 	return err
@@ -119,7 +121,8 @@ func (r Restorer) retryIfFailed(ctx context.Context) error {
 	if err != nil || !hasFailed {
 		return err
 	}
-	r.Status.Say("The restore has failed, perhaps because no later transaction is archived. Backing up %s to try again.", r.Original.Name)
+	r.Status.Say("The restore has failed, perhaps because no later transaction is archived. Backing up %s to try again.",
+		r.Original.Name)
 	if err = r.archiveMoment(ctx); err != nil {
 		return err
 	}
@@ -143,7 +146,8 @@ func (r Restorer) archiveMoment(ctx context.Context) error {
 	case limited.Err() != nil:
 		return fmt.Errorf("gave up before the backup of %s began: raise --timeout", r.Original.Name)
 	case err != nil:
-		r.Status.Say("warning: the restore fails if %s has been idle since that moment, because psql has failed: %v", r.Original.Name, err)
+		r.Status.Say("warning: the restore fails if %s has been idle since that moment, because psql has failed: %v",
+			r.Original.Name, err)
 	}
 	request := backup.Request{
 		Client: r.Client, App: client.ObjectKeyFromObject(r.Original), Status: r.Status,
@@ -151,6 +155,7 @@ func (r Restorer) archiveMoment(ctx context.Context) error {
 	}
 	switch result, failure := request.Run(ctx); {
 	case failure == nil:
+		return nil
 	// Only the volume backup failed, which does not affect a database restore.
 	case result != nil && result.Database.Is(steward.BackupSucceeded):
 		r.Status.Say("warning: %v", failure)

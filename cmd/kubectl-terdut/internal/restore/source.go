@@ -100,9 +100,12 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 		possible = running
 	}
 	if len(possible) > 1 {
-		return source{}, fmt.Errorf("%s has used more than one database, and each may have that moment. %s", app.Name, waysTo(possible, app))
+		return source{}, fmt.Errorf("%s has used more than one database, and each may have that moment. %s",
+			app.Name, waysTo(possible, app))
 	}
-	chosen := slices.MinFunc(known, func(a, b *steward.Application) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	chosen := slices.MinFunc(known, func(a, b *steward.Application) int {
+		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
+	})
 	// If no archive covers the time, keep the oldest database, so that the later error message shows its restorable
 	// range.
 	if len(possible) == 1 {

@@ -70,7 +70,7 @@ func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (st
 		if err = c.Get(ctx, live.Key(app, name), d); client.IgnoreNotFound(err) != nil {
 			return "", err
 		}
-		if revision.KeyOf(d.Annotations).Number != to || name == app.Name && isHeldBack(app, d) {
+		if revision.KeyOf(d.Annotations).Number != to || (name == app.Name && isHeldBack(app, d)) {
 			parts = append(parts, name+" has not started it yet")
 			continue
 		}
@@ -78,8 +78,11 @@ func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (st
 			parts = append(parts, name+" still has the image "+image)
 			continue
 		}
-		switch part := report.PendingRollout(ctx, c, d); {
-		case part == "":
+		part := report.PendingRollout(ctx, c, d)
+		if part == "" {
+			continue
+		}
+		switch {
 		case d.Spec.Paused:
 			parts = append(parts, process.PausedNotice(d))
 		case hasFailed(app, d):

@@ -49,7 +49,8 @@ func (r *Revisions) effects(to int64) (lines []string) {
 	target := r.processes[to]
 	for _, record := range r.history.Before(r.Wanted()) {
 		if record.Number > to && record.RolledOut {
-			lines = append(lines, fmt.Sprintf("This skips revision %d, %s, which never had all its pods ready: --to %[1]d returns to it.",
+			lines = append(lines, fmt.Sprintf(
+				"This skips revision %d, %s, which never had all its pods ready: --to %[1]d returns to it.",
 				record.Number, record.Image))
 		}
 	}

@@ -41,10 +41,12 @@ func Read(ctx context.Context, c client.Reader, key client.ObjectKey) (*Revision
 		return nil, fmt.Errorf("%s has no workload, and so no revisions", r.Name())
 	}
 	if app.Status.Revision == nil {
-		return nil, fmt.Errorf("%s has no revision yet: check with kubectl terdut doctor that an operator of 0.4 or later runs", r.Name())
+		return nil, fmt.Errorf("%s has no revision yet: check with kubectl terdut doctor that an operator of 0.4 or later runs",
+			r.Name())
 	}
 	list := &appsv1.ControllerRevisionList{}
-	if err = c.List(ctx, list, client.InNamespace(app.Namespace), client.MatchingLabels{steward.LabelApplication: app.Name}); err != nil {
+	selector := client.MatchingLabels{steward.LabelApplication: app.Name}
+	if err = c.List(ctx, list, client.InNamespace(app.Namespace), selector); err != nil {
 		return nil, err
 	}
 	var records []revision.Record

@@ -90,7 +90,7 @@ func narrowTable(rows []Row, now time.Time, width int) string {
 func sharedRepository(rows []Row) (repository string) {
 	for i := range rows {
 		parts := imageParts.FindStringSubmatch(rows[i].Image)
-		if parts == nil || i > 0 && parts[1] != repository {
+		if parts == nil || (i > 0 && parts[1] != repository) {
 			return ""
 		}
 		repository = parts[1]

@@ -105,13 +105,14 @@ func (a answer) number(goName string) int64 {
 // null.
 func (a answer) isList() bool {
 	_, is := a.value.([]any)
-	return is || a.isJSON && a.value == nil
+	return is || (a.isJSON && a.value == nil)
 }
 
 func (a answer) items() (items []answer) {
 	list, _ := a.value.([]any)
 	a.schema = a.schema.item()
-	for _, a.value = range list {
+	for _, value := range list {
+		a.value = value
 		items = append(items, a)
 	}
 	return items

@@ -172,7 +172,8 @@ func (c *Check) duplicateTeam(ctx context.Context) {
 
 func (c *Check) renameTeam(ctx context.Context) {
 	name := newName()
-	if strings.EqualFold(c.update(ctx, teams, "RenameTeam", terdutapi.TeamRequest{Name: name}).text("Name"), name) {
+	listed := c.update(ctx, teams, "RenameTeam", terdutapi.TeamRequest{Name: name})
+	if strings.EqualFold(listed.text("Name"), name) {
 		c.name = name
 	}
 }
@@ -212,7 +213,8 @@ func (c *Check) secondSwitch(ctx context.Context) {
 // duplicate if the server accepted one.
 func (c *Check) deleteSwitch(ctx context.Context) {
 	for _, item := range c.call(ctx, switches.list, nil).ours() {
-		if c.ids[switchID] = item.number("ID"); c.remove(ctx, switches) {
+		c.ids[switchID] = item.number("ID")
+		if c.remove(ctx, switches) {
 			if again := c.send(ctx, switches.remove, nil); !again.ok() {
 				c.wantError(again, terdutapi.ErrNotFound, "a deleted switch")
 			}
@@ -321,7 +323,8 @@ const noTeamKeys = "teams get no keys of their own"
 
 func (c *Check) createAccount(ctx context.Context) {
 	if c.offers(ctx, accounts.list, noTeamKeys) {
-		c.accountKey = c.wantKey(c.create(ctx, accounts, c.name, c.accountNamed(c.name)).field("Key"))
+		made := c.create(ctx, accounts, c.name, c.accountNamed(c.name))
+		c.accountKey = c.wantKey(made.field("Key"))
 	}
 }
 
@@ -350,7 +353,8 @@ func (c *Check) accountScope(ctx context.Context) {
 func (c *Check) accountKeys(ctx context.Context) {
 	made := c.call(ctx, "CreateServiceAccountKey", terdutapi.CreateKeyRequest{Name: newName()})
 	key := c.wantKey(made)
-	if c.ids[keyID] = made.number("ID"); key == "" || c.ids[keyID] == 0 {
+	c.ids[keyID] = made.number("ID")
+	if key == "" || c.ids[keyID] == 0 {
 		c.result.SkipReason = "the new key or its ID is not known"
 		return
 	}

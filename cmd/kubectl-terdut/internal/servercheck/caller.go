@@ -87,13 +87,17 @@ func (c *caller) sendTo(ctx context.Context, key string, op operation, path stri
 	resp, err := c.do(ctx, key, op.method, path, body)
 	var refusal *terdutapi.Error
 	var unanswered *terdutapi.TransportError
-	switch a.err = err; {
+	a.err = err
+	switch {
 	case errors.As(err, &refusal):
+		a.status = refusal.Status
 		// Clear the method so that the error message omits the request path.
-		a.status, refusal.Method, refusal.Message = refusal.Status, "", c.redact(refusal.Message)
+		refusal.Method = ""
+		refusal.Message = c.redact(refusal.Message)
 	case errors.As(err, &unanswered):
 		// Replace the real path with the path template, because the real path may contain a key.
-		unanswered.Path, c.broken = op.path, err
+		unanswered.Path = op.path
+		c.broken = err
 	case err == nil:
 		a.status = resp.StatusCode
 		// The body is already in memory, so reading cannot fail and it does not need to be closed.

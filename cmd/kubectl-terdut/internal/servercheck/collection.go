@@ -112,7 +112,8 @@ func (c *Check) duplicate(ctx context.Context, kind collection, request any) {
 // objects for a short time while it replaces one.
 func (c *Check) createAndRemove(ctx context.Context, kind collection, name string, request any) {
 	first := c.ids[kind.id]
-	if c.create(ctx, kind, name, request); c.ids[kind.id] != 0 {
+	c.create(ctx, kind, name, request)
+	if c.ids[kind.id] != 0 {
 		c.remove(ctx, kind)
 	}
 	c.ids[kind.id] = first

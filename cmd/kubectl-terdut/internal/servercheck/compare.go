@@ -71,6 +71,8 @@ func (c *caller) wantSuccess(a answer) answer {
 	case !a.ok():
 		c.reportFailure(a)
 	case a.schema.Schema == nil:
+		// The operation has no response body to validate.
+		return a
 	case !a.isJSON && (a.method == http.MethodPut || a.method == http.MethodPatch):
 		c.tolerate(a, fmt.Sprintf("answers %d without the object; the operator reads it back", a.status))
 	case !a.isJSON:
@@ -149,7 +151,9 @@ func (c *caller) reportInvalid(a answer, err error) {
 		if c.invalid[d] || e.SchemaField == "nullable" {
 			return
 		}
-		c.invalid[d], d.Problem = true, e.Reason
+		// Use d as the map key before Problem is set, because the lookup above uses an empty Problem.
+		c.invalid[d] = true
+		d.Problem = e.Reason
 		if effect, isDispensable := dispensable[a.element]; isDispensable && e.SchemaField == "required" {
 			c.tolerate(a, "missing; "+effect)
 			return
@@ -247,7 +251,9 @@ var decoration = strings.NewReplacer("{", "", "}", "", `"`, "", " ", "")
 // sameValue reports whether two strings represent the same value, such as 90m and 1h30m0s, or a=b and {a="b"}. A number
 // that the server omitted counts as 0.
 func sameValue(want, got string) bool {
-	a, errA := time.ParseDuration(want)
-	b, errB := time.ParseDuration(got)
-	return errA == nil && errB == nil && a == b || strings.EqualFold(want, decoration.Replace(got)) || want == "0" && got == ""
+	wantDuration, wantErr := time.ParseDuration(want)
+	gotDuration, gotErr := time.ParseDuration(got)
+	isSameDuration := wantErr == nil && gotErr == nil && wantDuration == gotDuration
+	isOmittedZero := want == "0" && got == ""
+	return isSameDuration || strings.EqualFold(want, decoration.Replace(got)) || isOmittedZero
 }

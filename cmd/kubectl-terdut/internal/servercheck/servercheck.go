@@ -153,7 +153,8 @@ func (c *Check) Run(ctx context.Context, progress func(Result)) (*Report, error)
 	defer cancel()
 	c.broken = nil
 	if _, cleanupErr := c.removeAll(ctx); cleanupErr != nil {
-		return report, fmt.Errorf("the team %s may be left on the server: run the check again, or delete it by hand: %w", c.name, cleanupErr)
+		return report, fmt.Errorf("the team %s may be left on the server: run the check again, or delete it by hand: %w",
+			c.name, cleanupErr)
 	}
 	return report, err
 }

@@ -90,7 +90,8 @@ func silence(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 		return fmt.Sprintf("the operator has not reported on the request: see kubectl terdut doctor -n %s. "+
 			"The operator and its definitions must be as new as this plugin, and the TerdutAlertSource not paused", app.Namespace)
 	case seen.Error != "":
-		return "it is not known whether the alert has arrived, so look at the phone. The operator cannot read the incident: " + seen.Error
+		return "it is not known whether the alert has arrived, so look at the phone. " +
+			"The operator cannot read the incident: " + seen.Error
 	case seen.IncidentID == 0:
 		return fmt.Sprintf("terdut-server shows the operator no incident. If the phone was silent too, see %[4]s,\n"+
 			"and ask the platform team whether\n"+

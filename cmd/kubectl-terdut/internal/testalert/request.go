@@ -36,9 +36,11 @@ func Check(app *steward.Application) error {
 		return fmt.Errorf("%s is paused, so the operator would add no alert: see kubectl terdut resume -n %s %[1]s",
 			app.Name, app.Namespace)
 	case onCall == nil:
-		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s", app.Name, resource.Application.Command("status", app))
+		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s",
+			app.Name, resource.Application.Command("status", app))
 	// With these reasons, the page may be delivered even though the condition is not True.
 	case onCall.Reason == v1alpha1.ReasonOperatorKeyRejected, onCall.Reason == v1alpha1.ReasonNobodyToPage:
+		return nil
 	case onCall.Status != metav1.ConditionTrue:
 		return fmt.Errorf("the alerts of %s reach nobody: %s: %s", app.Name, onCall.Reason, onCall.Message)
 	}
@@ -82,7 +84,8 @@ func Request(ctx context.Context, c client.Client, app *steward.Application, man
 	annotate := func(value string, options ...client.PatchOption) (*steward.Application, error) {
 		changed := app.DeepCopy()
 		metav1.SetMetaDataAnnotation(&changed.ObjectMeta, steward.AnnotationTestAlert, value)
-		return changed, c.Patch(ctx, changed, client.MergeFrom(app), append(options, client.FieldOwner(manager))...)
+		err := c.Patch(ctx, changed, client.MergeFrom(app), append(options, client.FieldOwner(manager))...)
+		return changed, err
 	}
 	// Use a dry-run patch to read the API server's clock. The API server records the time of each change in
 	// managedFields, even for a dry run.
