@@ -51,15 +51,15 @@ func (c *cluster) Patch(_ context.Context, o client.Object, _ client.Patch, _ ..
 }
 
 func TestRequest(t *testing.T) {
-	answer := func(change func(*steward.BackupStatus)) func(*steward.Application) error {
+	respond := func(change func(*steward.BackupStatus)) func(*steward.Application) error {
 		return func(app *steward.Application) error {
 			app.Status.Backup.Request = v1alpha1.Token(app, steward.AnnotationBackup)
 			change(app.Status.Backup)
 			return nil
 		}
 	}
-	succeeds := answer(func(*steward.BackupStatus) {})
-	runs := answer(func(b *steward.BackupStatus) {
+	succeeds := respond(func(*steward.BackupStatus) {})
+	runs := respond(func(b *steward.BackupStatus) {
 		b.CompletionTime = nil
 		b.Volume = &steward.BackupPart{Phase: steward.BackupRunning, Message: "copying the files"}
 	})
@@ -73,36 +73,36 @@ func TestRequest(t *testing.T) {
 	}
 	outage := 100
 	for name, c := range map[string]struct {
-		before, operator func(*steward.Application) error
-		interrupt        bool
-		says, fails      string
+		before, operator    func(*steward.Application) error
+		interrupt           bool
+		wantOutput, wantErr string
 	}{
-		"success": {operator: succeeds, says: "the database is backed up in prod-shop-db-20261203t091200\nthe volume is backed up in"},
-		"a later request": {says: "is backed up", operator: func(app *steward.Application) error {
+		"success": {operator: succeeds, wantOutput: "the database is backed up in prod-shop-db-20261203t091200\nthe volume is backed up in"},
+		"a later request": {wantOutput: "is backed up", operator: func(app *steward.Application) error {
 			app.Annotations[steward.AnnotationBackup] = "later"
 			return succeeds(app)
 		}},
-		"outage": {says: "the API server does not answer", operator: func(app *steward.Application) error {
+		"outage": {wantOutput: "the API server does not answer", operator: func(app *steward.Application) error {
 			if outage--; outage > 0 {
 				return errors.New("no route")
 			}
 			return succeeds(app)
 		}},
-		"only a database": {operator: answer(func(b *steward.BackupStatus) { b.Volume = nil }), says: "warning: the volume has no backups"},
-		"failure": {fails: "the volume was not backed up: no bucket", operator: answer(func(b *steward.BackupStatus) {
+		"only a database": {operator: respond(func(b *steward.BackupStatus) { b.Volume = nil }), wantOutput: "warning: the volume has no backups"},
+		"failure": {wantErr: "the volume was not backed up: no bucket", operator: respond(func(b *steward.BackupStatus) {
 			b.Volume = &steward.BackupPart{Phase: steward.BackupFailed, Message: "no bucket"}
 		})},
-		"no backups": {fails: "has no database or volume with backups", operator: answer(func(b *steward.BackupStatus) {
+		"no backups": {wantErr: "has no database or volume with backups", operator: respond(func(b *steward.BackupStatus) {
 			b.Database = nil
 			b.Volume = nil
 		})},
-		"no operator":      {operator: func(*steward.Application) error { return nil }, fails: "has not taken the request within 1m0s"},
-		"timeout":          {operator: runs, fails: "has not ended within 5m0s, and goes on (volume: copying the files)"},
-		"Ctrl-C":           {operator: runs, interrupt: true, fails: "interrupted: a backup that was requested goes on"},
-		"paused":           {before: pause, fails: "it is paused"},
-		"paused meanwhile": {operator: pause, fails: "it is paused"},
-		"suspended":        {before: suspend, fails: "shop is suspended"},
-		"request removed": {fails: "was removed", operator: func(app *steward.Application) error {
+		"no operator":      {operator: func(*steward.Application) error { return nil }, wantErr: "has not taken the request within 1m0s"},
+		"timeout":          {operator: runs, wantErr: "has not ended within 5m0s, and goes on (volume: copying the files)"},
+		"Ctrl-C":           {operator: runs, interrupt: true, wantErr: "interrupted: a backup that was requested goes on"},
+		"paused":           {before: pause, wantErr: "it is paused"},
+		"paused meanwhile": {operator: pause, wantErr: "it is paused"},
+		"suspended":        {before: suspend, wantErr: "shop is suspended"},
+		"request removed": {wantErr: "was removed", operator: func(app *steward.Application) error {
 			app.Annotations = nil
 			return nil
 		}},
@@ -119,18 +119,18 @@ func TestRequest(t *testing.T) {
 				if c.interrupt {
 					time.AfterFunc(time.Minute, interrupt)
 				}
-				var said strings.Builder
+				var output strings.Builder
 				request := Request{
-					Client: api, Status: terminal.New(&said), Interval: time.Second, Patience: time.Minute, Timeout: 5 * time.Minute,
+					Client: api, Status: terminal.New(&output), Interval: time.Second, Patience: time.Minute, Timeout: 5 * time.Minute,
 				}
 				result, err := request.Run(ctx)
 				g.Expect(api.asked).To(Equal(c.before == nil))
-				g.Expect(said.String()).To(ContainSubstring(c.says))
-				if c.fails == "" {
+				g.Expect(output.String()).To(ContainSubstring(c.wantOutput))
+				if c.wantErr == "" {
 					g.Expect(result, err).To(HaveField("Restore.Database.Restore.Backup", "20261220T100000"))
 					return
 				}
-				g.Expect(err).To(MatchError(ContainSubstring(c.fails)))
+				g.Expect(err).To(MatchError(ContainSubstring(c.wantErr)))
 				g.Expect(result).To(Or(BeNil(), HaveField("Restore", BeNil())))
 			})
 		})
@@ -192,11 +192,11 @@ func TestAfterASwitch(t *testing.T) {
 	g.Expect(catalog.Text()).To(And(HavePrefix(note+" --list\n"), ContainSubstring("repository:"), Not(ContainSubstring("archive:"))))
 	g.Expect(catalog.Folders[0].State).To(Equal("retained"))
 
-	var said strings.Builder
-	request := Request{Database: usage, Status: terminal.New(&said)}
+	var output strings.Builder
+	request := Request{Database: usage, Status: terminal.New(&output)}
 	app.Status.Backup.Database = nil
 	g.Expect(request.report(app)).To(Succeed())
-	g.Expect(said.String()).To(HavePrefix("warning: " + note))
+	g.Expect(output.String()).To(HavePrefix("warning: " + note))
 	app.Status.Backup.Volume = nil
 	g.Expect(request.report(app)).To(MatchError("nothing was backed up, because " + note))
 

@@ -90,7 +90,7 @@ func (r Request) send(ctx context.Context) (*steward.Application, error) {
 	if app.Spec.Suspended {
 		return nil, fmt.Errorf("%s is suspended, and is not backed up: %s, or %s", app.Name, spec.ResumeAdvice(app), r.seeList())
 	}
-	if err := checkAnswers(app); err != nil {
+	if err := checkAcceptsRequests(app); err != nil {
 		return nil, err
 	}
 	before := app.DeepCopy()
@@ -98,9 +98,9 @@ func (r Request) send(ctx context.Context) (*steward.Application, error) {
 	return app, r.Client.Patch(ctx, app, client.MergeFrom(before))
 }
 
-// checkAnswers returns an error if the operator does not process backup requests for the Application, because it is
-// paused or being deleted.
-func checkAnswers(app *steward.Application) error {
+// checkAcceptsRequests returns an error if the operator does not process backup requests for the Application, because
+// it is paused or being deleted.
+func checkAcceptsRequests(app *steward.Application) error {
 	switch {
 	case app.DeletionTimestamp != nil:
 		return status.Lasting("%s is being deleted, and is not backed up any more", app.Name)
@@ -115,11 +115,11 @@ func checkAnswers(app *steward.Application) error {
 // before the operator has seen it.
 func (r Request) await(ctx context.Context, app *steward.Application) (*steward.Application, error) {
 	tokens := sets.New(v1alpha1.Token(app, steward.AnnotationBackup))
-	answered := time.Now()
+	idleSince := time.Now()
 	pending, err := status.Await(ctx, r.Status, r.Interval, r.Timeout, func(ctx context.Context) (awaited string, _ error) {
 		app = &steward.Application{}
 		if err := r.Client.Get(ctx, r.App, app); err != nil {
-			answered = time.Now()
+			idleSince = time.Now()
 			return "", err
 		}
 		token, taken := v1alpha1.Token(app, steward.AnnotationBackup), app.Status.Backup
@@ -134,14 +134,14 @@ func (r Request) await(ctx context.Context, app *steward.Application) (*steward.
 			return "", status.Lasting("the annotation %s was removed before the operator saw it: ask again", steward.AnnotationBackup)
 		case taken != nil && taken.CompletionTime == nil:
 			awaited = "waiting for an earlier request: " + progress(taken)
-			answered = time.Now()
-		case time.Since(answered) >= r.Patience:
+			idleSince = time.Now()
+		case time.Since(idleSince) >= r.Patience:
 			return "", status.Lasting("the operator has not taken the request within %s, and will when it can: "+
 				"see kubectl terdut doctor, and %s", r.Patience, resource.Application.Command("status", app))
 		default:
 			awaited = "waiting for the operator"
 		}
-		return awaited, checkAnswers(app)
+		return awaited, checkAcceptsRequests(app)
 	})
 	if pending != "" {
 		return nil, fmt.Errorf("the backup has not ended within %s, and goes on (%s): raise --timeout, or %s",
@@ -175,7 +175,7 @@ func (r Request) report(app *steward.Application) error {
 	case note != "":
 		r.Status.Say("warning: %s", note)
 	}
-	tell := func(name string, part *steward.BackupPart, exists bool) {
+	reportPart := func(name string, part *steward.BackupPart, exists bool) {
 		switch {
 		case part.Is(steward.BackupSucceeded):
 			r.Status.Say("the %s is backed up in %s", name, part.Folder)
@@ -183,8 +183,8 @@ func (r Request) report(app *steward.Application) error {
 			r.Status.Say("warning: the %s has no backups: set spec.%[1]s.backup.enabled", name)
 		}
 	}
-	tell("database", taken.Database, spec.Database(app).Managed)
-	tell("volume", taken.Volume, spec.Volume(app).Managed)
+	reportPart("database", taken.Database, spec.Database(app).Managed)
+	reportPart("volume", taken.Volume, spec.Volume(app).Managed)
 	if failed := failures(taken); failed != "" {
 		return errors.New(failed)
 	}

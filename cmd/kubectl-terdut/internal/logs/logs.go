@@ -28,8 +28,8 @@ import (
 const (
 	// pollInterval is how often the pods are listed to discover new containers.
 	pollInterval = time.Second
-	// silence is how long requests to list the pods may keep failing before the command stops following the logs.
-	silence = time.Minute
+	// maxOutage is how long requests to list the pods may keep failing before the command stops following the logs.
+	maxOutage = time.Minute
 	// parallel is the maximum number of logs that are fetched concurrently when the existing lines are printed.
 	parallel = 8
 )
@@ -171,11 +171,11 @@ func (r *Reader) follow(parent context.Context) error {
 	var readers sync.WaitGroup
 	defer readers.Wait()
 	defer cancel(nil)
-	answered := time.Now()
+	lastSuccess := time.Now()
 	for {
 		switch pods, err := r.pods(ctx); {
 		case err == nil:
-			answered = time.Now()
+			lastSuccess = time.Now()
 			for _, s := range r.unread(pods) {
 				t := r.tails[s.Container]
 				readers.Go(func() {
@@ -183,7 +183,7 @@ func (r *Reader) follow(parent context.Context) error {
 					r.read(ctx, cancel, s, t)
 				})
 			}
-		case time.Since(answered) > silence:
+		case time.Since(lastSuccess) > maxOutage:
 			return fmt.Errorf("the connection to the cluster is lost: %w", err)
 		}
 		select {
@@ -246,7 +246,7 @@ func (r *Reader) read(ctx context.Context, fail context.CancelCauseFunc, s sourc
 	case t.failingSince.IsZero():
 		t.failingSince = time.Now()
 		t.isReported = false
-	case !t.isReported && ctx.Err() == nil && time.Since(t.failingSince) > silence/4:
+	case !t.isReported && ctx.Err() == nil && time.Since(t.failingSince) > maxOutage/4:
 		t.isReported = true
 		r.Status.Say("the log of pod %s cannot be read, and is tried again: %v", s.Pod, err)
 	}

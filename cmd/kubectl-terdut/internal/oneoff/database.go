@@ -23,14 +23,14 @@ import (
 )
 
 const (
-	// admission is how long a new pod keeps retrying its connection to the database. Some network plugins need a moment
-	// before they allow traffic from a new pod.
-	admission = 30 * time.Second
-	// killed is the exit code that a shell reports for a program that was terminated by SIGKILL.
-	killed = 137
-	// checksClients is the first PostgreSQL version, in the format of server_version_num, that can cancel a query after
-	// its client has disconnected.
-	checksClients = 140000
+	// connectRetryPeriod is how long a new pod keeps retrying its connection to the database. Some network plugins need
+	// a moment before they allow traffic from a new pod.
+	connectRetryPeriod = 30 * time.Second
+	// exitCodeKilled is the exit code that a shell reports for a program that was terminated by SIGKILL.
+	exitCodeKilled = 137
+	// minClientCheckVersion is the first PostgreSQL version, in the format of server_version_num, that can cancel a
+	// query after its client has disconnected.
+	minClientCheckVersion = 140000
 )
 
 // Database contains the options for running psql or pg_dump.
@@ -94,7 +94,7 @@ func (r *Runner) inDatabasePod(
 	if err := checkRunning(r.App); err != nil {
 		return err
 	}
-	if err := r.checkSwitch(ctx, kind); err != nil {
+	if err := r.checkCutover(ctx, kind); err != nil {
 		return err
 	}
 	app := r.App
@@ -102,11 +102,11 @@ func (r *Runner) inDatabasePod(
 	if database.Secret == "" {
 		return fmt.Errorf("%s has no database: name an Application with spec.database", app.Name)
 	}
-	instance, itsImage, err := r.instance(ctx, spec.Provider(database.Secret))
+	instance, instanceImage, err := r.instance(ctx, spec.Provider(database.Secret))
 	if err != nil {
 		return err
 	}
-	image = cmp.Or(image, itsImage)
+	image = cmp.Or(image, instanceImage)
 	if image == "" {
 		if database.Managed {
 			return fmt.Errorf("the database of %s has no instance: see %s", app.Name, resource.Application.Command("status", app))
@@ -122,7 +122,7 @@ func (r *Runner) inDatabasePod(
 		var settings []string
 		// Have PostgreSQL cancel the query if the client disconnects. This is limited to databases that the operator
 		// runs, because an external database may be behind a connection pooler that rejects the option.
-		if itsImage != "" && version >= checksClients {
+		if instanceImage != "" && version >= minClientCheckVersion {
 			settings = script(`export PGOPTIONS="-c client_connection_check_interval=2s"; exec "$@"`)
 		}
 		return work(ctx, s, settings)
@@ -161,8 +161,8 @@ func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 	defer s.Status.Clear()
 	query := []string{"psql", "--no-psqlrc", "--no-password", "--tuples-only", "--command=show server_version_num"}
 	for since := time.Now(); ; {
-		var out, complaint strings.Builder
-		err := s.exec(ctx, query, podstream.IO{Out: &out, Err: &complaint})
+		var out, stderr strings.Builder
+		err := s.exec(ctx, query, podstream.IO{Out: &out, Err: &stderr})
 		exit := &ExitError{}
 		switch {
 		case err == nil:
@@ -172,9 +172,9 @@ func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 		case !errors.As(err, &exit):
 			return 0, err
 		// Retry only on exit code 2, which psql uses for a failed connection.
-		case exit.Code != 2 || time.Since(since) >= admission:
+		case exit.Code != 2 || time.Since(since) >= connectRetryPeriod:
 			return 0, fmt.Errorf("the pod cannot connect to the database: see %s: %s",
-				resource.Application.Command("status", s.App), strings.TrimSpace(complaint.String()))
+				resource.Application.Command("status", s.App), strings.TrimSpace(stderr.String()))
 		}
 		s.Status.Progress("waiting for the database")
 		if err = pause(ctx, pollInterval); err != nil {
@@ -203,7 +203,7 @@ func (s *session) exec(ctx context.Context, command []string, streams podstream.
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
-	case errors.As(err, &exit) && exit.ExitStatus() != killed:
+	case errors.As(err, &exit) && exit.ExitStatus() != exitCodeKilled:
 		return &ExitError{Code: exit.ExitStatus()}
 	case exit != nil:
 		if stopped := s.refresh(ctx); stopped != nil {

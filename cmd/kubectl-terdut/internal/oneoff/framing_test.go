@@ -51,7 +51,7 @@ func TestProgramSeesTheEndOfOnlyAWholeInput(t *testing.T) {
 
 	for _, cut := range []string{"", "4", "4\nro", "4\nrow\n", "4\nrow\nen"} {
 		output, isComplete, code = shell(t, []byte(cut), reader...)
-		g.Expect([]any{output, isComplete, code}).To(Equal([]any{"", false, killed}), "%q", cut)
+		g.Expect([]any{output, isComplete, code}).To(Equal([]any{"", false, exitCodeKilled}), "%q", cut)
 	}
 }
 

@@ -29,13 +29,13 @@ type delay struct {
 func (s *session) awaitStart(ctx context.Context) error {
 	unhindered := time.Now()
 	for {
-		waiting, err := s.lookAtStart(ctx)
+		waiting, err := s.checkStart(ctx)
 		switch {
 		case err != nil || waiting == nil:
 			return err
 		case !waiting.isObstacle:
 			unhindered = time.Now()
-		case time.Since(unhindered) >= patience:
+		case time.Since(unhindered) >= shortTimeout:
 			return fmt.Errorf("the pod cannot start: %s", waiting.text)
 		}
 		if time.Since(s.created) >= s.StartLimit {
@@ -49,9 +49,9 @@ func (s *session) awaitStart(ctx context.Context) error {
 	}
 }
 
-// lookAtStart checks once whether the command has started. It returns nil if it has, the reason for the delay if it is
+// checkStart checks once whether the command has started. It returns nil if it has, the reason for the delay if it is
 // still starting, and an error if it can never start.
-func (s *session) lookAtStart(ctx context.Context) (*delay, error) {
+func (s *session) checkStart(ctx context.Context) (*delay, error) {
 	starting := &delay{text: "starting Job " + s.job.Name}
 	pods, err := s.pods(ctx)
 	switch {
@@ -63,7 +63,7 @@ func (s *session) lookAtStart(ctx context.Context) (*delay, error) {
 	case len(pods) == 0 && s.pod != nil:
 		return nil, s.stopped(ctx, "was deleted")
 	case len(pods) == 0:
-		return cmp.Or(s.refusal(ctx), starting), nil
+		return cmp.Or(s.creationFailure(ctx), starting), nil
 	}
 	s.pod = &pods[0]
 	state := s.state()
@@ -86,9 +86,9 @@ func (s *session) lookAtStart(ctx context.Context) (*delay, error) {
 	return &delay{text: cmp.Or(podstate.Unscheduled(s.pod), starting.text)}, nil
 }
 
-// refusal returns the reason why the Job cannot create its pod, such as a quota or an admission policy. Kubernetes
-// reports this only in a FailedCreate Event. It returns nil if there is no such Event.
-func (s *session) refusal(ctx context.Context) *delay {
+// creationFailure returns the reason why the Job cannot create its pod, such as a quota or an admission policy.
+// Kubernetes reports this only in a FailedCreate Event. It returns nil if there is no such Event.
+func (s *session) creationFailure(ctx context.Context) *delay {
 	events := &corev1.EventList{}
 	ofJob := client.MatchingFields{"involvedObject.name": s.job.Name}
 	// Ignore errors. If the Events cannot be listed, the wait for the pod eventually times out.
@@ -117,7 +117,7 @@ func (s *session) state() corev1.ContainerState {
 // refresh reads the pod again. It returns an error only if the pod is known to have been deleted, evicted or otherwise
 // stopped from outside. A failed read is ignored.
 func (s *session) refresh(ctx context.Context) error {
-	attempt, cancel := context.WithTimeout(ctx, patience)
+	attempt, cancel := context.WithTimeout(ctx, shortTimeout)
 	defer cancel()
 	pod := &corev1.Pod{}
 	switch err := s.Client.Get(attempt, client.ObjectKeyFromObject(s.pod), pod); {
@@ -142,7 +142,7 @@ func (s *session) stopped(ctx context.Context, how string) error {
 // has terminated. If that does not happen in time, it reports a broken connection, with streamErr as the cause if that
 // is not nil.
 func (s *session) awaitEnd(ctx context.Context, streamErr error) error {
-	for since := time.Now(); time.Since(since) < settling; {
+	for since := time.Now(); time.Since(since) < settleTimeout; {
 		if err := s.refresh(ctx); err != nil || s.state().Terminated != nil {
 			return err
 		}

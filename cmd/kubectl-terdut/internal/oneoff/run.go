@@ -29,7 +29,7 @@ func (r *Runner) Run(ctx context.Context, command Command) error {
 	if err := checkRunning(r.App); err != nil {
 		return err
 	}
-	if err := r.checkSwitch(ctx, "run"); err != nil {
+	if err := r.checkCutover(ctx, "run"); err != nil {
 		return err
 	}
 	workload, err := r.runningTemplate(ctx)
@@ -140,9 +140,9 @@ func (s *session) follow(ctx context.Context) error {
 		switch {
 		case err == nil && hasEnded:
 			return s.outcome()
-		case err == nil, time.Since(began) > patience:
+		case err == nil, time.Since(began) > shortTimeout:
 			worked = time.Now()
-		case apierrors.IsForbidden(err), time.Since(worked) > silence:
+		case apierrors.IsForbidden(err), time.Since(worked) > maxOutage:
 			return s.broken(ctx, err)
 		}
 		if err = pause(ctx, pollInterval); err != nil {
@@ -180,7 +180,7 @@ func (s *session) feedAndFollow(ctx context.Context) error {
 	if s.state().Terminated != nil {
 		select {
 		case <-fed:
-		case <-time.After(patience):
+		case <-time.After(shortTimeout):
 		}
 	}
 	return result

@@ -27,15 +27,16 @@ import (
 
 const (
 	pollInterval = 500 * time.Millisecond
-	// renewInterval is how often the plugin extends the deadline of the Job. silence is how long these renewals, or
+	// renewInterval is how often the plugin extends the deadline of the Job. maxOutage is how long these renewals, or
 	// attempts to read the log, may keep failing before the command is aborted.
 	renewInterval = 10 * time.Second
-	silence       = time.Minute
-	// patience is how long a problem that might be transient is tolerated. It is also the timeout for a single API
+	maxOutage     = time.Minute
+	// shortTimeout is how long a problem that might be transient is tolerated. It is also the timeout for a single API
 	// request that is retried or has a fallback.
-	patience = 10 * time.Second
-	// settling is how long to wait for the API server to show that a container has terminated or that a pod is gone.
-	settling = 30 * time.Second
+	shortTimeout = 10 * time.Second
+	// settleTimeout is how long to wait for the API server to show that a container has terminated or that a pod is
+	// gone.
+	settleTimeout = 30 * time.Second
 )
 
 var (
@@ -112,7 +113,7 @@ func (r *Runner) inPod(
 	err := r.Client.Create(ctx, s.job)
 	// If the API server rejected the request, there is nothing to clean up. After any other error, the Job may have
 	// been created anyway.
-	if refusal := apierrors.APIStatus(nil); errors.As(err, &refusal) {
+	if statusErr := apierrors.APIStatus(nil); errors.As(err, &statusErr) {
 		return fmt.Errorf("create the Job of the command: %w", err)
 	}
 	if err == nil {
@@ -155,7 +156,7 @@ func (s *session) whileLeased(ctx context.Context, work func(context.Context, *s
 func (s *session) keepLease(ctx context.Context) {
 	renewed := time.Now()
 	for pause(ctx, renewInterval) == nil {
-		attempt, cancel := context.WithTimeout(ctx, patience)
+		attempt, cancel := context.WithTimeout(ctx, shortTimeout)
 		err := s.extend(attempt, lease, keepEnded)
 		suspension := s.suspension(attempt)
 		cancel()
@@ -171,7 +172,7 @@ func (s *session) keepLease(ctx context.Context) {
 			s.abort(fmt.Errorf("the Job %s was deleted", s.job.Name))
 		case apierrors.IsForbidden(err):
 			s.abort(fmt.Errorf("extend the deadline of the Job: %w", err))
-		case time.Since(renewed) >= silence:
+		case time.Since(renewed) >= maxOutage:
 			s.abort(errors.New("the connection to the cluster is lost, and the command may have done only a part of its work"))
 		}
 	}
@@ -207,7 +208,7 @@ func (s *session) suspension(ctx context.Context) error {
 func (s *session) cleanUp(ctx context.Context, result error) error {
 	exit := &ExitError{}
 	hasEnded := result == nil || errors.As(result, &exit)
-	attempt, cancel := context.WithTimeout(ctx, patience)
+	attempt, cancel := context.WithTimeout(ctx, shortTimeout)
 	defer cancel()
 	err := s.Client.Delete(attempt, s.job, client.PropagationPolicy(metav1.DeletePropagationBackground))
 	if client.IgnoreNotFound(err) != nil {
@@ -227,7 +228,7 @@ func (s *session) cleanUp(ctx context.Context, result error) error {
 }
 
 func (s *session) awaitRemoval(ctx context.Context) error {
-	return wait.PollUntilContextTimeout(ctx, pollInterval, grace+settling, true, func(ctx context.Context) (bool, error) {
+	return wait.PollUntilContextTimeout(ctx, pollInterval, grace+settleTimeout, true, func(ctx context.Context) (bool, error) {
 		pods, err := s.pods(ctx)
 		if len(pods) > 0 {
 			s.Status.Progress("stopping the pod")

@@ -36,12 +36,12 @@ type world struct {
 	out, status strings.Builder
 
 	first corev1.ContainerState
-	// refusal is the Event of a Job that gets no pod.
-	refusal   string
-	isOffline atomic.Bool
+	// creationFailure is the Event of a Job that gets no pod.
+	creationFailure string
+	isOffline       atomic.Bool
 	// program is psql or pg_dump. Before it, the database refuses a number of connections.
-	program  func(streams podstream.IO) error
-	refusals int
+	program        func(streams podstream.IO) error
+	failedConnects int
 }
 
 func running() corev1.ContainerState {
@@ -92,9 +92,9 @@ func podOf(job client.Object) *corev1.Pod {
 
 func (w *world) Create(ctx context.Context, o client.Object, _ ...client.CreateOption) error {
 	w.Expect(w.Client.Create(ctx, o)).To(Succeed())
-	if w.refusal != "" {
+	if w.creationFailure != "" {
 		name := metav1.ObjectMeta{Namespace: "prod", Name: o.GetName()}
-		return w.Client.Create(ctx, &corev1.Event{ObjectMeta: name, Reason: "FailedCreate", Message: w.refusal})
+		return w.Client.Create(ctx, &corev1.Event{ObjectMeta: name, Reason: "FailedCreate", Message: w.creationFailure})
 	}
 	pod := podOf(o)
 	main := o.(*batchv1.Job).Spec.Template.Spec.Containers[0]
@@ -132,7 +132,7 @@ func (w *world) Exec(_ context.Context, _ podstream.Container, command []string,
 	if !slices.Contains(command, "--command=show server_version_num") {
 		return w.program(streams)
 	}
-	if w.refusals--; w.refusals >= 0 {
+	if w.failedConnects--; w.failedConnects >= 0 {
 		_, _ = io.WriteString(streams.Err, "connection refused\n")
 		return exec.CodeExitError{Code: 2, Err: errors.New("failed")}
 	}
@@ -190,7 +190,7 @@ func TestEndingsOfRun(t *testing.T) {
 		"suspended":    {before: func(w *world) { w.runner.App.Spec.Suspended = true }, want: "shop is suspended"},
 		"no image":     {before: func(w *world) { w.first = waiting("ErrImagePull") }, want: "example.com/shop:1 cannot be pulled"},
 		"no program":   {before: func(w *world) { w.first = ended(128, "StartError") }, want: "check that the image has it"},
-		"quota":        {before: func(w *world) { w.refusal = "exceeded quota" }, want: "does not admit it: exceeded quota"},
+		"quota":        {before: func(w *world) { w.creationFailure = "exceeded quota" }, want: "does not admit it: exceeded quota"},
 		"lost volume": {
 			before: func(w *world) { w.Expect(w.Client.Delete(context.Background(), newClaim())).To(Succeed()) },
 			want:   "the volume of shop does not exist",
@@ -285,11 +285,11 @@ func TestEndingsOfPSQL(t *testing.T) {
 		program func(podstream.IO) error
 		want    string
 	}{
-		"admitted late": {before: func(w *world) { w.refusals = 3 }, program: writes("row\n"+endMark, nil)},
+		"admitted late": {before: func(w *world) { w.failedConnects = 3 }, program: writes("row\n"+endMark, nil)},
 		"SQL error":     {program: writes("row\n", exec.CodeExitError{Code: 3, Err: errors.New("failed")}), want: "exit code 3"},
 		"silent break":  {program: writes("row\n", nil), want: "the connection to the pod broke"},
 		"no input":      {before: func(w *world) { w.runner.In = strings.NewReader("") }, program: writes("", nil), want: "input is empty"},
-		"database down": {before: func(w *world) { w.refusals = 1000 }, want: "connection refused"},
+		"database down": {before: func(w *world) { w.failedConnects = 1000 }, want: "connection refused"},
 		"no database":   {before: func(w *world) { w.runner.App.Spec.Database = nil }, want: "shop has no database"},
 		"external":      {before: external, want: "--image"},
 	} {

@@ -35,7 +35,7 @@ const emptyTransaction = "SELECT txid_current()"
 // initial writes to a newly created Application.
 var conflictBackoff = wait.Backoff{Steps: 10, Duration: 10 * time.Millisecond, Factor: 2}
 
-var errRefused = errors.New("the cluster refuses the copy")
+var errRejected = errors.New("the cluster refuses the copy")
 
 // Console runs psql against the database of the original Application.
 type Console interface {
@@ -100,12 +100,12 @@ func (r Restorer) create(ctx context.Context) error {
 }
 
 // submit sends the create request for the copy to the API server. If validation or an admission rule rejects the copy,
-// the error wraps errRefused.
+// the error wraps errRejected.
 func (r Restorer) submit(ctx context.Context, options ...client.CreateOption) error {
 	err := r.Client.Create(ctx, r.Copy.DeepCopy(), options...)
 	isDeniedByAdmission := apierrors.IsForbidden(err) && !resource.IsMissingRight(err)
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || isDeniedByAdmission {
-		return fmt.Errorf("%w: %w", errRefused, err)
+		return fmt.Errorf("%w: %w", errRejected, err)
 	}
 	return err
 }

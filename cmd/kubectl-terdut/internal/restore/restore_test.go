@@ -23,47 +23,47 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 )
 
-// faults are what goes wrong in a site.
+// faults are what goes wrong in a fakeCluster.
 type faults struct {
 	// failedAttempts is the number of attempts at the restore that fail.
 	failedAttempts                                         int
 	backupFails, volumeFails, lacksStandby, lacksOwnBackup bool
 }
 
-// site is a cluster whose operator answers each write at once.
-type site struct {
+// fakeCluster is a cluster whose operator answers each write at once.
+type fakeCluster struct {
 	*clustertest.Cluster
 	*WithT
 	faults
-	t      *testing.T
-	shop   *steward.Application
-	writes []string
-	said   strings.Builder
+	t        *testing.T
+	shop     *steward.Application
+	writes   []string
+	messages strings.Builder
 }
 
-func newSite(t *testing.T, edit string, f faults) *site {
-	s := &site{Cluster: clustertest.New(t).WithDefinitions(), WithT: NewWithT(t), faults: f, t: t, shop: newShop(t, edit)}
+func newFakeCluster(t *testing.T, edit string, f faults) *fakeCluster {
+	s := &fakeCluster{Cluster: clustertest.New(t).WithDefinitions(), WithT: NewWithT(t), faults: f, t: t, shop: newShop(t, edit)}
 	s.Serve("postgresql.cnpg.io/v1", "Cluster")
 	s.Expect(steward.AddToScheme(s.Scheme())).To(Succeed())
 	s.Expect(s.Cluster.Create(t.Context(), s.shop)).To(Succeed())
 	return s
 }
 
-func (s *site) restore(options Options) (*steward.Application, error) {
+func (s *fakeCluster) restore(options Options) (*steward.Application, error) {
 	plan, err := Read(s.t.Context(), s, s.shop, options, testNow)
 	if err != nil {
 		return nil, err
 	}
-	restorer := Restorer{Plan: plan, Client: s, Console: s, Status: terminal.New(&s.said), Deadline: time.Now().Add(3 * time.Second)}
+	restorer := Restorer{Plan: plan, Client: s, Console: s, Status: terminal.New(&s.messages), Deadline: time.Now().Add(3 * time.Second)}
 	return restorer.Run(s.t.Context())
 }
 
-func (s *site) PSQL(context.Context, oneoff.Database, bool) error {
+func (s *fakeCluster) PSQL(context.Context, oneoff.Database, bool) error {
 	s.writes = append(s.writes, "commit")
 	return nil
 }
 
-func (s *site) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
+func (s *fakeCluster) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
 	if !slices.Contains(options, client.CreateOption(client.DryRunAll)) {
 		s.writes = append(s.writes, "create")
 		s.attempt(o.(*steward.Application))
@@ -71,7 +71,7 @@ func (s *site) Create(ctx context.Context, o client.Object, options ...client.Cr
 	return s.Cluster.Create(ctx, o, options...)
 }
 
-func (s *site) Patch(ctx context.Context, o client.Object, patch client.Patch, options ...client.PatchOption) error {
+func (s *fakeCluster) Patch(ctx context.Context, o client.Object, patch client.Patch, options ...client.PatchOption) error {
 	switch app := o.(*steward.Application); {
 	case app.Name == s.shop.Name:
 		s.writes = append(s.writes, "backup")
@@ -93,7 +93,7 @@ func (s *site) Patch(ctx context.Context, o client.Object, patch client.Patch, o
 }
 
 // attempt gives a copy the status after an attempt at its restore.
-func (s *site) attempt(app *steward.Application) {
+func (s *fakeCluster) attempt(app *steward.Application) {
 	app.Status = steward.ApplicationStatus{Reconciled: app.Annotations[steward.AnnotationReconcile]}
 	conditions := "{type: Ready, status: 'True'}, {type: DatabaseReady, status: 'True'}"
 	switch {
@@ -110,7 +110,7 @@ func (s *site) attempt(app *steward.Application) {
 }
 
 // putCluster creates the database of an Application, as restored to a time.
-func (s *site) putCluster(app, at string) {
+func (s *fakeCluster) putCluster(app, at string) {
 	cluster := &cnpg.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: s.shop.Namespace, Name: steward.DatabaseName(app)}}
 	cluster.Spec.RecoverFrom("backups", "first")
 	cluster.Spec.Bootstrap.Recovery.Target.Time = at
@@ -129,44 +129,44 @@ func TestRun(t *testing.T) {
 	recent := Options{Time: "4m"}
 	production := Options{Time: "10m", Production: true}
 	for name, c := range map[string]struct {
-		options       Options
-		shop          string
-		faults        faults
-		writes, fails string
+		options         Options
+		shop            string
+		faults          faults
+		writes, wantErr string
 	}{
 		"an archived moment": {options: old, writes: "create"},
 		"a recent moment":    {options: recent, writes: "commit backup create"},
 		"no BackupReady":     {options: old, shop: notArchiving, writes: "commit backup create"},
 		"a stopped database": {options: old, shop: notArchiving, faults: faults{backupFails: true}, writes: "commit backup create"},
-		"a failed backup":    {options: recent, faults: faults{backupFails: true}, writes: "commit backup", fails: "not backed up"},
+		"a failed backup":    {options: recent, faults: faults{backupFails: true}, writes: "commit backup", wantErr: "not backed up"},
 		"a failed snapshot":  {options: recent, faults: faults{volumeFails: true}, writes: "commit backup create"},
 		"an idle database":   {options: old, faults: faults{failedAttempts: 1}, writes: "create commit backup retry"},
 		"a broken archive": {
-			options: old, faults: faults{failedAttempts: 2}, writes: "create commit backup retry", fails: "RestoreFailed",
+			options: old, faults: faults{failedAttempts: 2}, writes: "create commit backup retry", wantErr: "RestoreFailed",
 		},
 		"production":        {options: production, writes: "create finish"},
-		"a missing standby": {options: production, faults: faults{lacksStandby: true}, writes: "create", fails: "2 of 3 instances"},
-		"no first backup":   {options: production, faults: faults{lacksOwnBackup: true}, writes: "create", fails: "waiting for a backup"},
+		"a missing standby": {options: production, faults: faults{lacksStandby: true}, writes: "create", wantErr: "2 of 3 instances"},
+		"no first backup":   {options: production, faults: faults{lacksOwnBackup: true}, writes: "create", wantErr: "waiting for a backup"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				s := newSite(t, c.shop, c.faults)
+				s := newFakeCluster(t, c.shop, c.faults)
 				_, err := s.restore(c.options)
 				s.Expect(s.writes).To(Equal(strings.Fields(c.writes)), "%v", err)
-				s.Expect(fmt.Sprint(s.said.String(), err)).NotTo(ContainSubstring("remove restore"))
-				if c.fails == "" {
+				s.Expect(fmt.Sprint(s.messages.String(), err)).NotTo(ContainSubstring("remove restore"))
+				if c.wantErr == "" {
 					s.Expect(err).NotTo(HaveOccurred())
 					return
 				}
-				s.Expect(err).To(MatchError(ContainSubstring(c.fails)))
-				s.Expect(s.said.String()).To(MatchRegexp(`shop --time 2026-12-20T14:0[17]:00Z --name shop-dec20-140[17]`))
+				s.Expect(err).To(MatchError(ContainSubstring(c.wantErr)))
+				s.Expect(s.messages.String()).To(MatchRegexp(`shop --time 2026-12-20T14:0[17]:00Z --name shop-dec20-140[17]`))
 			})
 		})
 	}
 }
 
 func TestRepetitionContinues(t *testing.T) {
-	s := newSite(t, "", faults{})
+	s := newFakeCluster(t, "", faults{})
 	plain := Options{Time: tenMinutesAgo}
 	production := Options{Time: tenMinutesAgo, Production: true}
 	for range 2 {
@@ -179,7 +179,7 @@ func TestRepetitionContinues(t *testing.T) {
 }
 
 func TestRetainedDataIsNoCopy(t *testing.T) {
-	s := newSite(t, "", faults{})
+	s := newFakeCluster(t, "", faults{})
 	options := Options{Time: tenMinutesAgo, Production: true}
 	s.putCluster(copyName, "2025-12-20T14:01:00Z")
 	_, err := s.restore(options)
@@ -193,12 +193,12 @@ func TestRetainedDataIsNoCopy(t *testing.T) {
 }
 
 func TestGuideShowsTheOutput(t *testing.T) {
-	s := newSite(t, "", faults{})
+	s := newFakeCluster(t, "", faults{})
 	plan, err := Read(t.Context(), s, s.shop, Options{Time: "10m"}, testNow)
 	s.Expect(err).NotTo(HaveOccurred())
 	s.Expect(s.restore(Options{Time: "10m"})).To(HaveField("Name", copyName))
 	guide, err := os.ReadFile("../../../../docs/services/restore.md")
-	s.Expect(string(guide), err).To(ContainSubstring(s.said.String() + plan.NextSteps()))
+	s.Expect(string(guide), err).To(ContainSubstring(s.messages.String() + plan.NextSteps()))
 	s.Expect(string(guide)).To(ContainSubstring(strings.ReplaceAll(skipIDs, "\n  ", "\n")))
 	plan.Production = true
 	s.Expect(plan.NextSteps()).To(HaveSuffix(

@@ -93,7 +93,7 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 		return source{original: known[0], inUse: owner}, nil
 	}
 
-	possible := slices.DeleteFunc(slices.Clone(known), func(a *steward.Application) bool { return !canHave(a, at) })
+	possible := slices.DeleteFunc(slices.Clone(known), func(a *steward.Application) bool { return !mayCover(a, at) })
 	// The archive of a deleted database ended at an unknown time, so prefer the databases that still exist.
 	running := slices.DeleteFunc(slices.Clone(possible), func(a *steward.Application) bool { return isDeleted(a, usage) })
 	if len(running) > 0 {
@@ -101,7 +101,7 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 	}
 	if len(possible) > 1 {
 		return source{}, fmt.Errorf("%s has used more than one database, and each may have that moment. %s",
-			app.Name, waysTo(possible, app))
+			app.Name, archiveAdvice(possible, app))
 	}
 	chosen := slices.MinFunc(known, func(a, b *steward.Application) int {
 		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
@@ -127,10 +127,10 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 	return found, nil
 }
 
-// canHave reports whether the backups of an Application may cover the given time. They may if the time is not before
+// mayCover reports whether the backups of an Application may cover the given time. They may if the time is not before
 // the earliest restorable time of the current archive. If there is a previous archive, any time after the creation of
 // the Application qualifies too.
-func canHave(app *steward.Application, at time.Time) bool {
+func mayCover(app *steward.Application, at time.Time) bool {
 	if first := earliest(app); !first.IsZero() && !at.Before(first) {
 		return true
 	}
@@ -144,9 +144,9 @@ func isDeleted(app *steward.Application, usage database.Usage) bool {
 	return !own.Managed && usage.Running != own.ManagedSecret && !slices.Contains(app.Status.Retained, own.String())
 }
 
-// waysTo returns advice on how to restore the archive of each candidate Application. The named argument is the
+// archiveAdvice returns advice on how to restore the archive of each candidate Application. The named argument is the
 // Application that the user passed to the command.
-func waysTo(candidates []*steward.Application, named *steward.Application) string {
+func archiveAdvice(candidates []*steward.Application, named *steward.Application) string {
 	var ways []string
 	for _, candidate := range candidates {
 		way := byManifest
@@ -163,7 +163,7 @@ func waysTo(candidates []*steward.Application, named *steward.Application) strin
 func noOwner(app *steward.Application, usage database.Usage, former []*steward.Application) error {
 	switch {
 	case len(former) > 0:
-		return fmt.Errorf("only a former database of %s has known backups. %s", app.Name, waysTo(former, app))
+		return fmt.Errorf("only a former database of %s has known backups. %s", app.Name, archiveAdvice(former, app))
 	case usage.Retained != nil:
 		return fmt.Errorf("%s uses %s, which no Application manages any more: %s", app.Name, usage, byManifest)
 	case database.IsReferenced(app):

@@ -6,9 +6,9 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// newSwitchedSite returns a site whose shop has switched to its copy. The archive of the copy begins at 14:05.
-func newSwitchedSite(t *testing.T, retained, editOfCopy string) *site {
-	s := newSite(t, "{spec: {database: null}, status: {conditions: null, retained: ["+retained+"]}}", faults{})
+// newClusterAfterCutover returns a cluster whose shop has switched to its copy. The archive of the copy begins at 14:05.
+func newClusterAfterCutover(t *testing.T, retained, editOfCopy string) *fakeCluster {
+	s := newFakeCluster(t, "{spec: {database: null}, status: {conditions: null, retained: ["+retained+"]}}", faults{})
 	edited(t, s.shop, "spec: {database: {secretRef: {name: "+copyName+"-db-app}}}")
 	s.Expect(s.Update(t.Context(), s.shop)).To(Succeed())
 	successor := existingCopy(t, `{metadata: {creationTimestamp: "2026-12-20T14:03:00Z"}, spec: {database: {version: "18"}},
@@ -22,21 +22,21 @@ func TestArchiveAfterASwitch(t *testing.T) {
 		retained = "Cluster shop-db"
 		moved    = "status: {database: {previousArchive: moved}}"
 	)
-	for name, c := range map[string]struct{ retained, editOfCopy, time, archive, fails string }{
+	for name, c := range map[string]struct{ retained, editOfCopy, time, archive, wantErr string }{
 		"before the second archive":    {retained: retained, time: "7m", archive: "first"},
-		"in both archives":             {retained: retained, time: "1m", fails: "each may have that moment"},
-		"before both archives":         {retained: retained, time: "30d", fails: "from 2026-12-03T09:13:01Z"},
-		"no time":                      {retained: retained, fails: "--time is missing"},
+		"in both archives":             {retained: retained, time: "1m", wantErr: "each may have that moment"},
+		"before both archives":         {retained: retained, time: "30d", wantErr: "from 2026-12-03T09:13:01Z"},
+		"no time":                      {retained: retained, wantErr: "--time is missing"},
 		"deleted, an early moment":     {time: "1h", archive: "first"},
 		"deleted, a late moment":       {time: "1m", archive: "second"},
 		"moved, before the copy":       {retained: retained, editOfCopy: moved, time: "1h", archive: "first"},
-		"moved, in the earlier folder": {editOfCopy: moved, time: "7m", fails: "the earlier archive moved"},
+		"moved, in the earlier folder": {editOfCopy: moved, time: "7m", wantErr: "the earlier archive moved"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := newSwitchedSite(t, c.retained, c.editOfCopy)
+			s := newClusterAfterCutover(t, c.retained, c.editOfCopy)
 			plan, err := Read(t.Context(), s, s.shop, Options{Time: c.time, Name: "next"}, testNow)
-			if c.fails != "" {
-				s.Expect(err).To(MatchError(ContainSubstring(c.fails)))
+			if c.wantErr != "" {
+				s.Expect(err).To(MatchError(ContainSubstring(c.wantErr)))
 				return
 			}
 			s.Expect(plan, err).To(HaveField("Copy.Spec.Database.Restore.Archive", c.archive))
@@ -47,7 +47,7 @@ func TestArchiveAfterASwitch(t *testing.T) {
 }
 
 func TestFormerDatabaseIsRestoredWithoutABackup(t *testing.T) {
-	s := newSwitchedSite(t, "Cluster shop-db", "")
+	s := newClusterAfterCutover(t, "Cluster shop-db", "")
 	for range 2 {
 		s.Expect(s.restore(Options{Time: "2026-12-20T13:00:00Z", Production: true})).To(HaveField("Spec.Database",
 			And(HaveField("Version", "17"), HaveField("Storage", "20Gi"), HaveField("SecretRef", BeNil()))))
@@ -56,7 +56,7 @@ func TestFormerDatabaseIsRestoredWithoutABackup(t *testing.T) {
 }
 
 func TestDatabaseBetweenTwoSwitchesCounts(t *testing.T) {
-	s := newSwitchedSite(t, "Cluster shop-db", "metadata: {annotations: {"+annotationCopyOf+": between@"+tenMinutesAgo+"}}")
+	s := newClusterAfterCutover(t, "Cluster shop-db", "metadata: {annotations: {"+annotationCopyOf+": between@"+tenMinutesAgo+"}}")
 	s.Expect(s.Cluster.Create(t.Context(), newShop(t, "metadata: {name: between}"))).To(Succeed())
 	s.Expect(s.restore(Options{Time: "1h"})).Error().To(MatchError(ContainSubstring("name between in this command")))
 }
@@ -69,7 +69,7 @@ func TestEarlierArchiveIsOnlyNamed(t *testing.T) {
 		"previousArchive: older, firstRecoverabilityPoint: null": "older",
 		"": "recorded",
 	} {
-		s := newSite(t, "status: {database: {"+status+"}}", faults{})
+		s := newFakeCluster(t, "status: {database: {"+status+"}}", faults{})
 		s.Put(movedBy08)
 		s.Expect(s.restore(Options{Time: "30d"})).Error().To(MatchError(MatchRegexp("earlier archive %s, .*current place", want)))
 		s.Expect(s.writes).To(BeEmpty())

@@ -54,7 +54,7 @@ func (p *Plan) DryRunNote() string {
 // adviceAfter returns advice on how to continue after the restore has failed with err.
 func (p *Plan) adviceAfter(err error) string {
 	same := p.command(p.Copy.Name, p.moment.String(), p.Production)
-	if !errors.Is(err, errRefused) {
+	if !errors.Is(err, errRejected) {
 		return "To continue with the same moment:\n  " + same
 	}
 	advice := "Nothing was created. Write the copy's manifest, change what the rule refuses, and apply it:\n" +

@@ -83,7 +83,7 @@ func changedFields(owner string, before, after map[string]fields) []string {
 	for _, field := range allKeys(before[owner], after[owner]) {
 		isInherited := owner != "" && before[owner][field] == before[""][field] && after[owner][field] == after[""][field]
 		if before[owner][field] != after[owner][field] && !isInherited {
-			names = append(names, below(owner, field))
+			names = append(names, fieldPath(owner, field))
 		}
 	}
 	return names
@@ -132,7 +132,7 @@ func (r *Revisions) fieldsByOwner(number int64) map[string]fields {
 		initContainers := p.Template().Spec.InitContainers
 		for j := range initContainers {
 			if c := &initContainers[j]; c.RestartPolicy != nil {
-				owners[below(owner, "sidecars["+ptr.Deref(c.Name, "")+"]")] = sidecarFields(c)
+				owners[fieldPath(owner, "sidecars["+ptr.Deref(c.Name, "")+"]")] = sidecarFields(c)
 			}
 		}
 	}
@@ -253,9 +253,9 @@ func withoutOurs(all map[string]string) map[string]string {
 	return others
 }
 
-// below returns the path of a field within a process or sidecar, such as "workers[mail].image". For the workload, whose
-// path is "", it returns only the field name.
-func below(owner, field string) string { return strings.TrimPrefix(owner+"."+field, ".") }
+// fieldPath returns the path of a field within a process or sidecar, such as "workers[mail].image". For the workload,
+// whose path is "", it returns only the field name.
+func fieldPath(owner, field string) string { return strings.TrimPrefix(owner+"."+field, ".") }
 
 // allKeys returns the sorted union of the keys of two maps.
 func allKeys[M ~map[string]V, V any](a, b M) []string {

@@ -21,7 +21,7 @@ import (
 // returns a warning for each edit that the rollback does not revert. Errors are returned as warnings too, because the
 // rollback proceeds regardless.
 func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings []string) {
-	if err := r.releaseKeptEdits(ctx, c); err != nil {
+	if err := r.clearKeptEdits(ctx, c); err != nil {
 		warnings = append(warnings, fmt.Sprintf("edits from before the operator's upgrade may stay until the next release: %v", err))
 	}
 	app, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
@@ -36,10 +36,10 @@ func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings
 	return warnings
 }
 
-// releaseKeptEdits clears the kept-edits annotation on the workload's Deployment, which makes the operator revert the
+// clearKeptEdits clears the kept-edits annotation on the workload's Deployment, which makes the operator revert the
 // manual edits that it preserved during an operator upgrade. This is needed if the user repeats a rollback that is
 // already in effect, because the operator would otherwise see no change.
-func (r *Revisions) releaseKeptEdits(ctx context.Context, c client.Client) error {
+func (r *Revisions) clearKeptEdits(ctx context.Context, c client.Client) error {
 	workload := &appsv1.Deployment{}
 	err := c.Get(ctx, live.Key(r.app, r.app.Name), workload)
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {

@@ -48,7 +48,7 @@ func (r *Revisions) PlanRollback(ctx context.Context, c client.Reader, to int64,
 	if err := r.checkTarget(to, chosen); err != nil {
 		return Rollback{}, err
 	}
-	rollback, err := r.planSwitch(ctx, c, to, chosen)
+	rollback, err := r.planCutover(ctx, c, to, chosen)
 	if err != nil {
 		return Rollback{}, err
 	}
@@ -101,7 +101,7 @@ func (r *Revisions) requestFor(to int64) revision.Rollback {
 	return revision.Rollback{From: revision.Key{Number: r.Wanted(), ID: r.app.Status.Revision.ID}, To: to}
 }
 
-func refusedRollback(to int64, reason string) error {
+func rollbackRejected(to int64, reason string) error {
 	return fmt.Errorf("revision %d cannot run, and nothing was changed: %s", to, reason)
 }
 
@@ -112,22 +112,22 @@ func (r *Revisions) Request(ctx context.Context, c client.Client, rollback Rollb
 	request := r.requestFor(rollback.To)
 	// The status may already show that the operator rejected an automatic rollback because it would change the
 	// database. Remember that rejection, so that it is not mistaken for the response to this request.
-	var ofPolicy steward.RollbackStatus
+	var policyRejection steward.RollbackStatus
 	if rollback.Switch != "" && current.Rollback != nil && current.Rollback.Refusal != "" && revision.RollbackOf(r.app) != request {
-		ofPolicy = *current.Rollback
+		policyRejection = *current.Rollback
 	}
 	if err := r.annotate(ctx, c, request.String()); err != nil {
 		return err
 	}
-	var answer *steward.RevisionStatus
+	var response *steward.RevisionStatus
 	pending, err := status.Await(ctx, terminal.New(io.Discard), pollInterval, timeout, func(ctx context.Context) (string, error) {
 		now, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
 		if err != nil {
 			return "", err
 		}
-		answer = cmp.Or(now.Status.Revision, &steward.RevisionStatus{})
-		isAnswered := answer.Rollback != nil && answer.Rollback.To == rollback.To && *answer.Rollback != ofPolicy
-		if isAnswered || answer.Wanted != current.Wanted {
+		response = cmp.Or(now.Status.Revision, &steward.RevisionStatus{})
+		hasResponded := response.Rollback != nil && response.Rollback.To == rollback.To && *response.Rollback != policyRejection
+		if hasResponded || response.Wanted != current.Wanted {
 			return "", nil
 		}
 		return "the operator has not answered", nil
@@ -139,11 +139,11 @@ func (r *Revisions) Request(ctx context.Context, c client.Client, rollback Rollb
 	// logging in.
 	case err != nil:
 		return fmt.Errorf("the rollback is requested, but its answer cannot be read (%s): see %s", err.Error(), r.command("status"))
-	case answer.Wanted != current.Wanted:
+	case response.Wanted != current.Wanted:
 		return errors.New("the spec has changed meanwhile, which ends a rollback: see " + r.command("history"))
-	case answer.Rollback.Refusal != "":
-		refusal := refusedRollback(rollback.To, answer.Rollback.Refusal)
-		return errors.Join(refusal, r.annotate(ctx, c, r.app.Annotations[steward.AnnotationRollback]))
+	case response.Rollback.Refusal != "":
+		rejection := rollbackRejected(rollback.To, response.Rollback.Refusal)
+		return errors.Join(rejection, r.annotate(ctx, c, r.app.Annotations[steward.AnnotationRollback]))
 	}
 	return nil
 }
@@ -193,7 +193,7 @@ func (r *Revisions) CancelRollback(ctx context.Context, c client.Client) (Cancel
 	case r.isRolledBack() && hasPolicy && r.history.Find(r.Wanted()).Failed:
 		cancelled.Message += ". It has failed, so spec.rollout.onFailure keeps it out until you run " + r.command("reconcile")
 	case spec.IsSwitch(current, named):
-		cancelled.Switch = switchNotice(r.Wanted(), current, named)
+		cancelled.Switch = cutoverNotice(r.Wanted(), current, named)
 	}
 	return cancelled, nil
 }

@@ -68,8 +68,8 @@ var assumptions = []assumption{
 }
 
 func (c *Check) health(ctx context.Context) {
-	if a := c.send(ctx, "GetHealth", nil); !a.ok() {
-		c.reportFailure(a)
+	if r := c.send(ctx, "GetHealth", nil); !r.ok() {
+		c.reportFailure(r)
 	}
 }
 
@@ -79,30 +79,30 @@ func (c *Check) wrongKey(ctx context.Context) {
 
 func (c *Check) missingRoute(ctx context.Context) {
 	op := operation{method: http.MethodGet, path: "/api/no-such-route"}
-	if a := c.sendTo(ctx, c.key, op, op.path, nil); errors.Is(a.err, terdutapi.ErrNotFound) {
-		c.tolerate(a, "answers a JSON 404, as for a missing object")
-	} else if !errors.Is(a.err, terdutapi.ErrRouteMissing) {
-		c.differ(a, `want the text "404 page not found", 405 or a web page, got another answer with %d`, a.status)
+	if r := c.sendTo(ctx, c.key, op, op.path, nil); errors.Is(r.err, terdutapi.ErrNotFound) {
+		c.tolerate(r, "answers a JSON 404, as for a missing object")
+	} else if !errors.Is(r.err, terdutapi.ErrRouteMissing) {
+		c.differ(r, `want the text "404 page not found", 405 or a web page, got another answer with %d`, r.status)
 	}
 }
 
 // offers calls an optional API operation, and reports whether the server supports it. If the route is missing, it
 // records a tolerated difference, and the without argument explains the consequence to the user.
 func (c *Check) offers(ctx context.Context, name, without string) bool {
-	a := c.send(ctx, name, nil)
-	if errors.Is(a.err, terdutapi.ErrRouteMissing) || errors.Is(a.err, terdutapi.ErrNotFound) {
-		c.tolerate(a, "not offered; "+without)
+	r := c.send(ctx, name, nil)
+	if errors.Is(r.err, terdutapi.ErrRouteMissing) || errors.Is(r.err, terdutapi.ErrNotFound) {
+		c.tolerate(r, "not offered; "+without)
 		return false
 	}
-	return c.wantSuccess(a).ok()
+	return c.wantSuccess(r).ok()
 }
 
 func (c *Check) version(ctx context.Context) {
-	switch a := c.send(ctx, "GetVersion", nil); {
-	case !a.ok():
-		c.tolerate(a, "not offered; the operator does not need it")
-	case a.text("Version") == "":
-		c.tolerate(a, "answers in another form; the operator does not need it")
+	switch r := c.send(ctx, "GetVersion", nil); {
+	case !r.ok():
+		c.tolerate(r, "not offered; the operator does not need it")
+	case r.text("Version") == "":
+		c.tolerate(r, "answers in another form; the operator does not need it")
 	}
 }
 
@@ -144,8 +144,8 @@ const maxUnlisted = 10
 func (c *Check) unlistedTeams(ctx context.Context) {
 	op := c.operations["GetEscalation"]
 	exists := func(id int64) bool {
-		a := c.sendTo(ctx, c.key, op, wire.Fill(op.path, strconv.FormatInt(id, 10)), nil)
-		return a.ok() || errors.Is(a.err, terdutapi.ErrForbidden)
+		r := c.sendTo(ctx, c.key, op, wire.Fill(op.path, strconv.FormatInt(id, 10)), nil)
+		return r.ok() || errors.Is(r.err, terdutapi.ErrForbidden)
 	}
 	list := c.call(ctx, teams.list, nil)
 	if !list.isList() || exists(math.MaxInt32) {
@@ -248,12 +248,12 @@ func (c *Check) createIntegration(ctx context.Context) {
 
 // wantKey returns the Key field of a response, and registers the key for redaction. It records a difference if the key
 // is empty.
-func (c *Check) wantKey(a answer) string {
-	key := a.text("Key")
+func (c *Check) wantKey(r response) string {
+	key := r.text("Key")
 	if key != "" {
 		c.secrets = append(c.secrets, key)
-	} else if a.isJSON {
-		c.mismatch(a.field("Key"), "empty")
+	} else if r.isJSON {
+		c.mismatch(r.field("Key"), "empty")
 	}
 	return key
 }
@@ -286,11 +286,11 @@ func (c *Check) notifyWithWrongKey(ctx context.Context) {
 	const effect = "the operator cannot see that a webhook's key is wrong"
 	op := c.operations["ReceiveAlertmanager"]
 	if !terdut.CanTryWebhook(c.webhook, c.webhookKey) {
-		c.tolerate(answer{operation: op, element: "the path of " + op.id}, "the webhook has "+c.webhookTemplate()+"; "+effect)
+		c.tolerate(response{operation: op, element: "the path of " + op.id}, "the webhook has "+c.webhookTemplate()+"; "+effect)
 		return
 	}
-	if a := c.sendNoAlerts(ctx, wire.WebhookPath(strings.Repeat("0", 64))); !errors.Is(a.err, terdutapi.ErrUnauthorized) {
-		c.tolerate(a, "no JSON 401 for a wrong key; "+effect)
+	if r := c.sendNoAlerts(ctx, wire.WebhookPath(strings.Repeat("0", 64))); !errors.Is(r.err, terdutapi.ErrUnauthorized) {
+		c.tolerate(r, "no JSON 401 for a wrong key; "+effect)
 	}
 }
 
@@ -309,7 +309,7 @@ func (c *Check) webhookTemplate() string {
 
 // sendNoAlerts posts an Alertmanager notification to a webhook. The notification contains no alerts, so it cannot open
 // an incident.
-func (c *Check) sendNoAlerts(ctx context.Context, path string) answer {
+func (c *Check) sendNoAlerts(ctx context.Context, path string) response {
 	return c.sendTo(ctx, "", c.operations["ReceiveAlertmanager"], path, terdutapi.AlertmanagerWebhook{
 		Version: "4", GroupKey: c.name, Status: terdutapi.AlertResolved, Alerts: []terdutapi.AlertmanagerAlert{},
 	})
@@ -359,8 +359,8 @@ func (c *Check) accountKeys(ctx context.Context) {
 		return
 	}
 	// Accept 404 too, because the team has no escalation policy at this point.
-	if a := c.sendAs(ctx, key, "GetEscalation", nil); !errors.Is(a.err, terdutapi.ErrNotFound) {
-		c.wantSuccess(a)
+	if r := c.sendAs(ctx, key, "GetEscalation", nil); !errors.Is(r.err, terdutapi.ErrNotFound) {
+		c.wantSuccess(r)
 	}
 	if c.call(ctx, "DeleteServiceAccountKey", nil).ok() {
 		c.wantError(c.sendAs(ctx, key, "GetEscalation", nil), terdutapi.ErrUnauthorized, "a revoked key")
@@ -380,8 +380,8 @@ func (c *Check) deleteTeam(ctx context.Context) {
 	}
 	c.wantError(c.send(ctx, "GetEscalation", nil), terdutapi.ErrNotFound, "a deleted team")
 	if c.webhook != "" {
-		if a := c.sendNoAlerts(ctx, c.webhook); a.ok() {
-			c.differ(a, "the webhook of a deleted team still works")
+		if r := c.sendNoAlerts(ctx, c.webhook); r.ok() {
+			c.differ(r, "the webhook of a deleted team still works")
 		}
 	}
 	if c.ids[accountID] != 0 {

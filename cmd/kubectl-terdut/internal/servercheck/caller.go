@@ -66,11 +66,11 @@ func newCaller(url, key string, client *http.Client) (*caller, error) {
 }
 
 // send calls an API operation with the administrator's key. It does not check the response or record any difference.
-func (c *caller) send(ctx context.Context, name string, body any) answer {
+func (c *caller) send(ctx context.Context, name string, body any) response {
 	return c.sendAs(ctx, c.key, name, body)
 }
 
-func (c *caller) sendAs(ctx context.Context, key, name string, body any) answer {
+func (c *caller) sendAs(ctx context.Context, key, name string, body any) response {
 	op := c.operations[name]
 	path := op.path
 	for parameter, id := range c.ids {
@@ -79,35 +79,35 @@ func (c *caller) sendAs(ctx context.Context, key, name string, body any) answer 
 	return c.sendTo(ctx, key, op, path, body)
 }
 
-func (c *caller) sendTo(ctx context.Context, key string, op operation, path string, body any) answer {
-	a := answer{operation: op, schema: op.success, err: c.broken}
+func (c *caller) sendTo(ctx context.Context, key string, op operation, path string, body any) response {
+	r := response{operation: op, schema: op.success, err: c.broken}
 	if c.broken != nil {
-		return a
+		return r
 	}
 	resp, err := c.do(ctx, key, op.method, path, body)
-	var refusal *terdutapi.Error
-	var unanswered *terdutapi.TransportError
-	a.err = err
+	var apiErr *terdutapi.Error
+	var transportErr *terdutapi.TransportError
+	r.err = err
 	switch {
-	case errors.As(err, &refusal):
-		a.status = refusal.Status
+	case errors.As(err, &apiErr):
+		r.status = apiErr.Status
 		// Clear the method so that the error message omits the request path.
-		refusal.Method = ""
-		refusal.Message = c.redact(refusal.Message)
-	case errors.As(err, &unanswered):
+		apiErr.Method = ""
+		apiErr.Message = c.redact(apiErr.Message)
+	case errors.As(err, &transportErr):
 		// Replace the real path with the path template, because the real path may contain a key.
-		unanswered.Path = op.path
+		transportErr.Path = op.path
 		c.broken = err
 	case err == nil:
-		a.status = resp.StatusCode
+		r.status = resp.StatusCode
 		// The body is already in memory, so reading cannot fail and it does not need to be closed.
 		content, _ := io.ReadAll(resp.Body)
-		a.value, a.isJSON = parse(content)
+		r.value, r.isJSON = parse(content)
 		if op.method == http.MethodPost {
-			c.learnSecrets(a.value)
+			c.learnSecrets(r.value)
 		}
 	}
-	return a
+	return r
 }
 
 func (c *caller) do(ctx context.Context, key, method, path string, body any) (*http.Response, error) {

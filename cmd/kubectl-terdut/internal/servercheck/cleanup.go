@@ -29,8 +29,8 @@ func isOurs(name string) bool {
 }
 
 // ours returns the items of a list response that were created by this run of the check or by an earlier one.
-func (a answer) ours() (items []answer) {
-	for _, item := range a.items() {
+func (r response) ours() (items []response) {
+	for _, item := range r.items() {
 		if isOurs(item.text("Name")) && item.number("ID") != 0 {
 			items = append(items, item)
 		}
@@ -66,8 +66,8 @@ func (c *Check) removeOne(ctx context.Context, kind collection, id int64) error 
 	if kind == teams {
 		c.emptyTeam(ctx)
 	}
-	if a := c.send(ctx, kind.remove, nil); !a.ok() && a.status != http.StatusNotFound {
-		return errors.New(a.String())
+	if r := c.send(ctx, kind.remove, nil); !r.ok() && r.status != http.StatusNotFound {
+		return errors.New(r.String())
 	}
 	list := c.send(ctx, kind.list, nil)
 	if !list.ok() {

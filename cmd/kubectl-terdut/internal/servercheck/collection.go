@@ -24,12 +24,12 @@ var (
 // create creates an object on the server, and checks that it is stored as sent. It looks up the new object's ID in the
 // list instead of trusting the create response, because a faulty server might return the ID of another object. If the
 // list cannot be read, create skips the test, because it could not find and delete the new object again.
-func (c *Check) create(ctx context.Context, kind collection, name string, request any) answer {
+func (c *Check) create(ctx context.Context, kind collection, name string, request any) response {
 	c.ids[kind.id] = 0
-	unusable := func(item answer) bool { return item.number("ID") == 0 || item.field("Name").value == nil }
+	unusable := func(item response) bool { return item.number("ID") == 0 || item.field("Name").value == nil }
 	if list := c.call(ctx, kind.list, nil); !list.isList() || slices.ContainsFunc(list.items(), unusable) {
 		c.result.SkipReason = "the list cannot be read, so a new " + nouns[kind.id] + " could not be removed"
-		return answer{}
+		return response{}
 	}
 	c.created[kind] = true
 	made := c.send(ctx, kind.create, request)
@@ -57,7 +57,7 @@ func (c *Check) create(ctx context.Context, kind collection, name string, reques
 
 // wantIdentity checks that the response to a create request contains the same ID as the listed object, and that the
 // listed object has a creation time.
-func (c *Check) wantIdentity(made, listed answer) {
+func (c *Check) wantIdentity(made, listed response) {
 	if made.isJSON && made.number("ID") != listed.number("ID") {
 		c.mismatch(made.field("ID"), "the list has another one")
 	}
@@ -67,7 +67,7 @@ func (c *Check) wantIdentity(made, listed answer) {
 }
 
 // update sends a change to an object, and checks that both the response and the list show the new values.
-func (c *Check) update(ctx context.Context, kind collection, name string, request any) answer {
+func (c *Check) update(ctx context.Context, kind collection, name string, request any) response {
 	changed := c.call(ctx, name, request)
 	if !changed.ok() {
 		return changed

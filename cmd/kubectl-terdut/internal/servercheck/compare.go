@@ -18,8 +18,8 @@ import (
 )
 
 // difference returns a Difference for this response, or for the field of the response that the receiver refers to.
-func (a answer) difference(edit, problem string) Difference {
-	return Difference{Method: a.method, Path: a.path, Field: a.location, Problem: problem, Edit: edit}
+func (r response) difference(edit, problem string) Difference {
+	return Difference{Method: r.method, Path: r.path, Field: r.location, Problem: problem, Edit: edit}
 }
 
 // inDescription formats a value for Difference.Edit that points to the given elements of the OpenAPI document.
@@ -28,21 +28,21 @@ func inDescription(elements ...string) string {
 }
 
 // mismatch records a difference that can be fixed by editing the OpenAPI document.
-func (c *caller) mismatch(a answer, format string, args ...any) {
-	c.report(a.difference(inDescription(cmp.Or(a.element, a.id)), fmt.Sprintf(format, args...)))
+func (c *caller) mismatch(r response, format string, args ...any) {
+	c.report(r.difference(inDescription(cmp.Or(r.element, r.id)), fmt.Sprintf(format, args...)))
 }
 
 // differ records a difference in the server's behaviour that requires a change to the operator's code.
-func (c *caller) differ(a answer, format string, args ...any) {
-	c.report(a.difference(c.usedBy, fmt.Sprintf(format, args...)))
+func (c *caller) differ(r response, format string, args ...any) {
+	c.report(r.difference(c.usedBy, fmt.Sprintf(format, args...)))
 }
 
 // tolerate records a difference that does not prevent the operator from working.
-func (c *caller) tolerate(a answer, problem string) {
-	d := a.difference("", problem)
+func (c *caller) tolerate(r response, problem string) {
+	d := r.difference("", problem)
 	d.Tolerated = true
-	if a.element != "" {
-		d.Edit = inDescription(a.element)
+	if r.element != "" {
+		d.Edit = inDescription(r.element)
 	}
 	c.report(d)
 }
@@ -60,46 +60,46 @@ func (c *caller) report(d Difference) {
 }
 
 // call sends a request that is expected to succeed, and records a difference if it fails or the response is invalid.
-func (c *caller) call(ctx context.Context, name string, body any) answer {
+func (c *caller) call(ctx context.Context, name string, body any) response {
 	return c.wantSuccess(c.send(ctx, name, body))
 }
 
 // wantSuccess records a difference if a request failed. If the request succeeded, it records each violation of the
 // response schema.
-func (c *caller) wantSuccess(a answer) answer {
+func (c *caller) wantSuccess(r response) response {
 	switch {
-	case !a.ok():
-		c.reportFailure(a)
-	case a.schema.Schema == nil:
+	case !r.ok():
+		c.reportFailure(r)
+	case r.schema.Schema == nil:
 		// The operation has no response body to validate.
-		return a
-	case !a.isJSON && (a.method == http.MethodPut || a.method == http.MethodPatch):
-		c.tolerate(a, fmt.Sprintf("answers %d without the object; the operator reads it back", a.status))
-	case !a.isJSON:
-		c.mismatch(a, "answers %d without JSON", a.status)
-	case a.value != nil || !a.schema.Type.Is(openapi3.TypeArray):
+		return r
+	case !r.isJSON && (r.method == http.MethodPut || r.method == http.MethodPatch):
+		c.tolerate(r, fmt.Sprintf("answers %d without the object; the operator reads it back", r.status))
+	case !r.isJSON:
+		c.mismatch(r, "answers %d without JSON", r.status)
+	case r.value != nil || !r.schema.Type.Is(openapi3.TypeArray):
 		// The value was decoded from JSON, so encoding it cannot fail.
-		body, _ := json.Marshal(a.value)
+		body, _ := json.Marshal(r.value)
 		// The client has converted timeouts to duration strings. Convert them back, to validate the body as the server
 		// sent it.
-		asSent, _ := parse(wire.EncodeTimeouts(a.route(), body))
-		c.reportInvalid(a, a.schema.VisitJSON(asSent, openapi3.MultiErrors()))
+		asSent, _ := parse(wire.EncodeTimeouts(r.route(), body))
+		c.reportInvalid(r, r.schema.VisitJSON(asSent, openapi3.MultiErrors()))
 	}
-	return a
+	return r
 }
 
 // reportFailure records a failed request as a difference, and points to the likely cause as the place to edit. If the
 // server is unavailable or limits the request rate, no edit is suggested.
-func (c *caller) reportFailure(a answer) {
+func (c *caller) reportFailure(r response) {
 	switch {
-	case errors.Is(a.err, terdutapi.ErrInvalid) && a.request.Schema != nil:
-		c.report(a.difference(inDescription(a.request.objects()...), a.err.Error()))
-	case errors.Is(a.err, terdutapi.ErrRouteMissing), a.status == http.StatusNotFound:
-		c.report(a.difference(inDescription("the path of "+a.id), a.err.Error()))
-	case errors.Is(a.err, terdutapi.ErrUnavailable), errors.Is(a.err, terdutapi.ErrRateLimited):
-		c.report(a.difference("", a.err.Error()))
+	case errors.Is(r.err, terdutapi.ErrInvalid) && r.request.Schema != nil:
+		c.report(r.difference(inDescription(r.request.objects()...), r.err.Error()))
+	case errors.Is(r.err, terdutapi.ErrRouteMissing), r.status == http.StatusNotFound:
+		c.report(r.difference(inDescription("the path of "+r.id), r.err.Error()))
+	case errors.Is(r.err, terdutapi.ErrUnavailable), errors.Is(r.err, terdutapi.ErrRateLimited):
+		c.report(r.difference("", r.err.Error()))
 	default:
-		c.differ(a, "%v", a.err)
+		c.differ(r, "%v", r.err)
 	}
 }
 
@@ -127,26 +127,26 @@ var dispensable = map[string]string{
 
 // reportInvalid records a difference for each schema validation error in err. The messages do not include the invalid
 // values.
-func (c *caller) reportInvalid(a answer, err error) {
+func (c *caller) reportInvalid(r response, err error) {
 	switch e := err.(type) { //nolint:errorlint // errors.As would find only the first one
 	case openapi3.MultiError:
 		for _, one := range e {
-			c.reportInvalid(a, one)
+			c.reportInvalid(r, one)
 		}
 	case *openapi3.SchemaError:
 		for _, step := range e.JSONPointer() {
 			// Skip array indexes.
 			if strings.Trim(step, "0123456789") != "" {
-				a = a.property(step)
+				r = r.property(step)
 			}
 		}
 		// The document uses allOf only to attach an x-go-name to a reference. Validate against the referenced schema to
 		// get the underlying errors.
 		if e.SchemaField == "allOf" {
-			c.reportInvalid(a, a.schema.VisitJSON(e.Value, openapi3.MultiErrors()))
+			c.reportInvalid(r, r.schema.VisitJSON(e.Value, openapi3.MultiErrors()))
 			return
 		}
-		d := a.difference(inDescription(cmp.Or(a.element, a.id)), "")
+		d := r.difference(inDescription(cmp.Or(r.element, r.id)), "")
 		// Skip violations that were already reported. Also accept null, which the operator decodes as an empty value.
 		if c.invalid[d] || e.SchemaField == "nullable" {
 			return
@@ -154,8 +154,8 @@ func (c *caller) reportInvalid(a answer, err error) {
 		// Use d as the map key before Problem is set, because the lookup above uses an empty Problem.
 		c.invalid[d] = true
 		d.Problem = e.Reason
-		if effect, isDispensable := dispensable[a.element]; isDispensable && e.SchemaField == "required" {
-			c.tolerate(a, "missing; "+effect)
+		if effect, isDispensable := dispensable[r.element]; isDispensable && e.SchemaField == "required" {
+			c.tolerate(r, "missing; "+effect)
 			return
 		}
 		switch e.SchemaField {
@@ -164,14 +164,14 @@ func (c *caller) reportInvalid(a answer, err error) {
 		case "format":
 			d.Problem = "not in the format " + e.Schema.Format
 		}
-		d.Problem += unknownFields(answer{schema: schema{Schema: e.Schema}, value: e.Value})
+		d.Problem += unknownFields(response{schema: schema{Schema: e.Schema}, value: e.Value})
 		c.report(d)
 	}
 }
 
 // unknownFields returns a message suffix that lists the fields of a JSON object that are not declared in its schema.
 // This helps when an expected field is missing, because the server may have sent it under another name.
-func unknownFields(object answer) string {
+func unknownFields(object response) string {
 	names := object.unknown()
 	if len(names) == 0 {
 		return ""
@@ -181,21 +181,21 @@ func unknownFields(object answer) string {
 
 // wantError records a difference unless the request failed with the given terdutapi error. The what argument describes
 // the request in the message.
-func (c *caller) wantError(a answer, want error, what string) {
+func (c *caller) wantError(r response, want error, what string) {
 	status := map[error]string{
 		terdutapi.ErrInvalid: "400 or 422", terdutapi.ErrUnauthorized: "401", terdutapi.ErrForbidden: "403",
 		terdutapi.ErrNotFound: "404", terdutapi.ErrConflict: "409",
 	}[want]
-	if a.ok() {
-		c.differ(a, "%s: want %s, got %d", what, status, a.status)
-	} else if !errors.Is(a.err, want) {
-		c.differ(a, "%s: want %s with a JSON error, got %v", what, status, a.err)
+	if r.ok() {
+		c.differ(r, "%s: want %s, got %d", what, status, r.status)
+	} else if !errors.Is(r.err, want) {
+		c.differ(r, "%s: want %s with a JSON error, got %v", what, status, r.err)
 	}
 }
 
 // wantValues records a difference for each field of a request whose value is not the same in the object that the server
 // returned. Fields are matched by their Go names, because the request and the response may use different JSON names.
-func (c *caller) wantValues(object, sent answer) {
+func (c *caller) wantValues(object, sent response) {
 	// A response that is not JSON has already been reported by wantSuccess.
 	if !object.isJSON {
 		return
@@ -215,7 +215,7 @@ func (c *caller) wantValues(object, sent answer) {
 
 // compare returns a description of the mismatch if two scalars differ or two lists have different lengths, and ""
 // otherwise. For lists of equal length, it compares the objects in them and records their differences directly.
-func (c *caller) compare(got, want answer) string {
+func (c *caller) compare(got, want response) string {
 	if !want.isList() {
 		if wanted, is := scalar(want.value), scalar(got.value); !sameValue(wanted, is) {
 			return fmt.Sprintf("want %q, got %q", wanted, is)

@@ -36,9 +36,9 @@ var loadOperations = sync.OnceValues(func() (map[string]operation, error) {
 			if described.RequestBody != nil {
 				op.request = schemaOfBody(described.RequestBody.Value.Content)
 			}
-			for status, response := range described.Responses.Map() {
+			for status, declared := range described.Responses.Map() {
 				if status != "default" {
-					op.success = cmp.Or(op.success, schemaOfBody(response.Value.Content))
+					op.success = cmp.Or(op.success, schemaOfBody(declared.Value.Content))
 				}
 			}
 			all[op.id] = op

@@ -20,27 +20,27 @@ func Inspect(operationID string, body []byte) (Mismatch, error) {
 	}
 	value, _ := parse(body)
 	var m Mismatch
-	m.add(answer{schema: operations[operationID].success, value: value})
+	m.add(response{schema: operations[operationID].success, value: value})
 	return m, nil
 }
 
-func (m *Mismatch) add(a answer) {
-	for _, item := range a.items() {
+func (m *Mismatch) add(r response) {
+	for _, item := range r.items() {
 		m.add(item)
 	}
-	if len(a.schema.properties()) == 0 {
+	if len(r.schema.properties()) == 0 {
 		return
 	}
-	present := a.names()
+	present := r.names()
 	for _, name := range present {
-		m.add(a.property(name))
+		m.add(r.property(name))
 	}
-	for _, name := range a.unknown() {
-		m.Unknown = append(m.Unknown, a.property(name).element)
+	for _, name := range r.unknown() {
+		m.Unknown = append(m.Unknown, r.property(name).element)
 	}
-	for _, name := range a.schema.Required {
+	for _, name := range r.schema.Required {
 		if !slices.Contains(present, name) {
-			m.Missing = append(m.Missing, a.property(name).element)
+			m.Missing = append(m.Missing, r.property(name).element)
 		}
 	}
 }

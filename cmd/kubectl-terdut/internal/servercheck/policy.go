@@ -14,12 +14,12 @@ var noPolicy = terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{}}
 // wantNoPolicy checks that the team has no escalation policy. The server may return either a policy without levels or a
 // 404 with a JSON error.
 func (c *Check) wantNoPolicy(ctx context.Context) {
-	a := c.send(ctx, "GetEscalation", nil)
-	if errors.Is(a.err, terdutapi.ErrNotFound) {
-		c.tolerate(a, "answers 404; the operator reads that as no policy")
+	r := c.send(ctx, "GetEscalation", nil)
+	if errors.Is(r.err, terdutapi.ErrNotFound) {
+		c.tolerate(r, "answers 404; the operator reads that as no policy")
 		return
 	}
-	if levels := c.wantSuccess(a).field("Levels"); len(levels.items()) > 0 {
+	if levels := c.wantSuccess(r).field("Levels"); len(levels.items()) > 0 {
 		c.differ(levels, "want a list of 0, got %d", len(levels.items()))
 	}
 }
@@ -50,7 +50,7 @@ func (c *Check) policyWithUsers(ctx context.Context) {
 		policy := policyFor(c.ids[userID])
 		put := c.send(ctx, "PutEscalation", policy)
 		if errors.Is(put.err, terdutapi.ErrInvalid) {
-			c.reportRefusedUser(ctx, put)
+			c.reportRejectedUser(ctx, put)
 			return
 		}
 		c.wantPolicy(ctx, put, policy)
@@ -60,18 +60,20 @@ func (c *Check) policyWithUsers(ctx context.Context) {
 	}
 }
 
-func userField(policy answer) answer { return policy.field("Levels").field("Targets").field("UserID") }
+func userField(policy response) response {
+	return policy.field("Levels").field("Targets").field("UserID")
+}
 
 var aboutMembership = regexp.MustCompile(`(?i)member|\bteam\b`)
 
-// reportRefusedUser classifies the server's rejection of an escalation policy that targets a user. There are two
+// reportRejectedUser classifies the server's rejection of an escalation policy that targets a user. There are two
 // possible causes. The server may only page members of the team, which is tolerated. Or it may not understand the
 // format of the target, which is a real difference.
 //
 // To tell the causes apart, it retries with the owner of the API key, who may have become a member by creating the
 // team. If the retry does not succeed, the wording of the error message decides.
-func (c *Check) reportRefusedUser(ctx context.Context, refused answer) {
-	needsMembers := aboutMembership.MatchString(refused.err.Error())
+func (c *Check) reportRejectedUser(ctx context.Context, rejected response) {
+	needsMembers := aboutMembership.MatchString(rejected.err.Error())
 	if owner := c.keyOwner(ctx); owner != 0 {
 		policy := policyFor(owner)
 		if put := c.send(ctx, "PutEscalation", policy); put.ok() {
@@ -80,10 +82,10 @@ func (c *Check) reportRefusedUser(ctx context.Context, refused answer) {
 		}
 	}
 	if !needsMembers {
-		c.mismatch(userField(refused), "%v", refused.err)
+		c.mismatch(userField(rejected), "%v", rejected.err)
 		return
 	}
-	c.tolerate(refused, refused.err.Error()+"; add each user to the team before a rule names them")
+	c.tolerate(rejected, rejected.err.Error()+"; add each user to the team before a rule names them")
 }
 
 func policyFor(user int64) terdutapi.EscalationPolicy {
@@ -93,7 +95,7 @@ func policyFor(user int64) terdutapi.EscalationPolicy {
 
 // wantPolicy checks that both the response to the PUT request and a subsequent GET return the escalation policy that
 // was sent.
-func (c *Check) wantPolicy(ctx context.Context, put answer, policy terdutapi.EscalationPolicy) {
+func (c *Check) wantPolicy(ctx context.Context, put response, policy terdutapi.EscalationPolicy) {
 	if c.wantSuccess(put).ok() {
 		sent := put.asRequest(policy)
 		c.wantValues(put, sent)

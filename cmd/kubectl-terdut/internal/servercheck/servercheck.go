@@ -161,13 +161,13 @@ func (c *Check) Run(ctx context.Context, progress func(Result)) (*Report, error)
 
 // preflight returns an error if the server is unreachable, responds with a server error, or rejects the API key.
 func (c *Check) preflight(ctx context.Context) error {
-	switch a := c.send(ctx, "ListTeams", nil); {
+	switch r := c.send(ctx, "ListTeams", nil); {
 	case c.broken != nil:
 		return c.broken
-	case a.status == http.StatusUnauthorized || a.status == http.StatusForbidden:
-		return fmt.Errorf("the server answers %d to the key: use the API key of an administrator", a.status)
-	case a.status >= http.StatusInternalServerError:
-		return errors.New(a.String() + ": try again when the server is up")
+	case r.status == http.StatusUnauthorized || r.status == http.StatusForbidden:
+		return fmt.Errorf("the server answers %d to the key: use the API key of an administrator", r.status)
+	case r.status >= http.StatusInternalServerError:
+		return errors.New(r.String() + ": try again when the server is up")
 	}
 	return nil
 }

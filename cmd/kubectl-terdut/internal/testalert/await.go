@@ -54,7 +54,7 @@ func Await(
 	case pending != stage(seen):
 		return "", fmt.Errorf("it is not known whether the alert has arrived: %s", pending)
 	}
-	return "", fmt.Errorf("after %s, %s", timeout, silence(app, seen))
+	return "", fmt.Errorf("after %s, %s", timeout, timeoutAdvice(app, seen))
 }
 
 // awaited describes what the test alert is waiting for: a problem with the Application if there is one, and otherwise
@@ -82,9 +82,9 @@ func stage(seen *v1alpha1.TestAlertStatus) string {
 	return fmt.Sprintf("waiting for a notification of incident %d", seen.IncidentID)
 }
 
-// silence returns the message for a test alert that timed out. It explains how far the alert got and what the user
-// should check.
-func silence(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
+// timeoutAdvice returns the message for a test alert that timed out. It explains how far the alert got and what the
+// user should check.
+func timeoutAdvice(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 	switch {
 	case seen == nil:
 		return fmt.Sprintf("the operator has not reported on the request: see kubectl terdut doctor -n %s. "+

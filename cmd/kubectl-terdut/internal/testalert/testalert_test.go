@@ -130,13 +130,13 @@ func TestAwait(t *testing.T) {
 	replaced := shop()
 	replaced.Annotations = nil
 	for name, c := range map[string]struct {
-		seen       *seen
-		app        *steward.Application
-		unread     error
-		says, fail string
+		seen             *seen
+		app              *steward.Application
+		unread           error
+		wantOutput, fail string
 	}{
-		"notified":       {seen: &seen{Requested: at, IncidentID: 7, Notified: alice}, says: "incident 7, and notified alice"},
-		"second attempt": {seen: &seen{Requested: at, IncidentID: 7, Notified: alice, NotifyFailed: alice}, says: "notified alice"},
+		"notified":       {seen: &seen{Requested: at, IncidentID: 7, Notified: alice}, wantOutput: "incident 7, and notified alice"},
+		"second attempt": {seen: &seen{Requested: at, IncidentID: 7, Notified: alice, NotifyFailed: alice}, wantOutput: "notified alice"},
 		"one has failed": {
 			seen: &seen{Requested: at, IncidentID: 7, Notified: alice, NotifyFailed: []string{"bob"}},
 			fail: "notified alice, but could not notify bob",
@@ -170,10 +170,10 @@ func TestAwait(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				g := NewWithT(t)
 				var progress strings.Builder
-				says, err := Await(t.Context(), cluster, shop(), begin, time.Minute, terminal.New(&progress))
+				wantOutput, err := Await(t.Context(), cluster, shop(), begin, time.Minute, terminal.New(&progress))
 				g.Expect(strings.Count(progress.String(), "\n")).To(BeNumerically("<=", 1), "a pipe gets each line once")
 				if c.fail == "" {
-					g.Expect(says, err).To(ContainSubstring(c.says))
+					g.Expect(wantOutput, err).To(ContainSubstring(c.wantOutput))
 				} else {
 					g.Expect(err).To(MatchError(ContainSubstring(c.fail)))
 				}

@@ -12,11 +12,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// checkSwitch guards one-off commands during a cutover to another database. While the workload is stopped for the
+// checkCutover guards one-off commands during a cutover to another database. While the workload is stopped for the
 // cutover, it rejects the run and psql commands, because their pod could stay connected to the old database. If the
 // workload's pods use a different database than the spec selects, it tells the user which of the two the command
 // connects to.
-func (r *Runner) checkSwitch(ctx context.Context, kind string) error {
+func (r *Runner) checkCutover(ctx context.Context, kind string) error {
 	app := r.App
 	if app.Spec.Workload == nil {
 		return nil
@@ -27,20 +27,20 @@ func (r *Runner) checkSwitch(ctx context.Context, kind string) error {
 	if client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
 		return err
 	}
-	ofPods := spec.DatabaseSecretOf(&workload.Spec.Template.Spec)
-	named := spec.WorkloadOf(app).DatabaseSecret()
+	podSecret := spec.DatabaseSecretOf(&workload.Spec.Template.Spec)
+	specSecret := spec.WorkloadOf(app).DatabaseSecret()
 	switch {
 	case spec.IsStoppedForSwitch(workload) && kind != "dump":
 		return fmt.Errorf("%s is stopped for a switch of databases: try again when %s shows its new pods",
 			app.Name, resource.Application.Command("status", app))
-	case !spec.IsSwitch(ofPods, named):
+	case !spec.IsSwitch(podSecret, specSecret):
 		return nil
 	case kind == "run":
 		r.Status.Say("The command gets the database of Secret %s, as the pods of %s do. The spec names Secret %s.",
-			ofPods, app.Name, named)
+			podSecret, app.Name, specSecret)
 	default:
 		r.Status.Say("This is the database of Secret %s, which the spec names. The pods of %s have Secret %s.",
-			named, app.Name, ofPods)
+			specSecret, app.Name, podSecret)
 	}
 	return nil
 }

@@ -13,8 +13,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// answer is the server's response to an API operation, or a value nested in the body of that response.
-type answer struct {
+// response is the server's response to an API operation, or a value nested in the body of that response.
+type response struct {
 	operation
 	status int
 	// err is nil if the request succeeded.
@@ -42,59 +42,61 @@ func parse(body []byte) (value any, isJSON bool) {
 
 // asRequest wraps the request body of the same operation in this type, so that the fields of the request and the
 // response can be read and compared in the same way.
-func (a answer) asRequest(request any) answer {
+func (r response) asRequest(request any) response {
 	// The request is a type from package terdutapi, so encoding it cannot fail.
 	body, _ := json.Marshal(request)
 	value, _ := parse(body)
-	return answer{operation: a.operation, schema: a.request, value: value}
+	return response{operation: r.operation, schema: r.request, value: value}
 }
 
-func (a answer) ok() bool { return a.err == nil }
+func (r response) ok() bool { return r.err == nil }
 
 // String describes a failed request.
-func (a answer) String() string {
-	if errors.Is(a.err, terdutapi.ErrNoAnswer) {
-		return a.err.Error()
+func (r response) String() string {
+	if errors.Is(r.err, terdutapi.ErrNoAnswer) {
+		return r.err.Error()
 	}
-	return fmt.Sprintf("%s %s: %v", a.method, a.path, a.err)
+	return fmt.Sprintf("%s %s: %v", r.method, r.path, r.err)
 }
 
 // field returns a property of a JSON object, looked up by its Go field name. The Go name stays the same even if the
 // JSON name is corrected in the OpenAPI document.
-func (a answer) field(goName string) answer { return a.property(a.schema.item().propertyOf(goName)) }
+func (r response) field(goName string) response {
+	return r.property(r.schema.item().propertyOf(goName))
+}
 
 // property returns a property of a JSON object, looked up by its JSON name. If the property is missing, the value of
 // the result is nil.
-func (a answer) property(name string) answer {
-	object, _ := a.value.(map[string]any)
-	parent := a.schema.item()
-	a.value = object[name]
-	a.schema = schemaOf(parent.properties()[name])
-	a.location = strings.TrimPrefix(a.location+"."+name, ".")
-	a.element = parent.name + "." + name
-	return a
+func (r response) property(name string) response {
+	object, _ := r.value.(map[string]any)
+	parent := r.schema.item()
+	r.value = object[name]
+	r.schema = schemaOf(parent.properties()[name])
+	r.location = strings.TrimPrefix(r.location+"."+name, ".")
+	r.element = parent.name + "." + name
+	return r
 }
 
 // names returns the sorted property names of a JSON object.
-func (a answer) names() []string {
-	object, _ := a.value.(map[string]any)
+func (r response) names() []string {
+	object, _ := r.value.(map[string]any)
 	return slices.Sorted(maps.Keys(object))
 }
 
 // unknown returns the names of the properties of a JSON object that are not declared in its schema.
-func (a answer) unknown() []string {
-	return slices.DeleteFunc(a.names(), func(name string) bool { return a.schema.properties()[name] != nil })
+func (r response) unknown() []string {
+	return slices.DeleteFunc(r.names(), func(name string) bool { return r.schema.properties()[name] != nil })
 }
 
 // text returns the value of a string property. It returns "" if the property is missing or not a string.
-func (a answer) text(goName string) string {
-	text, _ := a.field(goName).value.(string)
+func (r response) text(goName string) string {
+	text, _ := r.field(goName).value.(string)
 	return text
 }
 
 // number returns the value of an integer property. It returns 0 if the property is missing or not an integer.
-func (a answer) number(goName string) int64 {
-	n, err := strconv.ParseInt(fmt.Sprint(a.field(goName).value), 10, 64)
+func (r response) number(goName string) int64 {
+	n, err := strconv.ParseInt(fmt.Sprint(r.field(goName).value), 10, 64)
 	if err != nil {
 		return 0
 	}
@@ -103,26 +105,26 @@ func (a answer) number(goName string) int64 {
 
 // isList reports whether the value is a JSON array. JSON null also counts, because a server may encode an empty list as
 // null.
-func (a answer) isList() bool {
-	_, is := a.value.([]any)
-	return is || (a.isJSON && a.value == nil)
+func (r response) isList() bool {
+	_, is := r.value.([]any)
+	return is || (r.isJSON && r.value == nil)
 }
 
-func (a answer) items() (items []answer) {
-	list, _ := a.value.([]any)
-	a.schema = a.schema.item()
+func (r response) items() (items []response) {
+	list, _ := r.value.([]any)
+	r.schema = r.schema.item()
 	for _, value := range list {
-		a.value = value
-		items = append(items, a)
+		r.value = value
+		items = append(items, r)
 	}
 	return items
 }
 
-func (a answer) byID(id int64) (answer, bool) {
-	for _, item := range a.items() {
+func (r response) byID(id int64) (response, bool) {
+	for _, item := range r.items() {
 		if item.number("ID") == id {
 			return item, true
 		}
 	}
-	return a, false
+	return r, false
 }

@@ -30,16 +30,16 @@ func TestRollbackToAnotherDatabase(t *testing.T) {
 		"metadata: {namespace: prod, name: %s-db, annotations: {cnpg.io/hibernation: 'on'}}}"
 	for name, c := range map[string]struct {
 		// pods and target are Secrets. The spec names own.
-		pods, target  string
-		chosen        bool
-		says, refusal string
+		pods, target          string
+		chosen                bool
+		wantOutput, rejection string
 	}{
 		"the same database":  {pods: "own", target: "own"},
 		"two own Secrets":    {pods: "own", target: "other"},
-		"before the switch":  {pods: "shop-db-app", target: "shop-db-app", says: "what it writes does not reach Secret own"},
-		"across the switch":  {pods: "own", target: "shop-db-app", refusal: "kubectl terdut rollback -n prod application/shop --to 1"},
-		"with --to":          {pods: "own", target: "shop-db-app", chosen: true, says: "stay behind in the database of Secret own"},
-		"a suspended source": {pods: "own", target: "copy-db-app", chosen: true, refusal: "is hibernated: resume Application copy first"},
+		"before the switch":  {pods: "shop-db-app", target: "shop-db-app", wantOutput: "what it writes does not reach Secret own"},
+		"across the switch":  {pods: "own", target: "shop-db-app", rejection: "kubectl terdut rollback -n prod application/shop --to 1"},
+		"with --to":          {pods: "own", target: "shop-db-app", chosen: true, wantOutput: "stay behind in the database of Secret own"},
+		"a suspended source": {pods: "own", target: "copy-db-app", chosen: true, rejection: "is hibernated: resume Application copy first"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, "{workload: {image: 'shop:2'}, database: {secretRef: {name: own}}}")
@@ -50,14 +50,14 @@ func TestRollbackToAnotherDatabase(t *testing.T) {
 				"{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: prod, name: shop}, spec: "+deploymentSpec(c.pods)+"}",
 			)
 			r := &Revisions{app: f.App, processes: firstRevisionOn(t, c.target)}
-			rollback, err := r.planSwitch(t.Context(), cluster, 1, c.chosen)
-			if c.refusal != "" {
-				f.Expect(err).To(MatchError(HaveSuffix(c.refusal)))
+			rollback, err := r.planCutover(t.Context(), cluster, 1, c.chosen)
+			if c.rejection != "" {
+				f.Expect(err).To(MatchError(HaveSuffix(c.rejection)))
 			} else {
 				f.Expect(err).NotTo(HaveOccurred())
 			}
-			if c.says != "" {
-				f.Expect(rollback.Warning + rollback.Switch).To(ContainSubstring(c.says))
+			if c.wantOutput != "" {
+				f.Expect(rollback.Warning + rollback.Switch).To(ContainSubstring(c.wantOutput))
 			} else {
 				f.Expect(rollback.Warning + rollback.Switch).To(BeEmpty())
 			}

@@ -17,10 +17,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// planSwitch builds the Rollback for the target revision, including its effect on which database the pods use. If the
+// planCutover builds the Rollback for the target revision, including its effect on which database the pods use. If the
 // rollback would move the pods to another database, the user must have chosen the revision explicitly, now or in an
-// identical earlier request. Otherwise planSwitch returns an error.
-func (r *Revisions) planSwitch(ctx context.Context, c client.Reader, to int64, chosen bool) (Rollback, error) {
+// identical earlier request. Otherwise planCutover returns an error.
+func (r *Revisions) planCutover(ctx context.Context, c client.Reader, to int64, chosen bool) (Rollback, error) {
 	current, err := databaseOfPods(ctx, c, r.app)
 	if err != nil {
 		return Rollback{}, err
@@ -31,12 +31,12 @@ func (r *Revisions) planSwitch(ctx context.Context, c client.Reader, to int64, c
 	switch {
 	case spec.IsSwitch(current, target):
 		if !chosen && revision.RollbackOf(r.app) != r.requestFor(to) {
-			return Rollback{}, refusedRollback(to, rollout.SwitchRefusal(r.app, to, target, current))
+			return Rollback{}, rollbackRejected(to, rollout.SwitchRefusal(r.app, to, target, current))
 		}
 		if err = checkAwake(ctx, c, r.app, to, target); err != nil {
 			return Rollback{}, err
 		}
-		rollback.Switch = switchNotice(to, current, target)
+		rollback.Switch = cutoverNotice(to, current, target)
 	case spec.IsSwitch(target, named):
 		rollback.Warning = fmt.Sprintf("revision %d runs on the database of Secret %s, and what it writes does not reach Secret %s, "+
 			"which the spec names", to, target, named)
@@ -44,9 +44,9 @@ func (r *Revisions) planSwitch(ctx context.Context, c client.Reader, to int64, c
 	return rollback, nil
 }
 
-// switchNotice returns a notice that the pods move to the database of the given revision, and that the rows written
+// cutoverNotice returns a notice that the pods move to the database of the given revision, and that the rows written
 // since the last cutover stay in the current database.
-func switchNotice(number int64, current, target string) string {
+func cutoverNotice(number int64, current, target string) string {
 	return fmt.Sprintf("Revision %d has the database of Secret %s. All pods stop, and the rows written since the switch "+
 		"stay behind in the database of Secret %s.", number, target, current)
 }
@@ -73,7 +73,7 @@ func checkAwake(ctx context.Context, c client.Reader, app *steward.Application, 
 	cluster := live.MetadataOf(kinds.Cluster)
 	name := steward.DatabaseName(provider)
 	if c.Get(ctx, live.Key(app, name), cluster) == nil && live.IsStopped(cluster) {
-		return refusedRollback(to, fmt.Sprintf("its database, Cluster %s, is hibernated: resume Application %s first", name, provider))
+		return rollbackRejected(to, fmt.Sprintf("its database, Cluster %s, is hibernated: resume Application %s first", name, provider))
 	}
 	return nil
 }
