@@ -77,8 +77,8 @@ func volumeBlock(app *steward.Application, restore steward.VolumeRestore) *stewa
 	return block
 }
 
-// text formats the spec sections as YAML, indented so that the user can paste them under spec. The what argument
-// describes the restored data in a leading YAML comment.
+// text formats the spec sections as YAML, indented so that the user can paste them under spec. The parameter is a
+// description of the restored data, which is printed in a leading YAML comment.
 func (b *Blocks) text(what string) string {
 	comments := "# To restore " + what + ", paste this into the spec of a new Application,\n# or of one whose data is lost.\n"
 	if b.Volume != nil && b.Volume.Storage == "" {

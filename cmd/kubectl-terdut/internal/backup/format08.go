@@ -44,8 +44,8 @@ func ForgottenFolders(ctx context.Context, c client.Reader, app *steward.Applica
 // path. It returns "" if the backups have not moved, or if the status already lists a previous archive.
 //
 // It prefers the old archive with the most recent backup in the ObjectStore's status, and falls back to the folder that
-// was recorded at the move. The recorded folder is less reliable: if the move only corrected a typo in the bucket name,
-// it is the folder in the mistyped bucket.
+// was recorded at the move. The recorded folder is less reliable. If the move only corrected a typo in the bucket name,
+// that folder belongs to the mistyped bucket and contains no backup.
 func ForgottenArchive(ctx context.Context, c client.Reader, app *steward.Application) string {
 	if app.Status.Database == nil || app.Status.Database.PreviousArchive != "" {
 		return ""

@@ -26,12 +26,12 @@ type Line struct {
 // The zero value points to the beginning of the log.
 type Cursor struct {
 	time time.Time
-	// count is the number of lines already read whose timestamp equals time.
+	// count is the number of lines already read that have the same timestamp as the cursor.
 	count int
 }
 
-// Read calls use for each log line after the cursor, and advances the cursor. It stops at the first error that use
-// returns. The tail and since settings in options apply only until the cursor has read its first line.
+// Read passes each log line after the cursor to a callback, and advances the cursor. It stops as soon as the callback
+// returns an error. The tail and since settings in options apply only until the cursor has read its first line.
 func (c *Cursor) Read(
 	ctx context.Context, streams podstream.Streams, container podstream.Container, options corev1.PodLogOptions, use func(Line) error,
 ) error {

@@ -121,8 +121,8 @@ func (r *Reader) whyEmpty() string {
 }
 
 // printEarlier prints the existing lines of all sources, sorted by timestamp. If a log cannot be read, the other logs
-// are still printed and the first read error is returned as unread. An error from writing the output is returned as
-// err.
+// are still printed and the first read error is returned as the first result. The second result is an error from
+// writing the output.
 func (r *Reader) printEarlier(ctx context.Context, sources []source) (unread, err error) {
 	type prefixed struct {
 		Line
@@ -198,7 +198,8 @@ func (r *Reader) follow(parent context.Context) error {
 }
 
 // unread returns the containers that may have new log lines and that no goroutine is currently following. It locks the
-// tail of each returned container, and the caller must unlock it. It also drops the tails of pods that no longer exist.
+// read state (the tail struct) of each returned container, and the caller must unlock it. It also drops the read state
+// of pods that no longer exist.
 func (r *Reader) unread(pods []corev1.Pod) (idle []source) {
 	before := r.tails
 	r.tails = map[podstream.Container]*tail{}
@@ -221,8 +222,8 @@ func (r *Reader) unread(pods []corev1.Pod) (idle []source) {
 	return idle
 }
 
-// read follows the log of one container until the connection closes. It calls fail if a line cannot be written to the
-// output.
+// read follows the log of one container until the connection closes. It calls the fail function if a line cannot be
+// written to the output.
 func (r *Reader) read(ctx context.Context, fail context.CancelCauseFunc, s source, t *tail) {
 	options := t.options
 	options.Follow = true

@@ -86,8 +86,8 @@ func (r *Runner) Dump(ctx context.Context, options Database, verbatim bool) erro
 }
 
 // inDatabasePod starts a pod with the PostgreSQL client tools, waits until it can connect to the Application's
-// database, and then calls work. The settings argument of work is a command prefix that sets connection options, and
-// may be empty.
+// database, and then calls the work function. That function's settings parameter is a command prefix that sets
+// connection options, and may be empty.
 func (r *Runner) inDatabasePod(
 	ctx context.Context, kind, image string, work func(_ context.Context, _ *session, settings []string) error,
 ) error {
@@ -129,8 +129,8 @@ func (r *Runner) inDatabasePod(
 	})
 }
 
-// instance returns the pod spec and the image of a PostgreSQL instance of the Application named owner, preferably the
-// primary. Both results are empty if there is no instance.
+// instance returns the pod spec and the image of a PostgreSQL instance, preferably the primary. The owner parameter is
+// the name of the Application that manages the database. Both results are empty if there is no instance.
 //
 // It reads pods instead of the CloudNativePG Cluster for two reasons. The built-in `edit` role cannot read Clusters,
 // and the pod shows the actual image after image catalogs and defaults have been applied.

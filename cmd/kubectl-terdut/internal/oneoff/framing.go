@@ -21,13 +21,14 @@ const marking = `trap : INT QUIT
 case $DATABASE_URL in *[?\&]sslmode=*) mode=${DATABASE_URL##*[?\&]sslmode=}; export PGSSLMODE="${mode%%&*}" ;; esac
 "$@" && printf '\036[complete]\036'`
 
-// lingering extends the marking script for commands that run without a terminal: after writing endMark, it waits until
-// its input is closed. Without this wait, the connection could be closed while output is still in transit to a slow
-// reader. The next keepalive ping would then reset the connection, and that output would be lost.
+// lingering is the shell script that wraps a command without a terminal. Like the marking script, it writes endMark
+// when the command succeeds. It then waits until its input is closed. Without this wait, the connection could be closed
+// while output is still in transit to a slow reader. The next keepalive ping would then reset the connection, and that
+// output would be lost.
 const lingering = marking + ` && dd of=/dev/null 2>/dev/null`
 
-// heldOpen returns a reader that yields the content of in, but does not report EOF until release is called. The in
-// argument may be nil.
+// heldOpen returns a reader that yields the content of the given reader, but does not report EOF until the returned
+// release function is called. The given reader may be nil.
 func heldOpen(in io.Reader) (_ io.Reader, release func()) {
 	r, w := io.Pipe()
 	if in != nil {
@@ -110,9 +111,9 @@ var (
 		"Without --single-transaction, its first statements have taken effect")
 )
 
-// frame copies in to out as a series of chunks, each preceded by a line that contains its size. After the last chunk,
-// it writes the line "end" to mark the input as complete. It returns an error instead if the input cannot be read, is a
-// truncated pg_dump file, or is empty although mayBeEmpty is false.
+// frame copies the user's input to a writer as a series of chunks, each preceded by a line that contains its size.
+// After the last chunk, it writes the line "end" to mark the input as complete. It returns an error instead if the
+// input cannot be read, is a truncated pg_dump file, or is empty although mayBeEmpty is false.
 func frame(out io.Writer, in io.Reader, mayBeEmpty bool) error {
 	var check dumpCheck
 	buffer := make([]byte, 1<<20)

@@ -97,7 +97,7 @@ func job(app *steward.Application, kind, suffix string, template *corev1.PodTemp
 func seconds(d time.Duration) int64 { return int64(math.Ceil(d.Seconds())) }
 
 // commandPod returns a copy of the workload's pod template in which the main container runs a one-off command instead
-// of the service. The shared argument is the ConfigMap that has the same name as the Application.
+// of the service. The parameter `shared` is the ConfigMap that has the same name as the Application.
 func commandPod(
 	app *steward.Application, workload *corev1.PodTemplateSpec, shared *corev1.ConfigMap, command Command,
 ) (*corev1.PodTemplateSpec, error) {

@@ -96,8 +96,9 @@ func checkRunning(app *steward.Application) error {
 	return nil
 }
 
-// inPod starts a pod through a Job, and calls work once the pod's first container has started. It then deletes the Job,
-// whether or not work succeeded. The only exception is a command that was detached successfully.
+// inPod starts a pod through a Job, and calls the work function once the pod's first container has started. It then
+// deletes the Job, whether or not that function succeeded. The only exception is a command that was detached
+// successfully.
 func (r *Runner) inPod(
 	parent context.Context, kind string, template *corev1.PodTemplateSpec, work func(context.Context, *session) error,
 ) error {
@@ -125,7 +126,8 @@ func (r *Runner) inPod(
 	case ctx.Err() != nil:
 		err = context.Cause(ctx)
 	case err == nil && s.isDetached:
-		// Extend the Job's deadline beyond the pod's own deadline. The pod then expires first, which preserves its log.
+		// Extend the Job's deadline beyond the pod's own deadline. A command that runs too long is then stopped by the
+		// pod's deadline, which keeps the pod and its log. The Job's deadline would delete the pod.
 		if err = s.extend(ctx, r.Limit+lease, keepDetached); err == nil {
 			return nil
 		}
@@ -133,8 +135,8 @@ func (r *Runner) inPod(
 	return s.cleanUp(context.WithoutCancel(parent), err)
 }
 
-// whileLeased waits for the pod to start and then calls work. During both steps, it keeps extending the deadline of the
-// Job in the background.
+// whileLeased waits for the pod to start and then calls the work function. During both steps, it keeps extending the
+// deadline of the Job in the background.
 func (s *session) whileLeased(ctx context.Context, work func(context.Context, *session) error) error {
 	leased, release := context.WithCancel(ctx)
 	var renewing sync.WaitGroup
@@ -178,8 +180,9 @@ func (s *session) keepLease(ctx context.Context) {
 	}
 }
 
-// extend patches the Job so that it may keep running for the duration run, counted from now, and is kept for the
-// duration stay after it finishes. It aborts the session if the Job has been suspended.
+// extend moves the deadline of the command's Job. The run parameter is how much longer the Job may run from now, and
+// the stay parameter is how long Kubernetes keeps the Job after it finishes. extend aborts the session if the Job has
+// been suspended.
 func (s *session) extend(ctx context.Context, run, stay time.Duration) error {
 	const format = `{"spec":{"activeDeadlineSeconds":%d,"ttlSecondsAfterFinished":%d}}`
 	patch := fmt.Appendf(nil, format, seconds(time.Since(s.created)+run), seconds(stay))
@@ -203,8 +206,8 @@ func (s *session) suspension(ctx context.Context) error {
 	return nil
 }
 
-// cleanUp deletes the Job and returns result unchanged. If the command did not exit by itself, cleanUp also waits for
-// the pod to disappear, and tells the user whether it is still running.
+// cleanUp deletes the Job of a command, and returns the given error unchanged. If the command did not exit by itself,
+// cleanUp also waits for the pod to disappear, and tells the user whether it is still running.
 func (s *session) cleanUp(ctx context.Context, result error) error {
 	exit := &ExitError{}
 	hasEnded := result == nil || errors.As(result, &exit)

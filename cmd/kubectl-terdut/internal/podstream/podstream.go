@@ -132,7 +132,8 @@ func stream(ctx context.Context, executor remotecommand.Executor, streams IO) er
 		if err != nil {
 			return err
 		}
-		// Restoring fails if the terminal no longer exists, so the error is ignored.
+		// Leave raw mode when the stream ends. An error is ignored, because it means that the terminal no longer
+		// exists.
 		defer func() { _ = term.Restore(keyboard, before) }()
 		options.Tty = true
 		options.Stderr = nil

@@ -199,8 +199,8 @@ func (r Restorer) handOver(ctx context.Context) error {
 	return r.updateCopy(ctx, func(app *steward.Application) error { return handOverSpec(app, r.FieldManager) })
 }
 
-// updateCopy applies edit to the current state of the restored copy, and retries on conflicts. It returns an error if
-// the Application with that name is no longer the expected copy, for example because it was replaced.
+// updateCopy applies the edit function to the current state of the restored copy, and retries on conflicts. It returns
+// an error if the Application with that name is no longer the expected copy, for example because it was replaced.
 func (r Restorer) updateCopy(ctx context.Context, edit func(*steward.Application) error) error {
 	return retry.RetryOnConflict(conflictBackoff, func() error {
 		before, err := r.readCopy(ctx)

@@ -29,7 +29,7 @@ func (all applications) named(name string) *steward.Application {
 	return nil
 }
 
-// usersOf returns the names of the Applications whose processes use the database of owner.
+// usersOf returns the names of the Applications whose processes use the database of the given Application.
 func (all applications) usersOf(owner *steward.Application) (names []string) {
 	for i := range all {
 		if app := &all[i]; app.Spec.Workload != nil && spec.Database(app).Secret == spec.Database(owner).Secret {
@@ -144,7 +144,7 @@ func isDeleted(app *steward.Application, usage database.Usage) bool {
 	return !own.Managed && usage.Running != own.ManagedSecret && !slices.Contains(app.Status.Retained, own.String())
 }
 
-// archiveAdvice returns advice on how to restore the archive of each candidate Application. The named argument is the
+// archiveAdvice returns advice on how to restore the archive of each candidate Application. The second parameter is the
 // Application that the user passed to the command.
 func archiveAdvice(candidates []*steward.Application, named *steward.Application) string {
 	var ways []string

@@ -76,8 +76,9 @@ func (r *Revisions) rank(change string) int {
 	return 1
 }
 
-// changedFields returns the changed fields of one process or sidecar, which owner identifies by its path in the spec. A
-// change that is inherited from the workload is listed only for the workload.
+// changedFields returns the changed fields of one process or sidecar. The owner parameter is its path in the spec, such
+// as "workers[mail]". A field that has the same value as the workload's in both revisions counts as inherited, and is
+// listed only for the workload.
 func changedFields(owner string, before, after map[string]fields) []string {
 	var names []string
 	for _, field := range allKeys(before[owner], after[owner]) {

@@ -39,8 +39,8 @@ type Rollback struct {
 	AlreadyRuns bool
 }
 
-// PlanRollback checks and describes a rollback without changing the cluster. If chosen is true, the target is the
-// revision to, which the user selected. Otherwise the default target is used.
+// PlanRollback checks and describes a rollback without changing the cluster. The chosen parameter is true if the user
+// selected the target revision. Otherwise the revision number is ignored, and the default target is used.
 func (r *Revisions) PlanRollback(ctx context.Context, c client.Reader, to int64, chosen bool) (Rollback, error) {
 	if !chosen {
 		to = r.defaultTarget()

@@ -101,7 +101,7 @@ func sharedRepository(rows []Row) (repository string) {
 // printable escapes the control characters in a table cell. This must happen before the width of the cell is measured.
 func printable(text string) string { return terminal.New(io.Discard).Printable(text) }
 
-// cells returns the table cells of the row, in the order of headings.
+// cells returns the table cells of the row, in the same order as the column headings.
 func (r *Row) cells(now time.Time) []string {
 	ago := func(t *time.Time, otherwise string) string {
 		if t == nil {

@@ -87,7 +87,7 @@ func (c *Check) missingRoute(ctx context.Context) {
 }
 
 // offers calls an optional API operation, and reports whether the server supports it. If the route is missing, it
-// records a tolerated difference, and the without argument explains the consequence to the user.
+// records a tolerated difference. The last parameter is the text that explains the consequence to the user.
 func (c *Check) offers(ctx context.Context, name, without string) bool {
 	r := c.send(ctx, name, nil)
 	if errors.Is(r.err, terdutapi.ErrRouteMissing) || errors.Is(r.err, terdutapi.ErrNotFound) {
@@ -203,8 +203,8 @@ func (c *Check) secondSwitch(ctx context.Context) {
 	c.duplicate(ctx, switches, c.switchNamed(c.name))
 	name := newName()
 	second := c.switchNamed(name)
-	// Use a different severity than the first switch. The first severity may happen to be the default of a server that
-	// ignores this field.
+	// Use a different severity than for the first switch. A server that ignores this field would pass the first test if
+	// its default happens to be the severity that was sent.
 	second.Severity = "critical"
 	c.createAndRemove(ctx, switches, name, second)
 }

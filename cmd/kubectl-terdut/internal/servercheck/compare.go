@@ -179,7 +179,7 @@ func unknownFields(object response) string {
 	return fmt.Sprintf("; the answer has %q", names[:min(len(names), 10)])
 }
 
-// wantError records a difference unless the request failed with the given terdutapi error. The what argument describes
+// wantError records a difference unless the request failed with the given terdutapi error. The last parameter describes
 // the request in the message.
 func (c *caller) wantError(r response, want error, what string) {
 	status := map[error]string{
