@@ -8,8 +8,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// EditedImage returns the image that somebody has given a container or sidecar in place of the recorded one, or "". An image that
-// an admission policy has rewritten is still ours, and no edit.
+// EditedImage returns the current image of the named container or sidecar if another field manager has changed it from
+// the recorded image. Otherwise it returns "". An image that an admission policy has rewritten does not count as
+// edited, because the operator still owns the field.
 func EditedImage(d *appsv1.Deployment, container, recorded string) string {
 	pod := &d.Spec.Template.Spec
 	for list, containers := range map[string][]corev1.Container{"containers": pod.Containers, "initContainers": pod.InitContainers} {

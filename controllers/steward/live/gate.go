@@ -8,14 +8,18 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// stopGate is a scheduling gate in the template of a stopped Deployment that KEDA scales. KEDA scales up from zero pods at each
-// poll, but a pod with the gate gets no node, and so never runs. The gate is patched in and out, and is no part of a revision.
+// stopGate is the scheduling gate that the operator adds to the pod template when it stops a Deployment that KEDA
+// scales. Setting the replicas to zero is not enough, because KEDA scales the Deployment up again at each poll. A pod
+// with the gate is never scheduled, so it never runs. The gate is added and removed with patches, and is not part of
+// any revision.
 var stopGate = corev1.PodSchedulingGate{Name: v1alpha1.Domain + "/stopped"}
 
-// HasStopGate reports whether a pod or a template has the gate.
+// HasStopGate reports whether a pod spec contains the scheduling gate with which the operator keeps the pods of a
+// stopped Deployment from running.
 func HasStopGate(pod *corev1.PodSpec) bool { return slices.Contains(pod.SchedulingGates, stopGate) }
 
-// SetStopGate adds the gate to a template, or removes it. It replaces the list, which other objects may share.
+// SetStopGate adds or removes the scheduling gate that keeps the pods of a stopped Deployment from running. It replaces
+// the slice of gates instead of modifying it, because other objects may share the slice.
 func SetStopGate(pod *corev1.PodSpec, isGated bool) {
 	switch {
 	case isGated == HasStopGate(pod):

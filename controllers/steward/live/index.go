@@ -14,24 +14,25 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Indexes of the cache. They keep the cost of a reconcile independent of the size of the namespace.
+// These are the names of the field indexes on the informer cache. The indexes keep the cost of a reconcile independent
+// of the number of objects in the namespace.
 const (
-	// BySource finds the Applications that refer to a Secret or ConfigMap.
+	// BySource indexes Applications by the Secrets and ConfigMaps that they refer to.
 	BySource = "steward.source"
-	// ByTarget finds the autoscalers of a Deployment.
+	// ByTarget indexes HorizontalPodAutoscalers by the name of the Deployment that they scale.
 	ByTarget = "steward.target"
-	// ByController finds children by the UID of their Application.
+	// ByController indexes objects by the UID of the Application that controls them.
 	ByController = "steward.controller"
-	// ByApplication finds revisions by the name of their Application.
+	// ByApplication indexes ControllerRevisions by the name of their Application.
 	ByApplication = "steward.application"
 )
 
-// UsingSource selects the Applications that refer to a Secret or ConfigMap.
+// UsingSource returns a list option that selects the Applications that refer to the given Secret or ConfigMap.
 func UsingSource(ref kinds.Ref) client.ListOption {
 	return client.MatchingFields{BySource: ref.String()}
 }
 
-// SourcesOf returns the keys of an Application in the index [BySource].
+// SourcesOf is the index function for [BySource]. It returns the Secrets and ConfigMaps that an Application refers to.
 func SourcesOf(o client.Object) (refs []string) {
 	for _, ref := range spec.Sources(o.(*v1alpha1.Application)) {
 		refs = append(refs, ref.String())
@@ -39,7 +40,8 @@ func SourcesOf(o client.Object) (refs []string) {
 	return refs
 }
 
-// TargetOf returns the key of an autoscaler in the index [ByTarget].
+// TargetOf is the index function for [ByTarget]. It returns the name of the Deployment that a HorizontalPodAutoscaler
+// scales.
 func TargetOf(o client.Object) []string {
 	if target := o.(*autoscalingv2.HorizontalPodAutoscaler).Spec.ScaleTargetRef; target.Kind == kinds.Deployment.Kind {
 		return []string{target.Name}
@@ -47,7 +49,7 @@ func TargetOf(o client.Object) []string {
 	return nil
 }
 
-// ControllerOf returns the key of a child in the index [ByController].
+// ControllerOf is the index function for [ByController]. It returns the UID of the Application that controls an object.
 func ControllerOf(o client.Object) []string {
 	if owner := metav1.GetControllerOfNoCopy(o); owner != nil && owner.Kind == "Application" {
 		return []string{string(owner.UID)}
@@ -55,12 +57,15 @@ func ControllerOf(o client.Object) []string {
 	return nil
 }
 
-// ApplicationOf returns the key of a revision in the index [ByApplication].
+// ApplicationOf is the index function for [ByApplication]. It returns the name of the Application in the label of a
+// ControllerRevision.
 func ApplicationOf(o client.Object) []string {
 	return []string{o.GetLabels()[v1alpha1.LabelApplication]}
 }
 
-// RequestsForOwner returns the Application that controls an object, or whose Deployment it scales.
+// RequestsForOwner maps an object to a reconcile request for the Application that controls it. A
+// HorizontalPodAutoscaler that no Application controls is mapped to the Application that controls its target
+// Deployment.
 func (reader *Reader) RequestsForOwner(ctx context.Context, o client.Object) []reconcile.Request {
 	if ControllerOf(o) != nil {
 		return RequestsFor(o.GetNamespace(), metav1.GetControllerOfNoCopy(o).Name)
@@ -71,12 +76,13 @@ func (reader *Reader) RequestsForOwner(ctx context.Context, o client.Object) []r
 	target := &appsv1.Deployment{}
 	key := client.ObjectKey{Namespace: o.GetNamespace(), Name: TargetOf(o)[0]}
 	if reader.Cached.Get(ctx, key, target, client.UnsafeDisableDeepCopy) != nil {
-		return RequestsFor(o.GetNamespace(), TargetOf(o)...) // it may be about to be created
+		// The Deployment may be about to be created, so enqueue the Application that has the same name.
+		return RequestsFor(o.GetNamespace(), TargetOf(o)...)
 	}
 	return reader.RequestsForOwner(ctx, target)
 }
 
-// RequestsFor returns a reconcile request for each of the named Applications.
+// RequestsFor returns a reconcile request for each of the named Applications in a namespace.
 func RequestsFor(namespace string, names ...string) (requests []reconcile.Request) {
 	for _, name := range names {
 		requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKey{Namespace: namespace, Name: name}})

@@ -8,65 +8,77 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// AnnotationRevert is on the Job of a migration whose error does not hold back its revision. The value is the earlier
-// revision that has served after the same migration.
+// AnnotationRevert is set on a migration Job if the spec reverts to an older release. An error from such a migration
+// does not block the rollout. The value is the number of the earlier revision that ran successfully after the same
+// migration.
 const AnnotationRevert = v1alpha1.Domain + "/revert-to"
 
-// AnnotationInherited on the Job of a migration has the digest of what it inherits from the spec.
+// AnnotationInherited is set on the migration Job. It contains a digest of the settings that the migration inherits
+// from the rest of the spec, such as the workload's environment.
 const AnnotationInherited = v1alpha1.Domain + "/inherited"
 
-// Migration describes the Job of the migration.
+// Migration describes the observed state of the migration Job and its pods.
 type Migration struct {
 	Job *batchv1.Job
-	// Stuck is why its pod cannot start, or nil.
+	// Stuck explains why the migration pod cannot start. It is nil if nothing is known to prevent the start.
 	Stuck *status.Error
-	// NodeLost is the problem if the node of its pod does not answer, or nil. The pod may still run there.
+	// NodeLost is set if the node of the migration pod is unreachable. The pod may still be running on that node.
 	NodeLost *status.Error
-	// ExitCode is set if the migration's container has ended while an injected container keeps the Job running.
+	// ExitCode is the exit code of the migration container. It is set only if that container has terminated while an
+	// injected container keeps the Job running.
 	ExitCode *int32
-	// Tolerated is true if the Job belongs to a revert, and its program has exited with an error.
+	// Tolerated is true if the Job was created for a revert to an older release, and the migration program exited with
+	// an error. Such a failure does not block the rollout.
 	Tolerated bool
-	// Unconfirmed is true if the Job is complete, but its pod was stopped or gone before a success was recorded. That is a failure.
+	// Unconfirmed is true if Kubernetes reports the Job as complete, but its pod was stopped or disappeared before the
+	// operator recorded a success. The migration may have been interrupted, so this counts as a failure.
 	Unconfirmed bool
-	// NeverStarted is true if the Job has timed out without a pod.
+	// NeverStarted is true if the Job exceeded its deadline without creating a pod.
 	NeverStarted bool
-	// Leftover names a pod that runs although its Job is deleted, or is "".
+	// Leftover is the name of a migration pod that is still running although its Job has been deleted. It is empty if
+	// there is no such pod.
 	Leftover string
-	// Hangs names a pod that should have ended long ago, or is "".
+	// Hangs is the name of a migration pod that is still running well after its termination grace period has expired.
+	// It is empty if there is no such pod.
 	Hangs string
 }
 
-// Condition returns a condition of the Job if it is True, or nil.
+// Condition returns the migration Job's condition of the given type if its status is True. Otherwise it returns nil.
 func (m Migration) Condition(conditionType batchv1.JobConditionType) *batchv1.JobCondition {
 	return JobCondition(m.Job, conditionType)
 }
 
-// Succeeded reports whether the migration of the Job has succeeded.
+// Succeeded reports whether the migration has succeeded. This includes a migration container that exited with code 0
+// while an injected container keeps the Job running.
 func (m Migration) Succeeded() bool {
 	return m.Condition(batchv1.JobComplete) != nil && !m.Unconfirmed || m.ExitCode != nil && *m.ExitCode == 0
 }
 
-// Failed reports whether the migration of the Job was attempted, and has failed.
+// Failed reports whether the migration was attempted and has failed. A Job that timed out without creating a pod does
+// not count as an attempt.
 func (m Migration) Failed() bool {
 	return m.Unconfirmed || m.Condition(batchv1.JobFailed) != nil && !m.NeverStarted || m.ExitCode != nil && *m.ExitCode != 0
 }
 
-// Running reports whether a migration may be changing the database. The operator never stops it.
+// Running reports whether a migration may currently be modifying the database. The operator never interrupts a
+// migration in this state.
 func (m Migration) Running() bool {
 	return m.Leftover != "" || m.Job != nil && m.Stuck == nil && !m.NeverStarted && !m.Succeeded() && !m.Failed()
 }
 
-// Is reports whether the Job runs the migration with this ID.
+// Is reports whether the Job exists and was created for the migration with the given ID.
 func (m Migration) Is(id string) bool {
 	return m.Job != nil && m.Job.Annotations[v1alpha1.AnnotationMigration] == id
 }
 
-// IsRevert reports whether the Job was created for a revert.
+// IsRevert reports whether the migration Job was created for a revert, which is a change of the spec back to an older
+// release.
 func (m Migration) IsRevert() bool {
 	return m.Job != nil && m.Job.Annotations[AnnotationRevert] != ""
 }
 
-// Result returns how the migration of the Job has ended, or the zero value if it has not.
+// Result returns the outcome of the migration Job in the form in which it is recorded. It returns the zero value if the
+// migration has neither succeeded nor failed.
 func (m Migration) Result() revision.Migration {
 	if !m.Succeeded() && !m.Failed() {
 		return revision.Migration{}
@@ -81,12 +93,14 @@ func (m Migration) Result() revision.Migration {
 	return revision.Migration{ID: id, Result: revision.Failed, Job: m.Job.UID, Inherited: m.Job.Annotations[AnnotationInherited]}
 }
 
-// AnswersRetry reports whether the Job is the attempt that the annotation reconcile has asked for.
+// AnswersRetry reports whether the migration Job was created in response to the current value of the Application's
+// `reconcile` annotation.
 func (m Migration) AnswersRetry(app *v1alpha1.Application) bool {
 	return m.Job != nil && answersRetry(app, m.Job.Annotations)
 }
 
-// LastMigration returns the migration that the workload was rolled out after, or the zero value.
+// LastMigration returns the result of the migration that preceded the workload's current revision, as stored in an
+// annotation on its Deployment. It returns the zero value if the Deployment or the annotation does not exist.
 func (snap *Snapshot) LastMigration() revision.Migration {
 	if snap.Workload.Deployment == nil {
 		return revision.Migration{}

@@ -14,7 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// NewObject returns an empty object in the form in which a kind is cached.
+// NewObject returns an empty object of the given kind, in the representation that the cache uses for that kind: typed,
+// unstructured or metadata-only.
 func NewObject(kind *kinds.Kind) client.Object {
 	switch kind.Form {
 	case kinds.Typed:
@@ -27,7 +28,8 @@ func NewObject(kind *kinds.Kind) client.Object {
 	return object
 }
 
-// NewList returns an empty list in the form in which a kind is cached.
+// NewList returns an empty list for the given kind, in the representation that the cache uses for that kind: typed,
+// unstructured or metadata-only.
 func NewList(kind *kinds.Kind) client.ObjectList {
 	listKind := kind.GroupVersion().WithKind(kind.Kind + "List")
 	var list client.ObjectList
@@ -43,21 +45,22 @@ func NewList(kind *kinds.Kind) client.ObjectList {
 	return list
 }
 
-// newTyped returns an empty object of a kind of Kubernetes.
+// newTyped returns an empty typed object of a built-in Kubernetes kind. It panics if client-go does not know the kind.
 func newTyped(kind schema.GroupVersionKind) runtime.Object {
 	object, err := clientgoscheme.Scheme.New(kind)
 	utilruntime.Must(err)
 	return object
 }
 
-// MetadataOf returns an empty object with which only the metadata of a kind is read.
+// MetadataOf returns an empty PartialObjectMetadata for reading only the metadata of an object of the given kind.
 func MetadataOf(kind *kinds.Kind) *metav1.PartialObjectMetadata {
 	o := &metav1.PartialObjectMetadata{}
 	o.SetGroupVersionKind(kind.GroupVersionKind)
 	return o
 }
 
-// Decode converts an unstructured object to a new T, and stores that in out. For nil, it does nothing.
+// Decode converts an unstructured object into a new T and stores the pointer in out. It does nothing if o is nil or is
+// not unstructured.
 func Decode[T any](o client.Object, out **T) error {
 	u, ok := o.(*unstructured.Unstructured)
 	if !ok {

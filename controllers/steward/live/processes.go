@@ -19,38 +19,47 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// Pods are the facts about one Deployment or CronJob.
+// Pods describes the observed state of one process: its Deployment or CronJob, and related objects such as its Service
+// and autoscalers.
 type Pods struct {
 	Deployment *appsv1.Deployment
 	CronJob    *batchv1.CronJob
 	Service    *corev1.Service
-	// Autoscaler is the name of an external HorizontalPodAutoscaler for the Deployment, or "".
+	// Autoscaler is the name of a HorizontalPodAutoscaler that scales the Deployment but was not created by the
+	// operator. It is empty if there is none.
 	Autoscaler string
-	// ScaledObject is the name of the object of KEDA that scales the Deployment, or "". It has no Autoscaler while it is paused.
+	// ScaledObject is the name of the KEDA ScaledObject that scales the Deployment, or empty if there is none. KEDA
+	// deletes its HorizontalPodAutoscaler while a ScaledObject is paused, so this field can be set while Autoscaler is
+	// empty.
 	ScaledObject string
-	// PausedReplicas is the number of pods at which the ScaledObject is paused, or nil.
+	// PausedReplicas is the replica count at which the KEDA ScaledObject is paused. It is nil if there is no such
+	// count.
 	PausedReplicas *int32
-	// ScaledObjectsHidden is true if there is no right to read ScaledObjects.
+	// ScaledObjectsHidden is true if another field manager has set the replica count, and the operator lacks the
+	// permission to check whether a KEDA ScaledObject is responsible.
 	ScaledObjectsHidden bool
-	// Run is the current run of the CronJob.
+	// Run describes the current or next run of the CronJob.
 	Run Run
-	// HasOwnAutoscaler is true if the autoscaler that we render for it exists.
+	// HasOwnAutoscaler is true if the HorizontalPodAutoscaler that the operator creates for this Deployment exists.
 	HasOwnAutoscaler bool
-	// ScalingFault says why the external autoscaler, or else ours, cannot measure. It may be nil.
+	// ScalingFault is the condition that explains why the HorizontalPodAutoscaler cannot read its metrics, or nil if
+	// there is no such problem. An external autoscaler takes precedence over the one that the operator creates.
 	ScalingFault *autoscalingv2.HorizontalPodAutoscalerCondition
-	// Draining is an old pod within its grace period that new pods have to wait for, or "". Package rollout sets it.
+	// Draining is the name of a terminating pod that is still within its grace period, and that must end before new
+	// pods start. It is empty if there is none. Package rollout sets this field.
 	Draining string
-	// Hash covers the values that the pods read from Secrets and ConfigMaps.
+	// Hash is a hash of the Secret and ConfigMap values that the pods read according to the current spec.
 	Hash string
-	// EarlierHash is the same for an earlier revision. Package rollout sets it.
+	// EarlierHash is a hash of the Secret and ConfigMap values that the pods read in the earlier revision that runs
+	// instead of the spec. Package rollout sets this field.
 	EarlierHash string
-	// EarlierSecretsHash is EarlierHash without the values of ConfigMaps.
+	// EarlierSecretsHash is like EarlierHash, but it covers only the values from Secrets.
 	EarlierSecretsHash string
-	// Hash02 is the hash as release 0.2 computed it. See [spec.SecretsOfFormat02].
+	// Hash02 is the hash of the workload's Secrets in the format of operator version 0.2. See [spec.SecretsOfFormat02].
 	Hash02 string
 }
 
-// Object returns the Deployment or the CronJob, or nil.
+// Object returns the Deployment or CronJob of the process. It returns nil if neither exists.
 func (p Pods) Object() metav1.Object {
 	switch {
 	case p.Deployment != nil:
@@ -61,7 +70,7 @@ func (p Pods) Object() metav1.Object {
 	return nil
 }
 
-// Template returns the pod template of the Deployment or the CronJob, or an empty template.
+// Template returns the pod template of the Deployment or CronJob. It returns an empty template if neither exists.
 func (p Pods) Template() *corev1.PodTemplateSpec {
 	switch {
 	case p.Deployment != nil:
@@ -72,7 +81,8 @@ func (p Pods) Template() *corev1.PodTemplateSpec {
 	return &corev1.PodTemplateSpec{}
 }
 
-// Image returns the image of our container in the Deployment or CronJob, or "".
+// Image returns the image of the main container in the Deployment or CronJob. It returns "" if the object or the
+// container does not exist.
 func (p Pods) Image() string {
 	containers := p.Template().Spec.Containers
 	for i := range containers {
@@ -83,7 +93,8 @@ func (p Pods) Image() string {
 	return ""
 }
 
-// Scaler returns the external autoscaler. Its name is "" if there is none.
+// Scaler returns a reference to the external autoscaler of the Deployment: its KEDA ScaledObject if there is one, and
+// otherwise its HorizontalPodAutoscaler. The name in the reference is empty if there is neither.
 func (p Pods) Scaler() kinds.Ref {
 	if p.ScaledObject != "" {
 		return kinds.ScaledObject.Named(p.ScaledObject)
@@ -91,10 +102,13 @@ func (p Pods) Scaler() kinds.Ref {
 	return kinds.Autoscaler.Named(p.Autoscaler)
 }
 
-// HasScaler reports whether the Deployment has an external autoscaler.
+// HasScaler reports whether the Deployment is scaled by a KEDA ScaledObject or a HorizontalPodAutoscaler that the
+// operator did not create.
 func (p Pods) HasScaler() bool { return p.Autoscaler != "" || p.ScaledObject != "" }
 
-// ScalingFault returns the condition that says why an autoscaler cannot measure, or nil. It has nothing to measure at zero pods.
+// ScalingFault returns the condition that explains why a HorizontalPodAutoscaler cannot read its metrics, or nil if
+// there is no such condition. It ignores the reason ScalingDisabled, which only means that the Deployment is scaled to
+// zero.
 func ScalingFault(hpa *autoscalingv2.HorizontalPodAutoscaler) *autoscalingv2.HorizontalPodAutoscalerCondition {
 	for i := range hpa.Status.Conditions {
 		c := &hpa.Status.Conditions[i]
@@ -105,7 +119,8 @@ func ScalingFault(hpa *autoscalingv2.HorizontalPodAutoscaler) *autoscalingv2.Hor
 	return nil
 }
 
-// HasStopped reports whether an existing process has no pods, and gets none.
+// HasStopped reports whether an existing Deployment or CronJob has no running pods and will not start any. A Deployment
+// that KEDA scales counts as stopped only if its template has the scheduling gate that blocks new pods.
 func (p Pods) HasStopped() bool {
 	if c := p.CronJob; c != nil {
 		return ptr.Deref(c.Spec.Suspend, false) && len(c.Status.Active) == 0
@@ -113,12 +128,14 @@ func (p Pods) HasStopped() bool {
 	return p.HasNoPods() && (p.ScaledObject == "" || p.IsGated())
 }
 
-// HasNoPods reports whether an existing Deployment neither has nor wants pods that can run. Deleted pods may still be ending.
+// HasNoPods reports whether an existing Deployment is stopped, and its up-to-date status shows no pods that can run.
+// Deleted pods may still be terminating.
 func (p Pods) HasNoPods() bool {
 	return p.IsScaledToZero() && p.ungatedPods() == 0 && p.Deployment.Status.ObservedGeneration >= p.Deployment.Generation
 }
 
-// ungatedPods returns how many pods of an existing Deployment can run, as its status last said.
+// ungatedPods returns the number of pods in the Deployment's status that are not blocked by the stop scheduling gate.
+// The Deployment must exist.
 func (p Pods) ungatedPods() int32 {
 	status := &p.Deployment.Status
 	if p.IsGated() {
@@ -127,22 +144,27 @@ func (p Pods) ungatedPods() int32 {
 	return status.Replicas
 }
 
-// IsGated reports whether the Deployment exists, and its template has the stop gate.
+// IsGated reports whether the Deployment exists and its pod template has the scheduling gate with which the operator
+// keeps the pods of a stopped Deployment from running.
 func (p Pods) IsGated() bool {
 	return p.Deployment != nil && HasStopGate(&p.Deployment.Spec.Template.Spec)
 }
 
-// ScaledByOthers reports whether another field manager has set the number of pods. It parses managedFields, so ask it last.
+// ScaledByOthers reports whether the Deployment exists and the operator does not own its spec.replicas, for example
+// because another field manager has scaled it. It parses managedFields, which is slow, so evaluate it after cheaper
+// conditions.
 func (p Pods) ScaledByOthers() bool {
 	return p.Deployment != nil && !apply.Owns(p.Deployment, "spec", "replicas")
 }
 
-// IsScaledToZero reports whether the Deployment exists and should have no pods that can run.
+// IsScaledToZero reports whether the Deployment exists and is configured to run no pods. Either spec.replicas is 0, or
+// its pod template has the scheduling gate that blocks new pods.
 func (p Pods) IsScaledToZero() bool {
 	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0 || p.IsGated()
 }
 
-// PodsOf returns the facts about a process of an Application.
+// PodsOf returns the observed state of the given Deployment or CronJob of an Application. It returns the zero value if
+// the process has not been read.
 func (snap *Snapshot) PodsOf(app *v1alpha1.Application, process kinds.Ref) Pods {
 	if process.Name == app.Name {
 		return snap.Workload
@@ -150,7 +172,7 @@ func (snap *Snapshot) PodsOf(app *v1alpha1.Application, process kinds.Ref) Pods 
 	return snap.Processes[process]
 }
 
-// SetPods sets the facts about a process of an Application.
+// SetPods stores the observed state of the given Deployment or CronJob of an Application in the snapshot.
 func (snap *Snapshot) SetPods(app *v1alpha1.Application, process kinds.Ref, existing Pods) {
 	if process.Name == app.Name {
 		snap.Workload = existing
@@ -159,7 +181,8 @@ func (snap *Snapshot) SetPods(app *v1alpha1.Application, process kinds.Ref, exis
 	}
 }
 
-// ExistingProcesses returns the Deployments and CronJobs that exist, the workload first.
+// ExistingProcesses returns the Application's existing Deployments and CronJobs, starting with the workload. Workers
+// and scheduled jobs that are being deleted are omitted.
 func (snap *Snapshot) ExistingProcesses(app *v1alpha1.Application) (refs []kinds.Ref) {
 	for ref, existing := range snap.Processes {
 		if object := existing.Object(); object != nil && object.GetDeletionTimestamp() == nil {
@@ -173,7 +196,8 @@ func (snap *Snapshot) ExistingProcesses(app *v1alpha1.Application) (refs []kinds
 	return refs
 }
 
-// IsStopped reports whether a Deployment is scaled to 0, a CronJob is suspended, or a Cluster is told to hibernate.
+// IsStopped reports whether a Deployment is scaled to 0, a CronJob is suspended, or a CloudNativePG Cluster has the
+// annotation that requests hibernation.
 func IsStopped(object client.Object) bool {
 	switch o := object.(type) {
 	case *appsv1.Deployment:
@@ -184,12 +208,16 @@ func IsStopped(object client.Object) bool {
 	return object.GetAnnotations()[cnpg.AnnotationHibernation] == "on"
 }
 
-// SetStopped sets the fields that stop a Deployment, a CronJob or a Cluster of an Application.
+// SetStopped modifies object in memory so that it stops running pods. It scales a Deployment to 0, suspends a CronJob,
+// or requests the hibernation of a CloudNativePG Cluster. If KEDA scales the Deployment, it also adds the scheduling
+// gate that blocks new pods.
 func (snap *Snapshot) SetStopped(app *v1alpha1.Application, object client.Object) {
 	switch o := object.(type) {
 	case *appsv1.Deployment:
 		existing := snap.PodsOf(app, kinds.Deployment.Named(o.Name))
-		if existing.IsGated() && existing.ungatedPods() == 0 { // KEDA would only set its number again
+		// The scheduling gate already blocks all pods. Do not reset the replica count, because KEDA would only raise it
+		// again.
+		if existing.IsGated() && existing.ungatedPods() == 0 {
 			return
 		}
 		o.Spec.Replicas = ptr.To[int32](0)
@@ -203,7 +231,8 @@ func (snap *Snapshot) SetStopped(app *v1alpha1.Application, object client.Object
 	}
 }
 
-// Annotate sets an annotation. It replaces the map, which other objects may share.
+// Annotate sets an annotation on an object. It replaces the annotation map instead of modifying it, because other
+// objects may share the map.
 func Annotate(o client.Object, key, value string) {
 	o.SetAnnotations(labels.Merge(o.GetAnnotations(), labels.Set{key: value}))
 }

@@ -24,7 +24,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Snapshot reads what several parts need. For a settled Application it sends no request.
+// Snapshot reads the basic cluster state of an Application, which the parts then complete with their own reads. If the
+// Application is in a steady state, everything comes from the caches and no request is sent to the API server.
 func (reader *Reader) Snapshot(ctx context.Context, app *v1alpha1.Application) (*Snapshot, error) {
 	snap := NewSnapshot(reader.Site, reader.Now())
 	snap.Retry = status.Forced(app, v1alpha1.Domain)
@@ -52,7 +53,9 @@ func (reader *Reader) Snapshot(ctx context.Context, app *v1alpha1.Application) (
 	return snap, nil
 }
 
-// readNamespace reads what the labels of the namespace say. Without the right to read them, its name shows a sandbox.
+// readNamespace determines from the labels of the namespace whether it is a sandbox and whether it enforces the
+// restricted Pod Security Standard. An operator that watches only some namespaces may not read these labels, so it
+// recognizes a sandbox by the name of the namespace.
 func (reader *Reader) readNamespace(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
 	if !reader.ClusterWide {
 		snap.Network.Sandbox = strings.HasPrefix(app.Namespace, tendv1alpha1.NamespaceName(""))
@@ -67,7 +70,8 @@ func (reader *Reader) readNamespace(ctx context.Context, app *v1alpha1.Applicati
 	return nil
 }
 
-// readChildren loads the data services and the processes of the spec, and data that the spec no longer has.
+// readChildren loads the objects of the data services and processes in the spec. It also loads databases, queues and
+// claims that have been removed from the spec but still exist.
 func (reader *Reader) readChildren(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) (errs error) {
 	load := func(ref kinds.Ref, wanted bool) {
 		errs = errors.Join(errs, reader.LoadChild(ctx, app, snap, ref, wanted))
@@ -80,14 +84,16 @@ func (reader *Reader) readChildren(ctx context.Context, app *v1alpha1.Applicatio
 	for _, p := range spec.Processes(app) {
 		load(p.Ref, true)
 	}
-	if app.Spec.Migration == nil { // a removed migration may still run
+	// A migration that was removed from the spec may still be running.
+	if app.Spec.Migration == nil {
 		wasReported := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionMigrationReady) != nil
 		load(spec.MigrationJob(app), wasReported)
 	}
 	return errs
 }
 
-// decodeData decodes the loaded claims, database and queue.
+// decodeData converts the unstructured PersistentVolumeClaims, CloudNativePG Cluster and RabbitmqCluster in
+// snap.Objects into the typed fields of the snapshot.
 func (snap *Snapshot) decodeData(app *v1alpha1.Application) (errs error) {
 	for ref := range snap.Objects {
 		if ref.Kind == kinds.Claim && snap.Owned(ref) != nil {
@@ -101,7 +107,8 @@ func (snap *Snapshot) decodeData(app *v1alpha1.Application) (errs error) {
 		Decode(snap.Owned(spec.Queue(app).Ref), &snap.Queue))
 }
 
-// readProcesses sets the facts about the processes of the spec, and about those that only exist in the cluster.
+// readProcesses reads the state of every process in the spec, and of every Deployment or CronJob of a process that
+// still exists although the spec no longer defines it.
 func (reader *Reader) readProcesses(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
 	refs := sets.New[kinds.Ref]()
 	for _, p := range spec.Processes(app) {
@@ -121,7 +128,8 @@ func (reader *Reader) readProcesses(ctx context.Context, app *v1alpha1.Applicati
 	return nil
 }
 
-// ReadProcess sets the facts about a process, and loads it from the readers unless that was done.
+// ReadProcess stores the state of a process in the snapshot. If its object has not been loaded yet, it is loaded from
+// the first of the readers that has it.
 func (reader *Reader) ReadProcess(
 	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, readers ...client.Reader,
 ) error {
@@ -141,7 +149,7 @@ func (reader *Reader) ReadProcess(
 	return nil
 }
 
-// readDeployment fills in a Deployment, its Service and its external autoscaler.
+// readDeployment fills in existing with the named Deployment, its Service and the autoscalers that target it.
 func (reader *Reader) readDeployment(
 	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, name string, existing *Pods,
 ) error {
@@ -162,7 +170,8 @@ func (reader *Reader) readDeployment(
 		if IsChild(app, hpa) {
 			existing.HasOwnAutoscaler = true
 		} else {
-			existing.Autoscaler = max(existing.Autoscaler, hpa.Name) // the same one in any order
+			// If there are several external autoscalers, pick the same one regardless of the order of the list.
+			existing.Autoscaler = max(existing.Autoscaler, hpa.Name)
 		}
 		if existing.Autoscaler == "" || existing.Autoscaler == hpa.Name {
 			existing.ScalingFault = ScalingFault(hpa)
@@ -174,10 +183,13 @@ func (reader *Reader) readDeployment(
 	return nil
 }
 
-// readExisting finds the children without data that the Application controls, whether or not the spec has them.
+// readExisting adds all objects that the Application controls to the snapshot, whether or not the spec still needs
+// them. It skips objects that are being deleted, and the kinds that store data, which have no owner reference.
 func (reader *Reader) readExisting(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
 	for _, kind := range kinds.Children {
-		if kind.NewRight && kind.Provider == "" { // children may exist, and the right may have come since the start
+		// The operator's role may have lacked the permission for this built-in kind at startup. Objects of the kind may
+		// exist, so start the watch if the permission has been granted since.
+		if kind.NewRight && kind.Provider == "" {
 			if _, err := reader.Watches.Ensure(ctx, kind); err != nil {
 				return err
 			}
@@ -206,7 +218,8 @@ func (reader *Reader) readExisting(ctx context.Context, app *v1alpha1.Applicatio
 	return nil
 }
 
-// readProviders reads the other Applications whose data services the migration or a job may use.
+// readProviders reads the other Applications whose database, cache or queue may be used by the migration or a scheduled
+// job of app.
 func (reader *Reader) readProviders(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
 	for _, name := range spec.Providers(app) {
 		provider := &v1alpha1.Application{}

@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// readSources reads the Secrets and ConfigMaps of the pods. The snapshot gets only their keys and hashes.
+// readSources reads the Secrets and ConfigMaps that the processes in the spec use. It stores their keys and hashes of
+// their values in the snapshot, but never the values.
 func (reader *Reader) readSources(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) (errs error) {
 	hash := func(uses []spec.Use, deployment string) string {
 		sum, err := reader.HashValues(ctx, app, snap, uses, deployment)
@@ -23,7 +24,8 @@ func (reader *Reader) readSources(ctx context.Context, app *v1alpha1.Application
 		return sum
 	}
 	for _, p := range spec.Processes(app) {
-		if p.Kind != kinds.Deployment { // each run reads the current values, and a hash is slow
+		// Jobs and CronJobs need no hash, because each run reads the current values. Skip it, since hashing is slow.
+		if p.Kind != kinds.Deployment {
 			errs = errors.Join(errs, reader.ReadValues(ctx, app, snap, p.Uses()))
 			continue
 		}
@@ -35,7 +37,8 @@ func (reader *Reader) readSources(ctx context.Context, app *v1alpha1.Application
 	return errs
 }
 
-// HashValues returns a hash of the values that the pods of a Deployment use. Another format would restart all pods.
+// HashValues returns a hash of the Secret and ConfigMap values that the pods of the named Deployment use, or "" if uses
+// is empty. The hash is stored in the pod template, so changing its format would restart all pods.
 func (reader *Reader) HashValues(
 	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, uses []spec.Use, deployment string,
 ) (string, error) {
@@ -57,7 +60,8 @@ func (reader *Reader) HashValues(
 			}
 			for _, key := range slices.Sorted(maps.Keys(values)) {
 				if use.Key == "" || use.Key == key {
-					_, _ = fmt.Fprintf(hasher, "%s/%s=%q;", use.Name, key, values[key]) // never fails
+					// Writing to a hash never fails.
+					_, _ = fmt.Fprintf(hasher, "%s/%s=%q;", use.Name, key, values[key])
 				}
 			}
 		}
@@ -65,7 +69,8 @@ func (reader *Reader) HashValues(
 	})
 }
 
-// ReadValues adds the Secrets and ConfigMaps of some values to the snapshot, with their keys.
+// ReadValues adds the Secrets and ConfigMaps that uses refer to, and the names of their keys, to the snapshot. If a use
+// requires a non-empty value and the value is empty, the key is treated as missing.
 func (reader *Reader) ReadValues(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, uses []spec.Use) error {
 	for _, use := range uses {
 		if err := reader.readSource(ctx, app, snap, use.Ref); err != nil {
@@ -78,7 +83,7 @@ func (reader *Reader) ReadValues(ctx context.Context, app *v1alpha1.Application,
 	return nil
 }
 
-// readSource adds a Secret or ConfigMap to the snapshot, unless it has been read before.
+// readSource adds a Secret or ConfigMap to the snapshot, unless the snapshot already contains it.
 func (reader *Reader) readSource(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref) error {
 	if snap.Versions[ref] != nil {
 		return nil

@@ -18,17 +18,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Reader reads from the operator's caches and the API server, or for a plan with the client of a user.
+// Reader reads the objects that an Application depends on. In the operator, it uses the informer caches and the API
+// server. In `kubectl terdut plan`, it uses the user's client.
 type Reader struct {
-	// Cached may be stale, and lacks most objects without our label. API sends a request for each read.
+	// Cached reads from the informer cache, which may be stale and omits most objects that lack the operator's label.
+	// API sends a request to the API server for every read.
 	Cached, API client.Reader
-	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges,
-	// and the pods of highly available caches.
+	// Unlabeled reads from a second cache for objects that do not carry the operator's label. It contains the metadata
+	// of all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges, and the pods of highly available
+	// caches.
 	Unlabeled client.Reader
-	// ClusterWide is true if all namespaces are watched. Only then are there rights to read their labels.
+	// ClusterWide is true if the operator watches all namespaces. Only then does it have the permission to read the
+	// labels of a namespace.
 	ClusterWide bool
 	Site        site.Settings
-	// SiteUnknown is true in the plan of a user who cannot read the settings. An empty setting then says nothing.
+	// SiteUnknown is true in `kubectl terdut plan` if the user may not read the operator's site settings. In that case,
+	// an empty field in Site does not mean that the setting is unset.
 	SiteUnknown bool
 	Now         func() time.Time
 
@@ -36,13 +41,14 @@ type Reader struct {
 	Sources *SourceCache
 }
 
-// Key returns the key of an object in the namespace of the Application.
+// Key returns the object key for the given name in the namespace of the Application.
 func Key(app *v1alpha1.Application, name string) client.ObjectKey {
 	return client.ObjectKey{Namespace: app.Namespace, Name: name}
 }
 
-// LoadChild adds a child to the snapshot. A wanted child is read live if the cache lacks it: it may be new, or lack our
-// label.
+// LoadChild loads an object that the operator manages for the Application into the snapshot. If wanted is true and the
+// cache does not contain the object, it is read from the API server, because it may have just been created or may lack
+// the operator's label. If wanted is false, only the cache is checked.
 func (reader *Reader) LoadChild(
 	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, wanted bool,
 ) error {
@@ -55,7 +61,8 @@ func (reader *Reader) LoadChild(
 	return nil
 }
 
-// Load adds an object to the snapshot, from the first reader that has it, and notes if it has another owner.
+// Load reads an object from the first of the readers that has it, and stores it in snap.Objects. If the object does not
+// belong to the Application, its reference is also added to snap.Foreign.
 func (reader *Reader) Load(
 	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, ref kinds.Ref, readers ...client.Reader,
 ) error {
@@ -67,7 +74,8 @@ func (reader *Reader) Load(
 	return err
 }
 
-// Get returns an object from the first reader that has it, or nil if none has or its kind is not installed.
+// Get reads an object from the first of the readers that has it. It returns nil without an error if the object does not
+// exist or if its kind is not available in the cluster.
 func (reader *Reader) Get(
 	ctx context.Context, app *v1alpha1.Application, ref kinds.Ref, readers ...client.Reader,
 ) (client.Object, error) {
@@ -85,8 +93,9 @@ func (reader *Reader) Get(
 	return nil, nil
 }
 
-// ObjectStore returns the content of an ObjectStore, or nil. It is no copy, because its status grows with
-// the databases of the namespace.
+// ObjectStore returns the unstructured content of the named ObjectStore, or nil if it does not exist. The result is
+// shared with the cache and must not be modified. It is not copied because the status of an ObjectStore grows with the
+// number of databases in the namespace.
 func (reader *Reader) ObjectStore(ctx context.Context, app *v1alpha1.Application, name string) (map[string]any, error) {
 	if installed, err := reader.Watches.Ensure(ctx, kinds.ObjectStore); !installed {
 		return nil, err
@@ -98,8 +107,9 @@ func (reader *Reader) ObjectStore(ctx context.Context, app *v1alpha1.Application
 	return store.(*unstructured.Unstructured).Object, nil
 }
 
-// ListPods returns the pods with the labels, except those that the stop gate keeps from running.
-// Only the pods of highly available caches are cached.
+// ListPods lists the pods that match selector in the Application's namespace. It omits pods that the stop scheduling
+// gate keeps from running. Only the pods of highly available caches are cached, so source must read from the API server
+// for all other pods.
 func ListPods(
 	ctx context.Context, app *v1alpha1.Application, source client.Reader, selector map[string]string,
 ) ([]corev1.Pod, error) {
@@ -110,7 +120,8 @@ func ListPods(
 	return slices.DeleteFunc(list.Items, func(pod corev1.Pod) bool { return HasStopGate(&pod.Spec) }), nil
 }
 
-// LimitRanges returns the rules of all LimitRanges in the namespace. Without the right to read them, it returns none.
+// LimitRanges returns the limits of all LimitRanges in the Application's namespace. It returns an empty result if the
+// operator lacks the permission to read them.
 func (reader *Reader) LimitRanges(ctx context.Context, app *v1alpha1.Application) (rules []corev1.LimitRangeItem, err error) {
 	watched, err := reader.Watches.Ensure(ctx, kinds.LimitRange)
 	if !watched {
@@ -126,7 +137,8 @@ func (reader *Reader) LimitRanges(ctx context.Context, app *v1alpha1.Application
 	return rules, nil
 }
 
-// UsersOf returns the sorted names of the other Applications that use the credentials of a service.
+// UsersOf returns the sorted names of the other Applications that refer to the credentials Secret of a managed data
+// service. Applications that are being deleted are omitted.
 func (reader *Reader) UsersOf(
 	ctx context.Context, app *v1alpha1.Application, service spec.DataService,
 ) (names []string, err error) {

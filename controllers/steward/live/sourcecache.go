@@ -21,32 +21,35 @@ import (
 )
 
 const (
-	// maxContentBytes limits the values of Secrets and ConfigMaps that stay in memory.
+	// maxContentBytes limits the total size of the Secret and ConfigMap values that are kept in memory.
 	maxContentBytes = 8 << 20
-	// entryBytes is about what a value costs beside its text.
+	// entryBytes is the approximate memory overhead of one cached value, in addition to the length of its key and
+	// content.
 	entryBytes = 64
 )
 
-// SourceCache knows the Secrets and ConfigMaps that pods read, and no others. It keeps their keys and what was derived from
-// their values. Of the values themselves it keeps only the most recent, so its memory does not follow their size.
+// SourceCache caches the Secrets and ConfigMaps that pods read, and no others. For each object, it stores the names of
+// the keys and any results that were derived from the values, such as hashes. The values themselves are kept only for
+// the most recently used objects, so memory usage does not grow with their total size.
 type SourceCache struct {
-	// metadata has all objects without their content, and labeled has our own Secrets with it.
+	// metadata reads the cached metadata of all Secrets and ConfigMaps. labeled reads the cached Secrets that carry the
+	// operator's label, including their data. api reads from the API server.
 	metadata, labeled, api client.Reader
-	// versions are by UID, and results by a digest of what they were derived from. Both expire when they have not been
-	// used for ttl.
+	// versions maps the UID of an object to its SourceVersion. results maps a digest of the inputs of
+	// [SourceCache.Derive] to the result. Entries in both caches expire when they have not been used for ttl.
 	versions, results *utilcache.Expiring
 	ttl               time.Duration
 
-	// contents has data by the identity of a version. mu guards its changes and contentBytes.
+	// contents maps a SourceID to its SourceData. mu guards changes to contents, and the total size in contentBytes.
 	mu           sync.Mutex
 	contents     *lru.Cache
 	contentBytes int
 }
 
-// SourceData are the values of an object. They are shared: nobody may change them.
+// SourceData contains the values of a Secret or ConfigMap by key. It is shared with the cache and must not be modified.
 type SourceData map[string][]byte
 
-// SourceID names an object at a ResourceVersion.
+// SourceID identifies a Secret or ConfigMap at a specific resourceVersion.
 type SourceID struct {
 	Kind            *kinds.Kind
 	Key             types.NamespacedName
@@ -54,20 +57,24 @@ type SourceID struct {
 	ResourceVersion string
 }
 
-// SourceVersion is what is known of an object without its values. The zero value stands for an object that does not exist.
+// SourceVersion describes one version of a Secret or ConfigMap, without its values. The zero value represents an object
+// that does not exist.
 type SourceVersion struct {
 	SourceID
-	// Filled says for each key whether its value is not empty.
+	// Filled has an entry for each key of the object. The entry is true if the value is not empty.
 	Filled map[string]bool
-	// Controller is nil if the object has none.
+	// Controller is the owner reference of the object's controller, or nil if it has none.
 	Controller *metav1.OwnerReference
-	// HasOurLabel is true if the label managed-by names the operator. Unlike the controller, it survives a restore.
+	// HasOurLabel is true if the object's app.kubernetes.io/managed-by label names the operator. Unlike the owner
+	// reference, the label survives a restore from a backup.
 	HasOurLabel bool
-	// Generated is when we wrote the values of a Secret. It is zero if others have set or replaced them.
+	// Generated is the time at which the operator wrote the values of a Secret. It is zero if a user or another
+	// controller has set or replaced the values.
 	Generated time.Time
 }
 
-// NewSourceCache returns an empty cache, whose keys and derived results expire when they have not been used for ttl.
+// NewSourceCache returns an empty SourceCache. Its key lists and derived results expire when they have not been used
+// for ttl.
 func NewSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *SourceCache {
 	c := &SourceCache{metadata: metadata, labeled: labeled, api: api, ttl: ttl}
 	c.versions = utilcache.NewExpiring()
@@ -76,7 +83,8 @@ func NewSourceCache(metadata, labeled, api client.Reader, ttl time.Duration) *So
 	return c
 }
 
-// Get returns the current version of an object. It sends a request only if the cached metadata shows a new one.
+// Get returns the current version of a Secret or ConfigMap, or an empty SourceVersion if the object does not exist. It
+// reads the full object only if the cached metadata shows a version that the SourceCache does not contain.
 func (c *SourceCache) Get(ctx context.Context, kind *kinds.Kind, key client.ObjectKey) (*SourceVersion, error) {
 	current := MetadataOf(kind)
 	if err := c.metadata.Get(ctx, key, current); err != nil {
@@ -95,7 +103,8 @@ func (c *SourceCache) Get(ctx context.Context, kind *kinds.Kind, key client.Obje
 	return known, nil
 }
 
-// Values returns the data of a version, or [status.ErrStale] if it had to be read again and has changed.
+// Values returns the data of the given version of a Secret or ConfigMap. If the data is no longer in memory, the object
+// is read again. Values returns [status.ErrStale] if the object has changed or been deleted by then.
 func (c *SourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData, error) {
 	if !v.exists() {
 		return nil, nil
@@ -110,7 +119,8 @@ func (c *SourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData,
 	return values, err
 }
 
-// Derive returns the result of a function of some values, which runs only once for a description of its inputs.
+// Derive returns the result of compute and caches it if there is no error. inputs is the cache key, so it must identify
+// everything that the result depends on, such as the versions of the Secrets that compute reads.
 func (c *SourceCache) Derive(inputs []byte, compute func() (string, error)) (string, error) {
 	key := sha256.Sum256(inputs)
 	result, found := c.results.Get(key)
@@ -124,7 +134,8 @@ func (c *SourceCache) Derive(inputs []byte, compute func() (string, error)) (str
 	return result.(string), nil
 }
 
-// fetch returns the wanted version of an object, or a later one.
+// fetch reads a Secret or ConfigMap and caches its values. The version that it returns may be newer than the wanted
+// one.
 func (c *SourceCache) fetch(ctx context.Context, wanted SourceID) (*SourceVersion, SourceData, error) {
 	object, values, err := c.read(ctx, wanted)
 	if err != nil {
@@ -163,7 +174,8 @@ func (c *SourceCache) read(ctx context.Context, wanted SourceID) (client.Object,
 	return secret, secret.Data, err
 }
 
-// keep adds the data of a version, and drops the oldest beyond the limit.
+// keep caches the values of one version of an object. It then evicts the least recently used entries until the total
+// size is within maxContentBytes.
 func (c *SourceCache) keep(id SourceID, values SourceData) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -185,8 +197,8 @@ func (d SourceData) size() int {
 
 func (v *SourceVersion) exists() bool { return v.Filled != nil }
 
-// isOfPredecessor reports whether a deleted Application of the same name controls the object, which
-// the garbage collector is about to delete.
+// isOfPredecessor reports whether the object is controlled by a deleted Application that had the same name as app. The
+// garbage collector is about to delete such an object.
 func (v *SourceVersion) isOfPredecessor(app *v1alpha1.Application) bool {
 	c := v.Controller
 	isApplication := c != nil && c.APIVersion == v1alpha1.SchemeGroupVersion.String() && c.Kind == "Application"

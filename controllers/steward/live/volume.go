@@ -15,31 +15,38 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ResticInterval is the time between two looks at a run of restic. Pods are not watched.
+// ResticInterval is the polling interval while a restic backup or restore is running. Polling is needed because the
+// operator does not watch those pods.
 const ResticInterval = 15 * time.Second
 
-// Claim is an existing PersistentVolumeClaim.
+// Claim is a PersistentVolumeClaim as read from the cluster.
 type Claim = kinds.Object[corev1.PersistentVolumeClaimSpec, corev1.PersistentVolumeClaimStatus]
 
-// Volume has the facts about the backups and the restore of the volume.
+// Volume contains the cluster state that the backups and the restore of the Application's volume depend on.
 type Volume struct {
-	// Store is nil if the namespace has no ObjectStore, and HasPassword is true if it has the password of the repositories.
+	// Store is the backup location from the namespace's ObjectStore, or nil if the namespace has none. HasPassword is
+	// true if the namespace contains the Secret with the password of the restic repositories.
 	Store       *restic.Store
 	HasPassword bool
-	// StoreDigest is the [PlaceDigest] of the store.
+	// StoreDigest is the [PlaceDigest] of the ObjectStore that the volume backups are written to.
 	StoreDigest string
-	// LimitRanges has the rules of all LimitRanges in the namespace. LimitRangesHidden is true if the operator may not read them.
+	// LimitRanges contains the limits of all LimitRanges in the namespace. LimitRangesHidden is true if the operator
+	// lacks the permission to read them.
 	LimitRanges       []corev1.LimitRangeItem
 	LimitRangesHidden bool
-	// Schedule, Backup and Restore are the children. Each may be nil.
+	// Schedule is the CronJob for scheduled backups, Backup is the Job for an unscheduled backup, and Restore is the
+	// Job that restores the volume. Each may be nil.
 	Schedule        *batchv1.CronJob
 	Backup, Restore *batchv1.Job
-	// Pods are the pods that name the claim. They are read only while a backup or a restore depends on them.
+	// Pods are the pods that are labeled as users of the volume's PersistentVolumeClaim. They are read only while a
+	// backup or a restore depends on them.
 	Pods []corev1.Pod
 }
 
-// VolumeSite returns the site's settings for the volume. While the operator has no store, the database and the volume
-// each keep their own, and neither gains backups from the other.
+// VolumeSite returns the site settings that apply to the volume backups. If the ObjectStore has been removed from the
+// operator's configuration, the database and the volume each continue with the ObjectStore that they already use. The
+// volume must not inherit the database's ObjectStore, so BackupStore is replaced with the volume's own, which may be
+// empty.
 func (snap *Snapshot) VolumeSite() site.Settings {
 	settings := snap.Site
 	if snap.Kept.DatabaseStore || snap.Kept.VolumeStore != "" {
@@ -48,30 +55,32 @@ func (snap *Snapshot) VolumeSite() site.Settings {
 	return settings
 }
 
-// ClaimOrEmpty returns an existing claim, or an empty one.
+// ClaimOrEmpty returns the PersistentVolumeClaim of a data service, or an empty claim if it does not exist.
 func (snap *Snapshot) ClaimOrEmpty(s spec.DataService) *Claim {
 	return cmp.Or(snap.Claims[s.Name], &Claim{})
 }
 
-// PodsWithLabel returns the pods of the volume that have a label, the oldest first.
+// PodsWithLabel returns those pods in v.Pods that have the given label, ordered from oldest to newest.
 func (v *Volume) PodsWithLabel(key, value string) []corev1.Pod {
 	runs := slices.DeleteFunc(slices.Clone(v.Pods), func(pod corev1.Pod) bool { return pod.Labels[key] != value })
 	slices.SortStableFunc(runs, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	return runs
 }
 
-// AssumeStore takes the namespace to have the password, and a store unless one is known.
+// AssumeStore marks the restic password as present, and sets a placeholder for the backup location unless one is
+// already known. `kubectl terdut plan` uses it when the user may not read the real objects.
 func (v *Volume) AssumeStore() {
 	v.Store = cmp.Or(v.Store, &restic.Store{DestinationPath: "s3://unknown"})
 	v.HasPassword = true
 }
 
-// HasVolume reports whether the pods of a template mount the volume.
+// HasVolume reports whether a pod template mounts the Application's volume, as indicated by its labels.
 func HasVolume(template *corev1.PodTemplateSpec) bool {
 	return template.Labels[v1alpha1.LabelVolume] != ""
 }
 
-// IsPinnedNow reports whether a Deployment exists, and its pods stay on the node of the volume.
+// IsPinnedNow reports whether the given Deployment exists, mounts the volume, and has the pod affinity that keeps its
+// pods on the node to which the volume is attached.
 func (snap *Snapshot) IsPinnedNow(app *v1alpha1.Application, ref kinds.Ref) bool {
 	if !snap.MountsVolumeNow(app, ref) {
 		return false
@@ -80,7 +89,7 @@ func (snap *Snapshot) IsPinnedNow(app *v1alpha1.Application, ref kinds.Ref) bool
 	return affinity != nil && affinity.PodAffinity != nil
 }
 
-// MountsVolumeNow reports whether a Deployment exists and mounts the volume.
+// MountsVolumeNow reports whether the given Deployment exists and currently mounts the Application's volume.
 func (snap *Snapshot) MountsVolumeNow(app *v1alpha1.Application, ref kinds.Ref) bool {
 	deployment := snap.PodsOf(app, ref).Deployment
 	return deployment != nil && HasVolume(&deployment.Spec.Template)

@@ -7,10 +7,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// Watches knows which kinds are installed, permitted and watched.
+// Watches tracks which kinds are installed in the cluster, which of them the operator has permissions for, and which it
+// is watching.
 type Watches = optional.Watches[*kinds.Kind]
 
-// Unavailable returns the problem of a child whose kind is not installed, or not permitted.
+// Unavailable returns the error to report for an object that cannot be applied, either because its CRD is not installed
+// or because the operator lacks the permissions for its kind.
 func (reader *Reader) Unavailable(ref kinds.Ref) error {
 	if reader.Watches.IsRefused(ref.Kind) || ref.Kind.Provider == "" {
 		return status.Waiting("", v1alpha1.ReasonDependencyNotInstalled,

@@ -10,32 +10,36 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 )
 
-// Content is the data of a ControllerRevision: the processes as they were rendered. It has no value of a Secret, nor a hash of one.
+// Content is the data of a ControllerRevision: the Deployments and CronJobs of one revision, as the operator rendered
+// them. It never contains the value of a Secret or a hash of such a value.
 type Content struct {
-	// Processes has the workload first.
+	// Processes lists the Deployments and CronJobs of the revision, starting with the main workload.
 	Processes []Process `json:"processes"`
 }
 
-// Process is a Deployment or a CronJob.
+// Process is the stored definition of one Deployment or CronJob in a revision.
 type Process struct {
 	Name string `json:"name"`
-	// Deployment has the template and the strategy. Its replicas count only if the spec no longer has the process.
+	// Deployment contains the pod template and the update strategy. Its replica count is used only if the process has
+	// since been removed from the Application's spec.
 	Deployment *appsv1ac.DeploymentSpecApplyConfiguration `json:"deployment,omitempty"`
 	CronJob    *batchv1ac.CronJobSpecApplyConfiguration   `json:"cronJob,omitempty"`
-	// Path is that of the route to a worker.
+	// Path is the URL path that the route forwards to the process. It is set only for workers.
 	Path string `json:"path,omitempty"`
-	// Hashed are the values whose hash is in the template. The same hash brings back the same ReplicaSet, with its pods.
+	// Hashed lists the Secret and ConfigMap values that the hash annotation of the pod template covers. A rollback
+	// hashes the same values again. If they are unchanged, the template is identical, and Kubernetes reuses the old
+	// ReplicaSet and its pods.
 	Hashed []Value `json:"hashed,omitempty"`
 }
 
-// Value names a key of a Secret or ConfigMap, or all its keys.
+// Value identifies a key in a Secret or ConfigMap. If Key is empty, it refers to all keys.
 type Value struct {
 	Kind string `json:"kind"`
 	Name string `json:"name"`
 	Key  string `json:"key,omitempty"`
 }
 
-// Template returns the template of the pods, or nil if the process is not complete.
+// Template returns the pod template of the stored Deployment or CronJob. It returns nil if there is no template.
 func (p *Process) Template() *corev1ac.PodTemplateSpecApplyConfiguration {
 	switch {
 	case p.Deployment != nil:
@@ -46,13 +50,14 @@ func (p *Process) Template() *corev1ac.PodTemplateSpecApplyConfiguration {
 	return nil
 }
 
-// IsComplete reports whether the process has a template with metadata and a container.
+// IsComplete reports whether the process has a pod template with metadata and at least one container.
 func (p *Process) IsComplete() bool {
 	template := p.Template()
 	return template != nil && template.ObjectMetaApplyConfiguration != nil && template.Spec != nil && len(template.Spec.Containers) > 0
 }
 
-// Decode returns the content in the data of a ControllerRevision of an Application.
+// Decode parses the data of a ControllerRevision that belongs to the Application named app. It returns an error unless
+// the first process is the Application's workload and every process has a complete pod template.
 func Decode(app string, data []byte) (*Content, error) {
 	content := &Content{}
 	if err := json.Unmarshal(data, content); err != nil {

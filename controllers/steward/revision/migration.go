@@ -8,33 +8,39 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// Migration is the result of a migration.
+// Migration records the outcome of one migration.
 type Migration struct {
-	// ID covers its image, its block and its database.
+	// ID identifies the migration. It is a hash of the workload's image, spec.migration, and the identity of the
+	// database or volume that is migrated.
 	ID     string `json:"id"`
 	Result Result `json:"result"`
-	// Job is the attempt that has failed.
+	// Job is the UID of the Job that failed. It is not set for a migration that succeeded.
 	Job types.UID `json:"job,omitempty"`
-	// Inherited is the digest of what that attempt has inherited from the spec. Releases before 0.8 wrote none.
+	// Inherited is a digest of the settings that the failed Job inherited from the rest of the spec. The operator
+	// retries the migration when these settings change. Operator versions before 0.8 did not record the digest.
 	Inherited string `json:"inherited,omitempty"`
 }
 
-// Result is how a migration has ended.
+// Result is the outcome of a migration.
 type Result string
 
+// These are the possible outcomes of a migration.
 const (
 	Succeeded Result = "Succeeded"
 	Failed    Result = "Failed"
-	// Retried is a failure after which somebody has asked for another attempt.
+	// Retried means that the migration failed and that another attempt has been requested since.
 	Retried Result = "Retried"
-	// Tolerated is a failure that has not held back a revert.
+	// Tolerated means that the migration failed during a revert to an older image, and that the operator went ahead
+	// with the rollout despite the failure.
 	Tolerated Result = "Tolerated"
 )
 
-// toleratedSuffix follows the ID in the annotation of a workload. The ID alone means a success.
+// toleratedSuffix is appended to the migration ID in the workload's `migration` annotation if the migration failed and
+// the failure was tolerated. An ID without the suffix means that the migration succeeded.
 const toleratedSuffix = "-tolerated"
 
-// ParseMigration returns the result in the annotation migration of a workload, or the zero value for "".
+// ParseMigration parses the value of the `migration` annotation on the workload's Deployment. It returns the zero value
+// if the annotation is empty.
 func ParseMigration(annotation string) Migration {
 	if annotation == "" {
 		return Migration{}
@@ -45,7 +51,8 @@ func ParseMigration(annotation string) Migration {
 	return Migration{ID: annotation, Result: Succeeded}
 }
 
-// Annotation returns the annotation migration of a workload, or "" if the result lets no pod start.
+// Annotation returns the value for the `migration` annotation on the workload's Deployment. It returns "" unless the
+// migration succeeded or its failure was tolerated, because no other result allows pods to start.
 func (m Migration) Annotation() string {
 	switch m.Result {
 	case Succeeded:
@@ -57,12 +64,14 @@ func (m Migration) Annotation() string {
 	}
 }
 
-// Clears reports whether the result lets the pods start that wait for the migration with this ID.
+// Clears reports whether m allows pods that are waiting for the migration with the given ID to start. This requires
+// that m has the same ID, and that it succeeded or its failure was tolerated.
 func (m Migration) Clears(id string) bool {
 	return m.ID == id && (m.Result == Succeeded || m.Result == Tolerated)
 }
 
-// LastMigration returns the result of the latest revision that has one.
+// LastMigration returns the migration result of the newest revision that has one. It returns the zero value if no
+// revision has a result.
 func (h History) LastMigration() Migration {
 	for i := len(h) - 1; i >= 0; i-- {
 		if h[i].Migration.ID != "" {
@@ -72,7 +81,8 @@ func (h History) LastMigration() Migration {
 	return Migration{}
 }
 
-// MigratedSince returns each other migration that has run after a revision, as the record in which it got its last result.
+// MigratedSince returns the migrations that ran after the revision with the given number, excluding that revision's own
+// migration. Each migration appears once, represented by the record in which its result last changed.
 func (h History) MigratedSince(number int64) (since History) {
 	own := h.Find(number).Migration.ID
 	for i := range h {
@@ -90,7 +100,8 @@ func (h History) MigratedSince(number int64) (since History) {
 	return since
 }
 
-// FirstSuccess returns the number of the first revision for which a migration has succeeded, or 0 if none is known.
+// FirstSuccess returns the number of the first revision for which the migration with the given ID succeeded. It returns
+// 0 if no success is recorded.
 func (h History) FirstSuccess(id string) int64 {
 	for i := range h {
 		record := &h[i]
@@ -101,7 +112,7 @@ func (h History) FirstSuccess(id string) int64 {
 	return 0
 }
 
-// WithMigration returns the records in which a migration has one of these results.
+// WithMigration returns the records whose migration has the given ID and one of the given results.
 func (h History) WithMigration(id string, results ...Result) History {
 	return slices.DeleteFunc(slices.Clone(h), func(r Record) bool {
 		return r.Migration.ID != id || !slices.Contains(results, r.Migration.Result)

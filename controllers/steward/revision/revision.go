@@ -1,5 +1,14 @@
-// Package revision describes the versions of an Application's processes: their IDs, their stored records, and
-// rollback requests. It is pure. Package rollout chooses which revision runs.
+// Package revision defines how the revisions of an Application are identified and stored. A revision is a numbered
+// version of the settings that the Application's processes run with. The package does not access the cluster, and it
+// does not decide which revision runs; package rollout does that.
+//
+// A [Key] identifies a revision by its number and by an [ID], which is a hash of the spec. Each revision is stored in a
+// ControllerRevision, whose annotations are represented by [Record] and whose data is represented by [Content]. A
+// revision has "served" once all of its pods have been ready. [Rollback] is a user's request to return to an earlier
+// revision.
+//
+// Revision numbers only increase. The ID of a given spec must stay the same across operator versions, because a
+// rollback request applies only as long as the ID of the spec is unchanged.
 package revision
 
 import (
@@ -12,17 +21,21 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// annotationID accompanies [v1alpha1.AnnotationRevision].
+// annotationID is the annotation that stores the ID of a revision. It is set together with
+// [v1alpha1.AnnotationRevision], which stores the number.
 const annotationID = v1alpha1.Domain + "/revision-id"
 
-// Key names a revision. Numbers rise: a spec that comes back has the same ID and a new number.
+// Key identifies a revision. Revision numbers only increase: if a user returns to an earlier spec, the resulting
+// revision has the same ID as before but a new number.
 type Key struct {
 	Number int64
-	// ID is "" for a revision that is known only by its objects, such as those of release 0.3.
+	// ID is the hash of the spec that produced the revision. It is empty if the revision was inferred from existing
+	// objects, such as those created by operator version 0.3.
 	ID string
 }
 
-// KeyOf returns the key in the annotations of an object, or the zero value.
+// KeyOf reads the revision number and ID from the annotations of an object. It returns the zero value if there is no
+// valid revision number.
 func KeyOf(annotations map[string]string) Key {
 	number := parseNumber(annotations[v1alpha1.AnnotationRevision])
 	if number == 0 {
@@ -31,7 +44,7 @@ func KeyOf(annotations map[string]string) Key {
 	return Key{Number: number, ID: annotations[annotationID]}
 }
 
-// parseNumber returns the number of a revision, or 0 if the text is none.
+// parseNumber parses a revision number. It returns 0 if the text is not a valid number.
 func parseNumber(text string) int64 {
 	number, err := strconv.ParseInt(text, 10, 32)
 	if err != nil || number < 0 {
@@ -40,7 +53,7 @@ func parseNumber(text string) int64 {
 	return number
 }
 
-// Annotations returns a new map with the key.
+// Annotations returns a new map with the annotations that store the revision number and, if it is known, the ID.
 func (k Key) Annotations() map[string]string {
 	annotations := map[string]string{v1alpha1.AnnotationRevision: strconv.FormatInt(k.Number, 10)}
 	if k.ID != "" {
@@ -49,8 +62,11 @@ func (k Key) Annotations() map[string]string {
 	return annotations
 }
 
-// Next returns the key of a spec with an ID: the latest of the known keys if that has this ID, and otherwise its successor.
-// A number that two IDs claim, as after a restore in the wrong order, is not used again.
+// Next returns the key for a spec with the given ID. If the known key with the highest number has the same ID, Next
+// returns that key. Otherwise it returns a new key with the next number.
+//
+// A new number is also assigned if two known keys have the highest number but different IDs. This can happen after
+// objects were restored from a backup in the wrong order.
 func Next(id string, known ...Key) Key {
 	var latest Key
 	for _, key := range known {
@@ -64,24 +80,29 @@ func Next(id string, known ...Key) Key {
 	return Key{Number: latest.Number + 1, ID: id}
 }
 
-// Contradicts reports whether two keys give one number to different revisions.
+// Contradicts reports whether two keys have the same revision number but different IDs. An empty ID does not contradict
+// any other ID.
 func (k Key) Contradicts(other Key) bool {
 	return k.Number == other.Number && k.ID != "" && other.ID != "" && k.ID != other.ID
 }
 
-// identity has the fields of a spec that make up a revision. Its JSON must not change: that would end all rollbacks.
+// identity contains the fields of an Application's spec that are hashed into the revision ID. Its JSON encoding must
+// not change. A different encoding would change every ID, which would cancel all active rollbacks.
 type identity struct {
 	Workload  v1alpha1.Workload   `json:"workload"`
 	Migration *v1alpha1.Migration `json:"migration,omitempty"`
 	Workers   []v1alpha1.Worker   `json:"workers,omitempty"`
 	Jobs      []v1alpha1.Job      `json:"jobs,omitempty"`
 	Volume    *v1alpha1.Volume    `json:"volume,omitempty"`
-	// Credentials are the Secrets of the injected services.
+	// Credentials names the Secrets of the data services whose credentials are injected into the pods.
 	Credentials []string `json:"credentials,omitempty"`
 }
 
-// ID returns a hash of the processes of a spec with a workload. credentials name the Secrets of the injected services.
-// It leaves out what applies to any revision, so that a new field of a process counts without a change here.
+// ID returns the revision ID of a spec, which is a hash of the settings of its processes. The spec must have a
+// workload. credentials names the Secrets of the data services whose credentials are injected into the pods.
+//
+// Settings that apply to whichever revision is running, such as scaling, are excluded. The function copies each process
+// in full and then clears those settings, so a field that is added to the API is hashed automatically.
 func ID(manifest *v1alpha1.ApplicationSpec, credentials []string) string {
 	fields := identity{
 		Workload:    *manifest.Workload,
@@ -107,12 +128,14 @@ func ID(manifest *v1alpha1.ApplicationSpec, credentials []string) string {
 	if manifest.Volume != nil {
 		fields.Volume = &v1alpha1.Volume{Paths: manifest.Volume.Paths, Shared: manifest.Volume.Shared}
 	}
-	content, _ := json.Marshal(fields) // a spec has nothing that fails
+	// Marshaling cannot fail for the field types of a spec.
+	content, _ := json.Marshal(fields)
 	sum := sha256.Sum256(content)
 	return hex.EncodeToString(sum[:8])
 }
 
-// withoutProtocol returns a copy of ports without their protocol, which is TCP whether or not it is written.
+// withoutProtocol returns a copy of ports with the protocol cleared. The protocol is always TCP, so specifying it
+// explicitly must not change the revision ID.
 func withoutProtocol(ports []v1alpha1.Port) []v1alpha1.Port {
 	ports = slices.Clone(ports)
 	for i := range ports {

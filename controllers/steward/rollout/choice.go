@@ -14,36 +14,45 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// maxRequestedNumber limits how far the annotation rollback can raise the numbers of revisions, which have 31 bits.
+// maxRequestedNumber is the highest revision number that is accepted from the `rollback` annotation when new revisions
+// are numbered. Revision numbers must fit into 31 bits, so without this limit the annotation could exhaust them.
 const maxRequestedNumber = 1 << 30
 
-// Choice says which revision the processes get. Scaling, suspension and the values of Secrets apply to any.
-// Use a choice for one rendering only: rendering modifies the templates of the earlier processes that it has cached.
+// Choice is the decision about which revision the processes of an Application run. Scaling, suspension and the values
+// in Secrets are not part of a revision, and apply to whichever revision is chosen.
+//
+// Use a Choice for only one rendering pass. It caches the processes of an earlier revision, and rendering modifies
+// their pod templates.
 type Choice struct {
-	// Wanted is the revision of the spec.
+	// Wanted is the revision that the current spec describes.
 	Wanted revision.Key
-	// Applied is the revision that the workload has, or had before it was deleted.
+	// Applied is the revision that the workload's Deployment currently has. If the Deployment was deleted, it is the
+	// revision that the Deployment had last.
 	Applied revision.Key
-	// Run is the revision that the processes get.
+	// Run is the revision that this reconcile applies to the processes.
 	Run revision.Key
-	// Held is why the processes do not get the templates of the spec, or nil.
+	// Held explains why the processes are not rendered from the current spec, for example because the migration has not
+	// finished. It is nil if they are rendered from the spec.
 	Held *status.Error
-	// RollbackTo is the revision that a person or the failure policy asks for, or 0.
+	// RollbackTo is the number of the revision to roll back to, as requested by a user or by spec.rollout.onFailure. It
+	// is 0 if no rollback is requested.
 	RollbackTo int64
-	// Refusal is why that revision cannot run, or "".
+	// Refusal explains why the rollback to RollbackTo is rejected. It is empty if the rollback is not rejected.
 	Refusal string
 
-	// earlier has the processes of a held revision, once they are known. Reading them back from their objects is slow.
+	// earlier caches the processes of the earlier revision that runs while Held is set, because reconstructing them
+	// from their live objects is slow. It is nil until they are first needed.
 	earlier *earlierProcesses
 }
 
-// Choose returns the choice for an Application. It is empty for an Application without a workload.
+// Choose decides which revision the processes of an Application run. It returns an empty Choice if the Application has
+// no workload.
 func Choose(app *v1alpha1.Application, snap *live.Snapshot) *Choice {
 	choice := &Choice{}
 	if app.Spec.Workload == nil {
 		return choice
 	}
-	// Each step reads what the earlier steps have set.
+	// The order matters: each of the following steps reads fields of choice that the previous steps have set.
 	choice.Wanted, choice.Applied = revisionKeys(app, snap)
 	choice.Run = choice.Applied
 	choice.RollbackTo = choice.rollbackTarget(app, snap)
@@ -61,8 +70,9 @@ func Choose(app *v1alpha1.Application, snap *live.Snapshot) *Choice {
 	return choice
 }
 
-// AfterWrites returns the choice for the snapshot that the writes of a reconcile have changed. If the same revision stays in
-// place, it has the same processes.
+// AfterWrites repeats the decision after the first writes of a reconcile have modified the snapshot. If the revision to
+// run, the applied revision and the rollback target are all unchanged, the new Choice reuses the cached processes of
+// the earlier revision.
 func (choice *Choice) AfterWrites(app *v1alpha1.Application, snap *live.Snapshot) *Choice {
 	next := Choose(app, snap)
 	if next.Run == choice.Run && next.Applied == choice.Applied && next.RollbackTo == choice.RollbackTo {
@@ -71,23 +81,33 @@ func (choice *Choice) AfterWrites(app *v1alpha1.Application, snap *live.Snapshot
 	return next
 }
 
-// BeginsAfterWait reports whether the workload gets another revision, later than in the reconcile that has recorded the spec.
+// BeginsAfterWait reports whether this reconcile moves an existing workload to a different revision although the spec
+// is not new, because an earlier reconcile has already recorded it. This happens, for example, when a migration
+// finishes or a rollback begins.
 func (choice *Choice) BeginsAfterWait(snap *live.Snapshot) bool {
 	return snap.Workload.Deployment != nil && choice.Run != choice.Applied && snap.Revisions.History.Has(choice.Wanted.Number)
 }
 
-// IsRolledBack reports whether the processes get the target of a rollback.
+// IsRolledBack reports whether a rollback is requested and the processes run its target revision.
 func (choice *Choice) IsRolledBack() bool {
 	return choice.RollbackTo != 0 && choice.Run.Number == choice.RollbackTo
 }
 
-// AwaitsSuccessor reports whether an earlier revision runs only because the wanted revision cannot start yet.
+// AwaitsSuccessor reports whether the processes run neither the wanted revision (the one in the spec) nor the target of
+// a rollback. Usually the wanted revision is waiting for its migration or cannot start yet.
+//
+// It is also true if a rollback is rejected or delayed while the workload has some third revision, and if the first
+// revision of a new Application is waiting for its migration, so that nothing runs yet.
 func (choice *Choice) AwaitsSuccessor() bool {
 	return choice.Run != choice.Wanted && !choice.IsRolledBack()
 }
 
-// revisionKeys returns the revision of a spec with a workload, and the revision that the workload has.
-// Each place that has a number counts, so that none is used twice when records or the status are lost.
+// revisionKeys returns the key of the revision that the spec describes, and the key of the revision that the workload's
+// Deployment has. The spec must have a workload.
+//
+// A new revision is numbered after the highest number in the ControllerRevisions, the status, the `rollback` annotation
+// and the Deployment. Using all of these sources prevents a number from being reused if the ControllerRevisions or the
+// status are lost.
 func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, applied revision.Key) {
 	id := revisionID(app)
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
@@ -101,7 +121,8 @@ func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, appli
 	case applied.Number != 0 && (reported.Running == 0 || !wasUndone(deployment)):
 	case reported.Running != 0 && applied.Number == 0 && deployment != nil:
 		applied = keyWithoutAnnotations(snap, reported)
-	case reported.Running != 0: // the Deployment is gone, or kubectl rollout undo has rewritten its annotations
+	// Either the Deployment no longer exists, or `kubectl rollout undo` has rewritten its annotations.
+	case reported.Running != 0:
 		applied = revision.Key{Number: reported.Running, ID: history.Find(reported.Running).ID}
 	case deployment != nil:
 		applied = inferKey(app, snap, id)
@@ -118,7 +139,8 @@ func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, appli
 	return wanted, applied
 }
 
-// revisionID returns the ID of the revision of a spec with a workload. Another spelling of a schedule is the same revision.
+// revisionID returns the revision ID of the Application's spec, which must have a workload. Cron schedules are
+// normalized first, so that writing the same schedule differently does not create a new revision.
 func revisionID(app *v1alpha1.Application) string {
 	jobs := slices.Clone(app.Spec.GetJobs())
 	for i := range jobs {
@@ -129,7 +151,8 @@ func revisionID(app *v1alpha1.Application) string {
 	return revision.ID(&manifest, injectedCredentials(app))
 }
 
-// injectedCredentials names the Secret of each service whose credentials the pods get.
+// injectedCredentials returns an entry such as "database=<Secret name>" for each data service whose credentials are
+// injected into the pods.
 func injectedCredentials(app *v1alpha1.Application) (credentials []string) {
 	for _, s := range spec.InjectedServices(app) {
 		credentials = append(credentials, s.Block+"="+s.Secret)
@@ -137,7 +160,8 @@ func injectedCredentials(app *v1alpha1.Application) (credentials []string) {
 	return credentials
 }
 
-// wantedCannotStart returns why the wanted revision cannot start, or nil.
+// wantedCannotStart returns the reason why the revision in the spec cannot start yet. It returns nil if the revision
+// can start.
 func (choice *Choice) wantedCannotStart(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if !choice.Migrated(app, snap) {
 		return spec.Progressing("the migration")
@@ -153,8 +177,9 @@ func (choice *Choice) wantedCannotStart(app *v1alpha1.Application, snap *live.Sn
 	return nil
 }
 
-// isAssumedOver reports whether a problem counts as over, because a plan assumes that it ends by itself.
-// No volume is restored during a suspension.
+// isAssumedOver reports whether a problem can be ignored because the snapshot belongs to a plan, which assumes that
+// transient waits have finished. The exception is a volume restore, which makes no progress while the Application is
+// suspended.
 func isAssumedOver(app *v1alpha1.Application, snap *live.Snapshot, problem *status.Error) bool {
 	isInterrupted := app.Spec.Suspended && guard.RestoresVolume(app, snap)
 	return snap.Settled && problem.Reason == v1alpha1.ReasonProgressing && !isInterrupted

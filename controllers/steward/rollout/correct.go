@@ -17,8 +17,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// correct gives a process that was taken from its object the recorded fields that others have changed or removed. Its other fields
-// stay, so that no unedited pod restarts. It changes both processes.
+// correct reverts manual edits in a process that is held at an earlier revision. existing was reconstructed from the
+// live Deployment or CronJob, and recorded was loaded from the ControllerRevision.
+//
+// Fields that another field manager has changed or removed are copied from recorded into existing, unless keepsEdit
+// exempts them. All other fields keep their live values, so that pods that were not edited do not restart. The function
+// modifies both arguments.
 func (choice *Choice) correct(app *v1alpha1.Application, snap *live.Snapshot, existing, recorded *spec.EarlierProcess) {
 	dropOutdated(app, snap, existing.Template().Spec, recorded.Template().Spec)
 	object := snap.PodsOf(app, existing.Ref()).Object()
@@ -41,8 +45,9 @@ func (choice *Choice) correct(app *v1alpha1.Application, snap *live.Snapshot, ex
 	}
 }
 
-// dropOutdated removes from a recorded pod what we may have removed ourselves since: the fields that follow from the site, the
-// namespace and the data services, and not from the revision.
+// dropOutdated removes the fields from a recorded pod spec that the operator itself may have removed from the live
+// object since the revision was recorded, so that their absence is not mistaken for a manual edit. These fields depend
+// on the site settings, the namespace and the data services rather than on the revision.
 func dropOutdated(app *v1alpha1.Application, snap *live.Snapshot, existing, recorded *corev1ac.PodSpecApplyConfiguration) {
 	recorded.InitContainers = slices.DeleteFunc(recorded.InitContainers, func(c corev1ac.ContainerApplyConfiguration) bool {
 		return ptr.Deref(c.Name, "") == spec.WaitContainer
@@ -66,7 +71,8 @@ func dropOutdated(app *v1alpha1.Application, snap *live.Snapshot, existing, reco
 	}
 }
 
-// dropRestrictions removes from a container what the restricted Pod Security Standard has added.
+// dropRestrictions removes the security context fields that the operator adds to a container to comply with the
+// restricted Pod Security Standard.
 func dropRestrictions(container *corev1ac.ContainerApplyConfiguration) {
 	security := container.SecurityContext
 	if security == nil {
@@ -79,8 +85,10 @@ func dropRestrictions(container *corev1ac.ContainerApplyConfiguration) {
 	}
 }
 
-// currentVariables returns the recorded variables without the credentials that a data service no longer has. A variable that
-// still has our value keeps its form, because a credential may have changed between a value and a reference.
+// currentVariables returns the recorded environment variables of a container, without the credentials that a data
+// service no longer provides. If the live container still has an operator-owned value for a variable, the live
+// definition is used, because the operator may have changed a credential from a literal value to a Secret reference or
+// vice versa.
 func currentVariables(
 	snap *live.Snapshot, existing, recorded []corev1ac.EnvVarApplyConfiguration,
 ) (env []corev1ac.EnvVarApplyConfiguration) {
@@ -96,7 +104,9 @@ func currentVariables(
 	return env
 }
 
-// mayBeWithdrawn reports whether a variable needs a key that is gone, or belongs to one kind of cache only.
+// mayBeWithdrawn reports whether the operator itself may have removed an environment variable from the pods. This is
+// the case if the variable requires a Secret key that no longer exists, or if it is a Sentinel variable, which only a
+// highly available cache provides.
 func mayBeWithdrawn(snap *live.Snapshot, variable corev1ac.EnvVarApplyConfiguration) bool {
 	if variable.ValueFrom == nil || variable.ValueFrom.SecretKeyRef == nil {
 		return strings.Contains(ptr.Deref(variable.Name, ""), "REDIS_SENTINEL_")
@@ -106,7 +116,7 @@ func mayBeWithdrawn(snap *live.Snapshot, variable corev1ac.EnvVarApplyConfigurat
 	return !ptr.Deref(source.Optional, false) && !keys.Has(ptr.Deref(source.Key, ""))
 }
 
-// variablesOf returns the variables of a container or a sidecar.
+// variablesOf returns the environment variables of the named container or sidecar in a pod spec.
 func variablesOf(pod *corev1ac.PodSpecApplyConfiguration, name *string) []corev1ac.EnvVarApplyConfiguration {
 	containers := slices.Concat(pod.InitContainers, pod.Containers)
 	for i := range containers {

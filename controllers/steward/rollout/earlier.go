@@ -21,14 +21,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// While the wanted revision is held, the processes are rendered from an earlier one. The objects that have that revision
-// are its best copy, because defaults and credentials may have changed since it was recorded. The record has the other
-// objects, and the fields that people have edited.
+// While the revision in the spec is waiting or rolled back, the processes are rendered from an earlier revision. If a
+// live Deployment or CronJob already has that revision, it is the preferred source, because defaults and credentials
+// may have changed since the ControllerRevision was written. The ControllerRevision supplies the remaining objects, and
+// the original values of fields that users have edited.
 
-// AnnotationHeldHash is on a held Deployment: the hash of the values that its pods read, at the last reconcile.
+// AnnotationHeldHash is set on a Deployment while it is held at an earlier revision. It contains the hash of the Secret
+// and ConfigMap values that its pods read, as of the last reconcile.
 const AnnotationHeldHash = v1alpha1.Domain + "/held-secrets-hash"
 
-// RunningProcesses returns the Deployments and CronJobs that are rendered, the workload first.
+// RunningProcesses returns the processes for which a Deployment or CronJob is rendered, starting with the workload.
+// While an earlier revision runs, the result includes the processes of that revision, with [spec.Process.Earlier] set,
+// even if the spec no longer defines them.
 func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Snapshot) (all []spec.Process) {
 	earlier := choice.earlierProcesses(app, snap)
 	others := slices.Clone(earlier.all)
@@ -37,7 +41,8 @@ func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Sna
 			p.Earlier = others[i]
 			others = slices.Delete(others, i, i+1)
 		}
-		// A process that only the spec has waits for its revision, unless that is rolled back.
+		// A process that is in the spec but not in the earlier revision normally stays in the list, where it waits for
+		// its revision to start. During a rollback it is left out.
 		onlyInSpec := p.Earlier == nil && !p.IsWorkload() && (earlier.isRecorded || snap.PodsOf(app, p.Ref).Object() == nil)
 		rolledBack := choice.RollbackTo != 0 && onlyInSpec
 		if p.Kind != kinds.Job && !rolledBack {
@@ -51,8 +56,9 @@ func (choice *Choice) RunningProcesses(app *v1alpha1.Application, snap *live.Sna
 	return all
 }
 
-// earlierRevision reports whether an earlier revision may run in place of the wanted one, and returns the number of the
-// record that it needs, or 0. The choice depends on its content, and on the values that its pods read.
+// earlierRevision reports whether an earlier revision may have to run instead of the revision in the spec. It also
+// returns the number of the ControllerRevision that must be read for it, or 0 if none is needed. The final decision
+// depends on the content of that ControllerRevision, and on the Secret and ConfigMap values that its pods read.
 func (choice *Choice) earlierRevision(app *v1alpha1.Application, snap *live.Snapshot) (number int64, mayRun bool) {
 	switch {
 	case choice.RollbackTo != 0:
@@ -61,13 +67,15 @@ func (choice *Choice) earlierRevision(app *v1alpha1.Application, snap *live.Snap
 		return 0, choice.Held != nil
 	case choice.wantedCannotStart(app, snap) != nil:
 		return choice.Applied.Number, true
-	case snap.Workload.Deployment == nil && guard.IgnoresRestore(app, snap): // only the record says which database it had
+	// The Deployment no longer exists, so only the ControllerRevision shows which database the workload used.
+	case snap.Workload.Deployment == nil && guard.IgnoresRestore(app, snap):
 		return choice.Applied.Number, true
 	}
 	return 0, false
 }
 
-// EarlierUses returns all values that the existing processes read, and the processes in the records of [live.Revisions].
+// EarlierUses returns the Secret and ConfigMap values that are read by the existing Deployments and CronJobs, and by
+// the processes of the ControllerRevisions that have been loaded into [live.Revisions].
 func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Use) {
 	for _, ref := range snap.ExistingProcesses(app) {
 		uses = append(uses, liveUses(app, snap, ref)...)
@@ -84,8 +92,8 @@ func EarlierUses(app *v1alpha1.Application, snap *live.Snapshot) (uses []spec.Us
 	return uses
 }
 
-// earlierHashes returns the values that the EarlierHash of [live.Pods] covers, for each Deployment that runs an earlier
-// revision.
+// earlierHashes returns, for each Deployment that runs an earlier revision, the Secret and ConfigMap values from which
+// [live.Pods.EarlierHash] is computed.
 func (choice *Choice) earlierHashes(app *v1alpha1.Application, snap *live.Snapshot) map[kinds.Ref][]spec.Use {
 	hashes := map[kinds.Ref][]spec.Use{}
 	for _, p := range choice.RunningProcesses(app, snap) {
@@ -96,14 +104,17 @@ func (choice *Choice) earlierHashes(app *v1alpha1.Application, snap *live.Snapsh
 	return hashes
 }
 
-// earlierProcesses are the processes of the revision that runs while the wanted revision is held.
+// earlierProcesses contains the processes of the earlier revision that runs while the revision in the spec is waiting
+// or rolled back.
 type earlierProcesses struct {
 	all []*spec.EarlierProcess
-	// isRecorded is true if the record has named them, and false if they were taken from the existing objects.
+	// isRecorded is true if the list of processes came from the ControllerRevision, and false if it was derived from
+	// the existing Deployments and CronJobs.
 	isRecorded bool
 }
 
-// earlierProcesses computes the processes once for a choice. There are none unless the wanted revision is held.
+// earlierProcesses returns the processes of the earlier revision that runs instead of the spec, and caches them in the
+// Choice. The result is empty if the processes are rendered from the spec.
 func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Snapshot) *earlierProcesses {
 	if choice.Held == nil {
 		return &earlierProcesses{}
@@ -123,7 +134,9 @@ func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Sna
 	return choice.earlier
 }
 
-// recordedProcess returns a process of the revision that runs: from its object if that has the revision, and else from the record.
+// recordedProcess returns the definition to use for a process p of a stored revision. If the live Deployment or CronJob
+// already has the revision that should run, the definition comes from that object, with manual edits reverted.
+// Otherwise it comes from the ControllerRevision.
 func (choice *Choice) recordedProcess(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process) *spec.EarlierProcess {
 	recorded := fromRecord(app, snap, p)
 	existing := fromLiveObject(app, snap, recorded.Ref())
@@ -135,7 +148,9 @@ func (choice *Choice) recordedProcess(app *v1alpha1.Application, snap *live.Snap
 	return existing
 }
 
-// existingProcesses returns the processes that exist, corrected by the record of the applied revision if its data is still there.
+// existingProcesses reconstructs the processes from the existing Deployments and CronJobs. It also reverts manual edits
+// if the ControllerRevision of the applied revision is available, and the database and volume that this revision used
+// still exist.
 func (choice *Choice) existingProcesses(app *v1alpha1.Application, snap *live.Snapshot) []*spec.EarlierProcess {
 	all := FromLiveObjects(app, snap)
 	content := snap.Revisions.Applied
@@ -151,7 +166,9 @@ func (choice *Choice) existingProcesses(app *v1alpha1.Application, snap *live.Sn
 	return all
 }
 
-// contentOf returns the content of a revision if it was read, and pods may be started from it. Otherwise it returns nil.
+// contentOf returns the stored processes of a revision if pods may be started from them. It returns nil if the
+// ControllerRevision was not loaded into the snapshot, if its ID differs from the ID in key, or if the database or
+// volume that the revision used is gone.
 func (choice *Choice) contentOf(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) *revision.Content {
 	wasRead := key.Number == cmp.Or(choice.RollbackTo, choice.Applied.Number) && key != choice.Wanted
 	record := snap.Revisions.History.Find(key.Number)
@@ -161,31 +178,36 @@ func (choice *Choice) contentOf(app *v1alpha1.Application, snap *live.Snapshot, 
 	return snap.Revisions.Content
 }
 
-// hasEarlierWorkload reports whether there is a workload that could go on running.
+// hasEarlierWorkload reports whether there is a previous workload that could keep running. Either its Deployment
+// exists, or the Deployment can be recreated from its ControllerRevision.
 func (choice *Choice) hasEarlierWorkload(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return snap.Workload.Deployment != nil || choice.contentOf(app, snap, choice.Applied) != nil
 }
 
-// HasRevision reports whether a process exists, and we have given it a revision.
+// HasRevision reports whether the Deployment or CronJob of a process exists and the operator has applied the given
+// revision to it. It returns false if the revision was set by `kubectl rollout undo`.
 func (choice *Choice) HasRevision(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, key revision.Key) bool {
 	object := snap.PodsOf(app, ref).Object()
 	switch {
 	case object == nil:
 		return false
-	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "": // a release without revisions wrote it
+	// The object has no revision annotation, as when it was written by an operator version that predates revisions.
+	case object.GetAnnotations()[v1alpha1.AnnotationRevision] == "":
 		return key == choice.Applied
 	}
 	annotated := revision.KeyOf(object.GetAnnotations())
 	return annotated.Number == key.Number && !annotated.Contradicts(key) && !wasUndone(snap.PodsOf(app, ref).Deployment)
 }
 
-// wasUndone reports whether another field manager has set the revision of a Deployment, as kubectl rollout undo does.
-// It may be nil.
+// wasUndone reports whether a field manager other than the operator has set the revision annotation of a Deployment, as
+// `kubectl rollout undo` does. deployment may be nil.
 func wasUndone(deployment *appsv1.Deployment) bool {
 	return deployment != nil && apply.SetByOthers(deployment, "metadata", "annotations", v1alpha1.AnnotationRevision)
 }
 
-// RevertsUndo reports whether a process was undone, and is rendered whole: from the spec or from a record.
+// RevertsUndo reports whether applying a process reverts a `kubectl rollout undo` on its Deployment. This requires that
+// the process is rendered entirely from the spec or from a ControllerRevision, and not reconstructed from the live
+// Deployment.
 func RevertsUndo(existing live.Pods, p spec.Process) bool {
 	if existing.Deployment == nil || p.Earlier != nil && p.Earlier.IsLive {
 		return false
@@ -193,7 +215,8 @@ func RevertsUndo(existing live.Pods, p spec.Process) bool {
 	return wasUndone(existing.Deployment)
 }
 
-// FromLiveObjects returns the processes as they were applied last.
+// FromLiveObjects reconstructs the processes from the existing Deployments and CronJobs, as the operator last applied
+// them.
 func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spec.EarlierProcess) {
 	for _, ref := range snap.ExistingProcesses(app) {
 		if e := fromLiveObject(app, snap, ref); e != nil {
@@ -203,8 +226,8 @@ func FromLiveObjects(app *v1alpha1.Application, snap *live.Snapshot) (all []*spe
 	return all
 }
 
-// fromLiveObject returns a process as it was applied last. It returns nil if it does not exist, or the record of our
-// fields is gone.
+// fromLiveObject reconstructs a process from the fields that the operator owns in its Deployment or CronJob. It returns
+// nil if the object does not exist, or if its managedFields no longer show which fields the operator applied.
 func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *spec.EarlierProcess {
 	e := &spec.EarlierProcess{Process: revision.Process{Name: ref.Name}, Uses: liveUses(app, snap, ref), IsLive: true}
 	switch existing := snap.PodsOf(app, ref); {
@@ -225,27 +248,31 @@ func fromLiveObject(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Re
 	return e
 }
 
-// fromRecord returns a copy of a process of a record. Whether the Secret of the Application is optional depends on today's
-// values, as it does for the pods that may still run.
+// fromRecord returns a copy of a process that is stored in a ControllerRevision. Every process loads the Secret that is
+// named after the Application through envFrom. Whether that reference is optional is recomputed from the Secret's
+// current content, as it is for any pods of the revision that are still running.
 func fromRecord(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process) *spec.EarlierProcess {
 	e := &spec.EarlierProcess{Process: *apply.As[revision.Process](p)}
 	template := e.Template()
 	for _, source := range template.Spec.Containers[0].EnvFrom {
 		if secret := source.SecretRef; secret != nil && ptr.Deref(secret.Name, "") == app.Name {
 			secret.WithOptional(guard.OwnSecretIsOptional(app, snap, defaults.Of(template.Annotations)))
-			break // a second one is the spec's
+			// Only the first reference was added by the operator. A second one comes from the user's spec and must not
+			// change.
+			break
 		}
 	}
 	e.Uses = podUses(app, apply.As[corev1.PodSpec](template.Spec), e.Ref())
 	return e
 }
 
-// liveUses returns the values that the pods of an existing process read.
+// liveUses returns the Secret and ConfigMap values that the pod template of an existing Deployment or CronJob reads.
 func liveUses(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) []spec.Use {
 	return podUses(app, &snap.PodsOf(app, ref).Template().Spec, ref)
 }
 
-// podUses returns the values that our container of a pod and its sidecars read.
+// podUses returns the Secret and ConfigMap values that the main container and the sidecars of a pod read. It omits the
+// ConfigMap that is named after the Application, which the operator renders itself.
 func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, process kinds.Ref) []spec.Use {
 	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == process.Name })
 	if i < 0 {
@@ -260,7 +287,7 @@ func podUses(app *v1alpha1.Application, pod *corev1.PodSpec, process kinds.Ref) 
 	return slices.DeleteFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.ConfigMap.Named(app.Name) })
 }
 
-// fieldOf returns the place that a Deployment or CronJob has or had in the spec.
+// fieldOf returns the path in the spec at which a Deployment or CronJob is or was defined, such as "workers[mail]".
 func fieldOf(app *v1alpha1.Application, process kinds.Ref) string {
 	switch name := strings.TrimPrefix(process.Name, app.Name+"-"); {
 	case process.Name == app.Name:

@@ -10,14 +10,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Releases up to 0.7 did not correct the processes of a held revision. An upgrade restarts nothing, so the edits that they have
-// left stay until the next rollback or release.
+// Operator versions up to 0.7 did not revert manual edits to processes that were held at an earlier revision. Upgrading
+// the operator must not restart pods, so the edits that those versions left in place are kept until the next rollback
+// or release.
 
-// AnnotationKeptEdits on a held workload has a line for each of these edits, with the process and the field. It is empty if there
-// are none, and missing if such a release has written the workload. The plugin empties it to have them corrected.
+// AnnotationKeptEdits lists the manual edits that operator version 0.7 or older left in place, and that are not
+// reverted. It is set on the workload's Deployment while the processes are held at an earlier revision. Each line
+// contains the name of a process and a field.
+//
+// The annotation is empty if there are no such edits, and missing if one of those operator versions wrote the
+// Deployment. The kubectl-terdut plugin sets it to the empty string to have the edits reverted.
 const AnnotationKeptEdits = v1alpha1.Domain + "/kept-edits"
 
-// keepsEdit reports whether an edited field of a process stays as it is.
+// keepsEdit reports whether a manually edited field of a process is left as it is, because the edit predates the
+// upgrade from operator version 0.7 or older.
 func (choice *Choice) keepsEdit(app *v1alpha1.Application, snap *live.Snapshot, process, field string) bool {
 	workload := snap.Workload.Deployment
 	if workload == nil || choice.IsRolledBack() && choice.awaitsAcceptance(app) {
@@ -29,7 +35,8 @@ func (choice *Choice) keepsEdit(app *v1alpha1.Application, snap *live.Snapshot, 
 	return apply.Owns(workload, "metadata", "annotations", AnnotationHeldHash)
 }
 
-// KeptEdits returns the value of AnnotationKeptEdits.
+// KeptEdits returns the value of [AnnotationKeptEdits] for the given processes: one line for each manual edit that is
+// not reverted.
 func KeptEdits(running []spec.Process) string {
 	var lines []string
 	for _, p := range running {

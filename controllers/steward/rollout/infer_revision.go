@@ -14,15 +14,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// If the applied revision has no record, its facts are inferred from its objects.
+// If the revision of the workload's Deployment has no ControllerRevision, the functions in this file infer its key and
+// its facts from the live objects.
 
-// lostData stands for the UID of data that was gone or replaced before its revision was recorded.
+// lostData is a placeholder for the UID of a database or PersistentVolumeClaim that was deleted or replaced before the
+// revision that used it was recorded. It never matches a real UID.
 const lostData = "lost"
 
-// inferKey returns the revision of a workload that a release without revisions has written. id is the ID of the spec.
+// inferKey returns the revision of a workload whose Deployment was written by an operator version that predates
+// revisions. id is the revision ID of the current spec.
 //
-// Records that are older than that write show a downgrade. It has dropped status.revision and ignored any rollback, so
-// the image tells which revision the workload has.
+// If a ControllerRevision is older than that write, the operator was downgraded in between. The older operator dropped
+// status.revision and ignored any rollback, so the revision has to be identified by the workload's image.
 func inferKey(app *v1alpha1.Application, snap *live.Snapshot, id string) revision.Key {
 	key := revision.Key{Number: 1}
 	history := snap.Revisions.History
@@ -32,14 +35,16 @@ func inferKey(app *v1alpha1.Application, snap *live.Snapshot, id string) revisio
 		}
 		key.Number = history.Latest().Number + 1
 	}
-	if app.Status.Revision == nil && app.Status.ObservedGeneration == app.Generation { // it was Ready with this spec
+	// The older operator reported the Application as Ready with the current spec, so the workload runs that spec.
+	if app.Status.Revision == nil && app.Status.ObservedGeneration == app.Generation {
 		key.ID = id
 	}
 	return key
 }
 
-// keyWithoutAnnotations returns the revision of a workload whose annotations were removed. During a rollout the status
-// still names the previous revision, so the image decides.
+// keyWithoutAnnotations returns the revision of a workload whose Deployment has lost its revision annotations. The
+// status alone is not reliable, because it still names the previous revision during a rollout. If the Deployment's
+// image differs from the image in the status, the revision is therefore looked up by image.
 func keyWithoutAnnotations(snap *live.Snapshot, reported v1alpha1.RevisionStatus) revision.Key {
 	history := snap.Revisions.History
 	candidates := history.WithImage(snap.Workload.Image())
@@ -47,14 +52,18 @@ func keyWithoutAnnotations(snap *live.Snapshot, reported v1alpha1.RevisionStatus
 		return revision.Key{Number: reported.Running, ID: history.Find(reported.Running).ID}
 	}
 	for _, record := range slices.Backward(candidates) {
-		if record.WasRolledOut() { // a later revision with this image may still be waiting
+		// Prefer a revision that was rolled out, because a newer revision with the same image may still be waiting to
+		// start.
+		if record.WasRolledOut() {
 			return record.Key
 		}
 	}
 	return candidates.Latest().Key
 }
 
-// recordOf returns what is known of a revision. A record that has its number and another ID does not count.
+// recordOf returns the record of a revision from the history, ignoring a record that has the same number but a
+// different ID. If the applied revision has no record, one is inferred from the live objects. For any other revision
+// without a record, the result is empty.
 func (choice *Choice) recordOf(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) *revision.Record {
 	switch record := snap.Revisions.History.Find(key.Number); {
 	case record.Number != 0 && !record.Contradicts(key):
@@ -65,7 +74,8 @@ func (choice *Choice) recordOf(app *v1alpha1.Application, snap *live.Snapshot, k
 	return &revision.Record{}
 }
 
-// InferRecord returns what the processes show of the applied revision.
+// InferRecord builds a record for the revision that the workload currently has, using the live objects instead of a
+// ControllerRevision.
 func (choice *Choice) InferRecord(app *v1alpha1.Application, snap *live.Snapshot) *revision.Record {
 	record := &revision.Record{Key: choice.Applied}
 	for _, ref := range snap.ExistingProcesses(app) {
@@ -87,8 +97,8 @@ func (choice *Choice) InferRecord(app *v1alpha1.Application, snap *live.Snapshot
 	return record
 }
 
-// usesDatabaseNow reports whether the existing workload uses the managed database. A workload without injected
-// credentials is assumed to use it.
+// usesDatabaseNow reports whether the workload's existing Deployment uses the database that the operator manages for
+// the Application. If credentials are not injected, the workload is assumed to use that database.
 func usesDatabaseNow(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	database := spec.Database(app)
 	credentials := kinds.Secret.Named(database.ManagedSecret)
@@ -99,8 +109,11 @@ func usesDatabaseNow(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return database.Managed && snap.Database != nil && len(spec.InjectedServices(app)) == 0
 }
 
-// dataOfWorkload returns the UID of a database or claim that the existing workload names, or lostData.
-// A workload is applied after its migration, so data that is younger than that has not been migrated for it.
+// dataOfWorkload returns the UID of the database or PersistentVolumeClaim that the existing workload was deployed
+// against. It returns lostData if that object no longer exists.
+//
+// It also returns lostData if the workload had a migration and the object was created after the Deployment was last
+// applied. A Deployment is applied only after its migration, so the migration cannot have run on the newer object.
 func dataOfWorkload(snap *live.Snapshot, data *metav1.ObjectMeta) types.UID {
 	applied := apply.LastApplied(snap.Workload.Deployment)
 	isYounger := !applied.IsZero() && data.CreationTimestamp.After(applied)

@@ -9,16 +9,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// inherited has the fields of a spec that reach the pod of its migration. Its JSON must not change: an upgrade would then
-// repeat failed migrations.
+// inherited contains the fields of an Application's spec that affect the migration pod. Its JSON encoding must not
+// change. Otherwise every digest would change, and an operator upgrade would rerun failed migrations.
 type inherited struct {
 	Workload    v1alpha1.Workload `json:"workload"`
 	Volume      *v1alpha1.Volume  `json:"volume,omitempty"`
 	Credentials []string          `json:"credentials,omitempty"`
 }
 
-// InheritedDigest returns a hash of what the migration, which must be set, inherits from the spec. It is no part of
-// [MigrationID], because these fields do not repeat a migration that has succeeded.
+// InheritedDigest returns a hash of the settings that the migration inherits from the rest of the spec, such as the
+// workload's environment. spec.migration must be set. The hash is separate from [MigrationID], because changing these
+// settings retries a failed migration but must not repeat a successful one.
 func InheritedDigest(app *v1alpha1.Application) string {
 	fields := inherited{Workload: *spec.MigrationOf(app).Workload, Credentials: injectedCredentials(app)}
 	fields.Workload.Replicas = nil
@@ -26,12 +27,13 @@ func InheritedDigest(app *v1alpha1.Application) string {
 	if volume := app.Spec.Volume; volume != nil {
 		fields.Volume = &v1alpha1.Volume{Paths: volume.Paths}
 	}
-	content, _ := json.Marshal(fields) // a spec has nothing that fails
+	// Marshaling cannot fail for the field types of a spec.
+	content, _ := json.Marshal(fields)
 	return spec.Digest(content)
 }
 
-// EditedSinceFailure reports whether the migration of the spec has failed, and what it inherits has changed since that
-// attempt began. Such an edit asks for one more attempt.
+// EditedSinceFailure reports whether the migration in the spec has failed, and the settings that it inherits from the
+// spec have changed since the failed attempt started. Such a change triggers one more attempt.
 func EditedSinceFailure(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	id := MigrationID(app, snap)
 	last := snap.Revisions.History.LastMigration()
@@ -42,7 +44,8 @@ func EditedSinceFailure(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return hasFailed && last.Inherited != "" && last.Inherited != InheritedDigest(app)
 }
 
-// AsksForAttempt reports whether a failed migration gets another attempt, by the annotation reconcile or by an edit.
+// AsksForAttempt reports whether the user has requested another attempt at a failed migration, either through the
+// `reconcile` annotation or by editing settings that the migration inherits.
 func AsksForAttempt(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return snap.Retry || EditedSinceFailure(app, snap)
 }

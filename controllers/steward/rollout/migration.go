@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// MigrationID returns a hash of all that makes the migration run again: the image, the block and the data.
+// MigrationID returns a hash of the inputs that cause the migration to run again when they change: the workload's
+// image, spec.migration, and the identity of the database or volume that is migrated.
 func MigrationID(app *v1alpha1.Application, snap *live.Snapshot) string {
 	data := spec.Database(app).Secret
 	switch {
@@ -21,11 +22,14 @@ func MigrationID(app *v1alpha1.Application, snap *live.Snapshot) string {
 	case migratesVolume(app):
 		data = cmp.Or(string(snap.ClaimOrEmpty(spec.Volume(app)).UID), "new")
 	}
-	block, _ := json.Marshal(app.Spec.Migration) // it has nothing that fails
+	// Marshaling cannot fail for the field types of a spec.
+	block, _ := json.Marshal(app.Spec.Migration)
 	return spec.Digest(fmt.Appendf(block, "%s %s", app.Spec.Workload.Image, data))
 }
 
-// Migrated reports whether the migration of the spec lets its pods start.
+// Migrated reports whether the pods of the revision in the spec may start as far as migrations are concerned. The
+// migration must have succeeded, or have failed in a way that is tolerated. If the spec has no migration, the only
+// condition is that no previous migration is still running.
 func (choice *Choice) Migrated(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if app.Spec.Workload == nil {
 		return true
@@ -36,7 +40,8 @@ func (choice *Choice) Migrated(app *v1alpha1.Application, snap *live.Snapshot) b
 	return choice.FinalResult(snap, MigrationID(app, snap)) != ""
 }
 
-// FinalResult returns Succeeded or Tolerated if a migration lets its pods start, and otherwise "".
+// FinalResult returns Succeeded or Tolerated if the migration with the given ID has a result that allows pods to start.
+// Otherwise it returns "". It considers both the recorded results and the current migration Job.
 func (choice *Choice) FinalResult(snap *live.Snapshot, id string) revision.Result {
 	if recorded := choice.RecordedResult(snap, id); recorded != "" {
 		return recorded
@@ -47,8 +52,8 @@ func (choice *Choice) FinalResult(snap *live.Snapshot, id string) revision.Resul
 	return ""
 }
 
-// AwaitsMigrationOfNewData reports whether the data of the running revision was replaced, and has not been migrated for
-// that revision or for the spec. No pod may start then.
+// AwaitsMigrationOfNewData reports whether the database or volume of the running revision has been replaced, and the
+// replacement has not yet been migrated for that revision or for the current spec. No pod may start while this is true.
 func (choice *Choice) AwaitsMigrationOfNewData(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasMigration := app.Spec.Migration != nil
 	isPending := hasMigration && !choice.Migrated(app, snap)
@@ -58,7 +63,8 @@ func (choice *Choice) AwaitsMigrationOfNewData(app *v1alpha1.Application, snap *
 	switch record := choice.recordOf(app, snap, choice.Run); {
 	case !isPending && record.Migration.ID == "":
 		return false
-	case !isPending && hasMigration && record.Image == app.Spec.Workload.Image: // the spec has migrated for it
+	// The migration in the spec has finished, and it covers the running revision because both use the same image.
+	case !isPending && hasMigration && record.Image == app.Spec.Workload.Image:
 		return false
 	case hasOnlyVolume(app, record):
 		return lacksVolume(app, snap, record)
@@ -67,21 +73,22 @@ func (choice *Choice) AwaitsMigrationOfNewData(app *v1alpha1.Application, snap *
 	}
 }
 
-// migratesVolume reports whether the data of the migration is the volume, because there is no database.
+// migratesVolume reports whether the migration in the spec operates on the volume. This is the case if the Application
+// has a volume but no database.
 func migratesVolume(app *v1alpha1.Application) bool {
 	return app.Spec.Migration != nil && spec.Volume(app).Managed && spec.Database(app).Secret == ""
 }
 
-// hasOnlyVolume reports whether a revision has the volume and no database. A record does not name an external database,
-// so the spec's counts.
+// hasOnlyVolume reports whether a recorded revision used a volume but no database. Records do not mention external
+// databases, so an external database in the current spec is assumed to apply to the revision as well.
 func hasOnlyVolume(app *v1alpha1.Application, record *revision.Record) bool {
 	database := spec.Database(app)
 	isExternal := database.Secret != "" && !database.Managed
 	return record.Volume != "" && record.Database == "" && !isExternal
 }
 
-// NeedsMigratedVolume reports whether a migration works on the volume, in the spec or in the revision that the processes
-// still have.
+// NeedsMigratedVolume reports whether the volume is the target of a migration, either in the current spec or in the
+// revision that the processes still run.
 func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if !spec.Volume(app).Managed {
 		return false
@@ -90,8 +97,11 @@ func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.
 	return migratesVolume(app) || record.Migration.ID != "" && hasOnlyVolume(app, record)
 }
 
-// RecordedResult is [Choice.FinalResult] without the Job. The migration of the revision that served last counts until
-// another revision has served: its pods may still run, and it may not understand the newer schema.
+// RecordedResult is like [Choice.FinalResult], but it considers only recorded results and ignores the migration Job.
+//
+// The migration of the revision that served last still counts as done until another revision has served. It is not run
+// again when the spec returns to it, because the pods of that revision may still be running, and its migration may not
+// understand a newer schema.
 func (choice *Choice) RecordedResult(snap *live.Snapshot, id string) revision.Result {
 	history := snap.Revisions.History
 	wanted := history.Find(choice.Wanted.Number)
@@ -103,13 +113,14 @@ func (choice *Choice) RecordedResult(snap *live.Snapshot, id string) revision.Re
 	return ""
 }
 
-// HasRecordedFailure reports whether a migration was the last one to end, has failed, and has no Job any more.
+// HasRecordedFailure reports whether the most recent migration result in the history is a failure of the migration with
+// the given ID, and the Job of that migration no longer exists.
 func HasRecordedFailure(snap *live.Snapshot, id string) bool {
 	last := snap.Revisions.History.LastMigration()
 	return last.ID == id && last.Result == revision.Failed && !snap.Migration.Is(id)
 }
 
-// MigrationHasFailed reports whether the migration of the spec has failed, and is not run again.
+// MigrationHasFailed reports whether the migration in the spec has failed and no further attempt has been requested.
 func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if app.Spec.Migration == nil || choice.Migrated(app, snap) || AsksForAttempt(app, snap) {
 		return false
@@ -118,7 +129,8 @@ func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.S
 	return HasRecordedFailure(snap, id) || snap.Migration.Is(id) && snap.Migration.Failed()
 }
 
-// MigrationResult returns what the record of the wanted revision says about its migration, given what it has said so far.
+// MigrationResult returns the migration result to store in the ControllerRevision of the revision in the spec. before
+// is the result that is currently stored there.
 func (choice *Choice) MigrationResult(
 	app *v1alpha1.Application, snap *live.Snapshot, before revision.Migration,
 ) revision.Migration {
@@ -143,13 +155,15 @@ func (choice *Choice) MigrationResult(
 	return result
 }
 
-// retriesMigration reports whether another attempt is asked for. None is made during a rollback.
+// retriesMigration reports whether the `reconcile` annotation requests another attempt at a failed migration. It
+// returns false during a rollback, when no migration runs.
 func (choice *Choice) retriesMigration(snap *live.Snapshot) bool {
 	return snap.Retry && choice.RollbackTo == 0
 }
 
-// MigrationAnnotations returns the annotation of the workload that names the migration of its revision. It outlives the
-// Job.
+// MigrationAnnotations returns the `migration` annotation for the workload's Deployment, which identifies the migration
+// that preceded the running revision. The annotation preserves this result after the migration Job has been deleted. It
+// returns nil if there is no result to store.
 func (choice *Choice) MigrationAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	var migration revision.Migration
 	switch {

@@ -17,14 +17,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// AnnotationReplacing is on a Deployment while pods that ran alone give way to a revision with other settings.
+// AnnotationReplacing is set on a Deployment that was limited to a single pod, while that pod is being replaced by a
+// revision without this limit.
 const AnnotationReplacing = v1alpha1.Domain + "/replacing-single-pod"
 
-// clockDelay is how long a rollout goes on before its clock is recorded, so that a quick release costs no write for that.
+// clockDelay is how long a rollout must last before the operator records a start time for its own timeout. The delay
+// saves that write for rollouts that finish quickly.
 const clockDelay = 30 * time.Second
 
-// Replaced reports whether no process needs what only earlier revisions use: all have rolled out the wanted one.
-// Pods that are ending may still use it.
+// Replaced reports whether all processes have rolled out the revision in the spec, so that objects that only earlier
+// revisions use are no longer needed. Terminating pods may still be using those objects. It also returns true if the
+// Application has no workload or is being deleted.
 func (choice *Choice) Replaced(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if app.Spec.Workload == nil || app.DeletionTimestamp != nil {
 		return true
@@ -33,7 +36,8 @@ func (choice *Choice) Replaced(app *v1alpha1.Application, snap *live.Snapshot) b
 	return choice.Held == nil && (snap.Settled || choice.hasRolledOut(app, snap, choice.Wanted, !hasServed))
 }
 
-// hasRolledOut reports whether all processes have a revision, and no pods of another.
+// hasRolledOut reports whether all Deployments and CronJobs have the given revision, and no Deployment has pods of
+// another revision left. If mustBeReady is true, all desired pods must also be available.
 func (choice *Choice) hasRolledOut(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key, mustBeReady bool) bool {
 	refs := snap.ExistingProcesses(app)
 	for _, p := range spec.Processes(app) {
@@ -55,7 +59,9 @@ func (choice *Choice) hasRolledOut(app *v1alpha1.Application, snap *live.Snapsho
 	})
 }
 
-// Serves reports whether a revision has all its pods, and at least one. Pods with an edited image say nothing about it.
+// Serves reports whether the given revision is fully rolled out, with all desired pods available and at least one pod
+// in total. It returns false if a user has edited the workload's image, because those pods do not show whether the
+// revision works.
 func (choice *Choice) Serves(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) bool {
 	image := snap.Revisions.History.Find(key.Number).Image
 	if workload := snap.Workload.Deployment; workload != nil && live.EditedImage(workload, app.Name, image) != "" {
@@ -65,7 +71,8 @@ func (choice *Choice) Serves(app *v1alpha1.Application, snap *live.Snapshot, key
 	return choice.anyDeployment(app, snap, key, hasReadyPod) && choice.hasRolledOut(app, snap, key, true)
 }
 
-// HasTimedOut reports whether the rollout of a revision has made no progress within its timeout.
+// HasTimedOut reports whether the rollout of the given revision has made no progress within its timeout. It checks both
+// the progress deadline of the Deployments and the timeout that the operator tracks itself.
 func (choice *Choice) HasTimedOut(app *v1alpha1.Application, snap *live.Snapshot, key revision.Key) bool {
 	if !app.Spec.Suspended && choice.anyDeployment(app, snap, key, pods.TimedOut) {
 		return true
@@ -73,7 +80,9 @@ func (choice *Choice) HasTimedOut(app *v1alpha1.Application, snap *live.Snapshot
 	return key == choice.Wanted && choice.deadlinePassed(app, snap)
 }
 
-// LacksDeadline reports whether the wanted revision has never served, and has a rollout that our own clock has to limit.
+// LacksDeadline reports whether the operator has to enforce the rollout timeout itself, because the progress deadline
+// of a Deployment does not cover its current state. This applies only to the revision in the spec, and only until its
+// pods have all been ready once.
 func (choice *Choice) LacksDeadline(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	wanted := choice.Wanted
 	needsClock := func(d *appsv1.Deployment) bool { return choice.needsClock(app, snap, d) }
@@ -81,9 +90,14 @@ func (choice *Choice) LacksDeadline(app *v1alpha1.Application, snap *live.Snapsh
 		choice.anyDeployment(app, snap, wanted, needsClock)
 }
 
-// needsClock reports whether the deadline of Kubernetes does not serve for a Deployment. That deadline runs while an old pod
-// drains, is missing after some changes, and begins again with each restart of a pod that crashes. Every release passes
-// through the first and the last state, so they count only after clockDelay.
+// needsClock reports whether the operator has to time the rollout of a Deployment itself. The Deployment's progress
+// deadline is unsuitable in three situations:
+//   - With the Recreate strategy, the deadline keeps running while an old pod terminates. The operator starts timing
+//     only after that pod's grace period.
+//   - After some changes, Kubernetes considers the rollout complete and enforces no deadline.
+//   - If a new pod keeps crashing, each restart resets the deadline.
+//
+// Healthy rollouts briefly look like the first and the last situation, so these two count only after clockDelay.
 func (choice *Choice) needsClock(app *v1alpha1.Application, snap *live.Snapshot, d *appsv1.Deployment) bool {
 	hasStarted := !snap.Revisions.History.Find(choice.Wanted.Number).Unready.IsZero()
 	isSlow := hasStarted || snap.Now.Sub(apply.LastApplied(d)) >= clockDelay
@@ -93,8 +107,9 @@ func (choice *Choice) needsClock(app *v1alpha1.Application, snap *live.Snapshot,
 	return pods.LacksDeadline(d) || isSlow && hasNoLastingPod(d)
 }
 
-// hasNoLastingPod reports whether a Deployment has new pods, of which none has stayed ready for minReadySeconds. The status
-// does not say which pods are available, but a rolling update removes an old pod only for such a new pod.
+// hasNoLastingPod reports whether a Deployment has new pods, but none of them has stayed ready for minReadySeconds. The
+// Deployment's status does not show whether the available pods are old or new. The function relies on the fact that a
+// rolling update removes an old pod only after a new pod has become available.
 func hasNoLastingPod(d *appsv1.Deployment) bool {
 	hasNewPods := d.Status.ObservedGeneration >= d.Generation && d.Status.UpdatedReplicas > 0
 	oldPods := d.Status.Replicas - d.Status.UpdatedReplicas
@@ -102,12 +117,14 @@ func hasNoLastingPod(d *appsv1.Deployment) bool {
 	return d.Spec.MinReadySeconds > 0 && hasNewPods && (d.Status.AvailableReplicas == 0 || hasReplacedNone)
 }
 
-// IsOverdue reports whether a Deployment has passed the timeout of the wanted revision by our own clock.
+// IsOverdue reports whether a Deployment has exceeded the rollout timeout that the operator tracks itself in cases
+// where the Deployment's progress deadline is unsuitable.
 func (choice *Choice) IsOverdue(app *v1alpha1.Application, snap *live.Snapshot, d *appsv1.Deployment) bool {
 	return choice.deadlinePassed(app, snap) && choice.needsClock(app, snap, d)
 }
 
-// deadlinePassed reports whether the wanted revision has lacked pods for its whole timeout, by our own record.
+// deadlinePassed reports whether the revision in the spec has been missing ready pods for the whole of
+// spec.rollout.timeout. The time is measured from the start time that the operator stored in the ControllerRevision.
 func (choice *Choice) deadlinePassed(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	since := snap.Revisions.History.Find(choice.Wanted.Number).Unready
 	timeout := cmp.Or(ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).Timeout, "10m")
@@ -115,7 +132,7 @@ func (choice *Choice) deadlinePassed(app *v1alpha1.Application, snap *live.Snaps
 	return !since.IsZero() && snap.Now.Sub(since) >= limit && choice.LacksDeadline(app, snap)
 }
 
-// anyDeployment reports whether a Deployment with a revision has a property.
+// anyDeployment reports whether property returns true for at least one Deployment that has the given revision.
 func (choice *Choice) anyDeployment(
 	app *v1alpha1.Application, snap *live.Snapshot, key revision.Key, property func(*appsv1.Deployment) bool,
 ) bool {
@@ -125,7 +142,9 @@ func (choice *Choice) anyDeployment(
 	})
 }
 
-// isAlone reports whether a Deployment must not have a second pod, or be left to an autoscaler.
+// isAlone reports whether an existing Deployment is limited to a single pod, so that it must not be scaled up or handed
+// to an autoscaler. This applies to a Deployment with at most one replica and no autoscaler, if it uses the Recreate
+// strategy or is pinned to a single-node volume that the spec no longer has.
 func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	existing := snap.PodsOf(app, ref)
 	deployment := existing.Deployment
@@ -137,13 +156,13 @@ func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool
 	return deployment.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType || losesVolume
 }
 
-// RanAlone reports whether a process has an earlier revision that never had two pods.
+// RanAlone reports whether a process is held at an earlier revision in which it was limited to a single pod.
 func (choice *Choice) RanAlone(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
 	return p.Earlier != nil && choice.Run != choice.Wanted && slices.Contains(choice.recordOf(app, snap, choice.Run).Alone, p.Name)
 }
 
-// ReplacesSinglePod reports whether a process gets another revision while a pod that ran alone may exist.
-// Kubernetes would apply a new number of pods to the old template first.
+// ReplacesSinglePod reports whether a process is moving to another revision while a pod may still exist that must be
+// the only one. The replica count must not be raised yet, because Kubernetes would scale up the old pod template first.
 func (choice *Choice) ReplacesSinglePod(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
 	deployment := snap.PodsOf(app, p.Ref).Deployment
 	switch {

@@ -16,10 +16,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ReadEarlier reads the revision that runs while the wanted one is held, and what its pods read.
+// ReadEarlier adds an earlier revision to the snapshot if it may have to run instead of the revision in the spec. It
+// reads the ControllerRevision, the Deployments and CronJobs listed in it, and the Secrets and ConfigMaps that their
+// pods use.
 func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	choice := Choose(app, snap)
-	if choice.advisesRollback(app, snap) { // the advice depends on the database of that revision
+	// The status will suggest a rollback, and the suggestion depends on which database the last serving revision used.
+	if choice.advisesRollback(app, snap) {
 		return readContent(ctx, reader, app, snap, snap.Revisions.History.LastServed().Number)
 	}
 	number, isHeld := choice.earlierRevision(app, snap)
@@ -29,7 +32,8 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	if err := readContent(ctx, reader, app, snap, number); err != nil {
 		return err
 	}
-	if number != choice.Applied.Number { // it goes on running if a rollback waits or is refused
+	// Also read the applied revision, which keeps running if the rollback is delayed or rejected.
+	if number != choice.Applied.Number {
 		applied, err := readRecord(ctx, reader, app, snap, choice.Applied.Number)
 		if err != nil {
 			return err
@@ -46,7 +50,8 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return reader.ReadValues(ctx, app, snap, EarlierUses(app, snap))
 }
 
-// ReadEarlierHashes hashes the values that the pods of a held revision read.
+// ReadEarlierHashes hashes the Secret and ConfigMap values that are read by each Deployment that runs an earlier
+// revision. It stores the hashes in the snapshot.
 func ReadEarlierHashes(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) error {
 	for ref, uses := range choice.earlierHashes(app, snap) {
 		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
@@ -66,13 +71,14 @@ func ReadEarlierHashes(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 	return nil
 }
 
-// readContent reads the record of the revision that may run in place of the wanted one.
+// readContent reads the ControllerRevision with the given number into snap.Revisions.Content.
 func readContent(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) (err error) {
 	snap.Revisions.Content, err = readRecord(ctx, reader, app, snap, number)
 	return err
 }
 
-// readRecord returns the content of a revision, or nil if its record is missing or unreadable.
+// readRecord fetches a ControllerRevision from the API server and decodes its data. It returns nil without an error if
+// the object does not exist, may not be read, or cannot be decoded.
 func readRecord(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64,
 ) (*revision.Content, error) {
@@ -94,7 +100,7 @@ func readRecord(
 	return content, nil
 }
 
-// RecordRef returns the ControllerRevision that records a revision.
+// RecordRef returns a reference to the ControllerRevision that stores the given revision of an Application.
 func RecordRef(app *v1alpha1.Application, number int64) kinds.Ref {
 	return kinds.Revision.Named(revision.Name(app.Name, number))
 }

@@ -10,7 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ReadDrains notes the old pods that Deployments wait for. It sends a request only during such a wait.
+// ReadDrains finds the terminating old pods that Deployments with the Recreate strategy are waiting for, and stores
+// their names in the snapshot. It queries the API server only while a Deployment is waiting.
 func ReadDrains(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	for _, ref := range snap.ExistingProcesses(app) {
 		d := snap.PodsOf(app, ref).Deployment
@@ -24,7 +25,8 @@ func ReadDrains(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 	return nil
 }
 
-// ReadDrain notes the pod of a Deployment whose grace period ends last. It lists the pods.
+// ReadDrain lists the pods of a Deployment from the API server and finds the terminating pod whose grace period ends
+// last. If that grace period has not expired yet, it stores the name of the pod in [live.Pods.Draining].
 func ReadDrain(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) error {
 	label := app.Name
 	if ref.Name != app.Name {

@@ -9,11 +9,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A revert runs the migration of its image again, because some programs undo later migrations then. Other programs, such as
-// Alembic, refuse a schema that they do not know. That error must not keep the bad release running.
+// A revert is a change of the spec back to an older image. It runs the migration of that image again, because some
+// migration tools undo later migrations at that point. Other tools, such as Alembic, exit with an error if the schema
+// is newer than they expect. That error must not block the revert and keep the faulty release running.
 
-// RevertTarget returns the revision that has served after the migration of the spec succeeded, if that migration is older
-// than the running revision's. Otherwise, and in doubt, it returns 0.
+// RevertTarget detects whether the spec reverts to an older release. That is the case if the migration in the spec
+// first succeeded before the migration of the running revision did, on the same data. It returns the number of the
+// revision that last served with the older migration. It returns 0 if the change is not a revert or if that cannot be
+// determined.
 func (choice *Choice) RevertTarget(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	history := snap.Revisions.History
 	id := MigrationID(app, snap)
@@ -29,8 +32,8 @@ func (choice *Choice) RevertTarget(app *v1alpha1.Application, snap *live.Snapsho
 	return target.Number
 }
 
-// staysOnData reports whether a revert is known to keep the data of the running revision. On other data, the running
-// revision's schema does not explain an error.
+// staysOnData reports whether a revert is known to use the same database or volume as the running revision. If the data
+// differs, a migration error cannot be attributed to the running revision's newer schema.
 func staysOnData(app *v1alpha1.Application, snap *live.Snapshot, running, target *revision.Record) bool {
 	workload := snap.Workload.Deployment
 	switch {
@@ -42,7 +45,8 @@ func staysOnData(app *v1alpha1.Application, snap *live.Snapshot, running, target
 	return !spec.IsSwitch(spec.DatabaseSecretOf(&workload.Spec.Template.Spec), spec.WorkloadOf(app).DatabaseSecret())
 }
 
-// HowToSkipMigration returns a sentence on the way past a failed migration, or "" if no earlier revision has served with it.
+// HowToSkipMigration returns a sentence that tells the user how to bypass a failed migration by rolling back to an
+// earlier revision that served with the same migration. It returns "" if there is no such revision.
 func (choice *Choice) HowToSkipMigration(app *v1alpha1.Application, snap *live.Snapshot) string {
 	earlier := snap.Revisions.History.Before(choice.Wanted.Number)
 	targetRevision := earlier.WithMigration(MigrationID(app, snap), revision.Succeeded, revision.Tolerated).LastServed().Number

@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// rollbackTarget returns the revision that the annotation or the failure policy asks for, or 0.
+// rollbackTarget returns the number of the revision to roll back to, as requested by the `rollback` annotation or by
+// spec.rollout.onFailure. It returns 0 if no rollback is requested.
 func (choice *Choice) rollbackTarget(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	history := snap.Revisions.History
 	policy := ptr.Deref(app.Spec.Rollout, v1alpha1.Rollout{}).OnFailure
@@ -24,25 +25,30 @@ func (choice *Choice) rollbackTarget(app *v1alpha1.Application, snap *live.Snaps
 		return revision.RollbackOf(app).To
 	case policy != v1alpha1.FailureRollback, !history.Find(choice.Wanted.Number).Failed, snap.Retry:
 		return 0
-	case choice.Applied != choice.Wanted: // it has happened, and goes no further back
+	// The automatic rollback has already happened. Stay on that revision instead of going further back.
+	case choice.Applied != choice.Wanted:
 		return choice.Applied.Number
 	}
 	return history.LastServed().Number
 }
 
-// isRequestedRollback reports whether the annotation rollback applies to the wanted revision.
+// isRequestedRollback reports whether the Application has a `rollback` annotation that applies to the revision in the
+// current spec.
 func (choice *Choice) isRequestedRollback(app *v1alpha1.Application) bool {
 	return revision.RollbackOf(app).From == choice.Wanted
 }
 
-// chooseRollback runs the target if it can run. Otherwise the processes stay as they are.
+// chooseRollback selects the target of the rollback as the revision to run. If the rollback is rejected, or has to wait
+// for a running migration, the processes keep their current revision. In every case it sets Held to a message for the
+// status.
 func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snapshot) {
 	switch {
 	case choice.RollbackTo != choice.Applied.Number && choice.isRequestedRollback(app):
 		choice.Refusal = choice.checkRollback(app, snap)
 	case choice.RollbackTo != choice.Applied.Number:
 		choice.Refusal = cmp.Or(checkSameDatabase(app, snap, choice.RollbackTo), choice.checkRollback(app, snap))
-	case choice.AwaitsMigrationOfNewData(app, snap): // and none runs during a rollback
+	// The replaced database or volume needs a migration, but no migration runs during a rollback.
+	case choice.AwaitsMigrationOfNewData(app, snap):
 		choice.Refusal = lacksData(app, snap, choice.recordOf(app, snap, choice.Applied))
 	}
 	if choice.Refusal == "" && choice.RollbackTo == choice.Applied.Number && choice.awaitsAcceptance(app) {
@@ -68,15 +74,17 @@ func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snaps
 	}
 }
 
-// awaitsAcceptance reports whether a person has asked for the rollback, and the status has not accepted it yet. What its
-// target loses afterwards is a problem of the processes, and no refusal.
+// awaitsAcceptance reports whether a user has requested the rollback and the status does not yet show it as accepted. A
+// rollback can be rejected for a missing dependency only until then. If the target revision loses a dependency later,
+// that is reported as a problem of its processes instead.
 func (choice *Choice) awaitsAcceptance(app *v1alpha1.Application) bool {
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback
 	isAccepted := reported != nil && reported.To == choice.RollbackTo && reported.Refusal == ""
 	return choice.isRequestedRollback(app) && !isAccepted
 }
 
-// appliedID returns the ID of a revision if the workload has it, or "".
+// appliedID returns the ID of the revision that the workload currently has if that revision has the given number.
+// Otherwise it returns "".
 func (choice *Choice) appliedID(number int64) string {
 	if choice.Applied.Number == number {
 		return choice.Applied.ID
@@ -84,8 +92,8 @@ func (choice *Choice) appliedID(number int64) string {
 	return ""
 }
 
-// checkSameDatabase returns a refusal if a revision has another database than the spec, or "". The Content of the snapshot
-// must be that revision's, or nil.
+// checkSameDatabase returns a rejection message if the given revision uses a different database than the spec, and ""
+// otherwise. snap.Revisions.Content must either be nil or belong to that revision.
 func checkSameDatabase(app *v1alpha1.Application, snap *live.Snapshot, number int64) string {
 	content := snap.Revisions.Content
 	if content == nil {
@@ -99,7 +107,8 @@ func checkSameDatabase(app *v1alpha1.Application, snap *live.Snapshot, number in
 	return SwitchRefusal(app, number, old, current)
 }
 
-// SwitchRefusal says why a rollback to another database needs a person to name its revision, and what they can do.
+// SwitchRefusal returns the message that rejects a rollback to a revision with a different database. Such a rollback is
+// allowed only if a user names the revision explicitly, and the message lists the user's options.
 func SwitchRefusal(app *v1alpha1.Application, targetRevision int64, old, current string) string {
 	return fmt.Sprintf("it has the database of Secret %s, and the service has moved to Secret %s. "+
 		"To stay there, put a working image into the manifest. To go back without the rows written since, "+
@@ -107,7 +116,7 @@ func SwitchRefusal(app *v1alpha1.Application, targetRevision int64, old, current
 		old, current, app.Namespace, app.Name, targetRevision)
 }
 
-// checkRollback returns why the target of a rollback cannot run, or "".
+// checkRollback returns the reason why the target revision of a rollback cannot run, or "" if it can run.
 func (choice *Choice) checkRollback(app *v1alpha1.Application, snap *live.Snapshot) string {
 	history := snap.Revisions.History
 	number := choice.RollbackTo
@@ -123,8 +132,8 @@ func (choice *Choice) checkRollback(app *v1alpha1.Application, snap *live.Snapsh
 	return checkStart(app, snap, record)
 }
 
-// checkStart returns why a revision cannot start new pods, or "". The Content of the snapshot must be that revision's. If
-// it is nil, nothing is known to be missing.
+// checkStart returns the reason why a stored revision cannot start new pods, or "" if it can. snap.Revisions.Content
+// must belong to that revision. If it is nil, nothing can be checked and the result is "".
 func checkStart(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) string {
 	switch {
 	case snap.Revisions.Content == nil:
@@ -136,7 +145,9 @@ func checkStart(app *v1alpha1.Application, snap *live.Snapshot, record *revision
 	}
 	for i := range snap.Revisions.Content.Processes {
 		process := fromRecord(app, snap, &snap.Revisions.Content.Processes[i])
-		if process.CronJob != nil { // only its own runs would miss a value, and JobsReady then says so
+		// A missing value would affect only the runs of this CronJob, and the JobsReady condition reports that. It does
+		// not block the rollback.
+		if process.CronJob != nil {
 			continue
 		}
 		if reason := lacksService(app, snap, process.Uses); reason != "" {
@@ -146,7 +157,8 @@ func checkStart(app *v1alpha1.Application, snap *live.Snapshot, record *revision
 	return ""
 }
 
-// lacksData returns a reason if the data that a revision has served with is gone, or "".
+// lacksData returns a message if the database or volume that a revision ran with has been deleted or replaced.
+// Otherwise it returns "".
 func lacksData(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) string {
 	switch {
 	case lacksDatabase(snap, record):
@@ -167,7 +179,9 @@ func lacksVolume(app *v1alpha1.Application, snap *live.Snapshot, record *revisio
 	return record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil)
 }
 
-// lacksService returns a reason if pods would miss a value, or the cache or queue that their credentials lead to, or "".
+// lacksService returns a message if pods that read the given Secret and ConfigMap values could not work. Either a
+// required value or the Application's data is missing, or the values are credentials for a cache or queue that no
+// longer exists. Otherwise it returns "".
 func lacksService(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) string {
 	cache := spec.Cache(app)
 	queue := spec.Queue(app)

@@ -14,12 +14,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// rollbackInterval is the time between two reconciles during a rollback. Secrets that only the earlier revision reads
-// are not watched.
+// rollbackInterval is the requeue interval during a rollback. Polling is needed because the operator does not watch
+// Secrets that only the earlier revision reads.
 const rollbackInterval = 45 * time.Second
 
-// Status returns what runs and what is wanted, or nil without a workload. workload is its Deployment after this
-// reconcile, or nil.
+// Status returns the value of status.revision, which shows the running revision and the revision in the spec. It
+// returns nil if the Application has no workload. workload is the workload's Deployment after the writes of this
+// reconcile, and may be nil.
 func (choice *Choice) Status(
 	app *v1alpha1.Application, snap *live.Snapshot, workload *appsv1.Deployment,
 ) *v1alpha1.RevisionStatus {
@@ -62,7 +63,8 @@ func (choice *Choice) Status(
 	return out
 }
 
-// RollbackProblem returns the problem that an earlier revision is asked for, or nil. It does not matter while nothing runs.
+// RollbackProblem returns the error that reports a requested rollback in the Ready condition. It returns nil if no
+// rollback is requested. It also returns nil while the Application is suspended, because no revision is running then.
 func (choice *Choice) RollbackProblem(app *v1alpha1.Application) error {
 	if choice.RollbackTo == 0 || app.Spec.Suspended {
 		return nil
@@ -70,7 +72,9 @@ func (choice *Choice) RollbackProblem(app *v1alpha1.Application) error {
 	return status.RetryAfter(status.On(choice.Held, v1alpha1.ConditionReady), rollbackInterval)
 }
 
-// HowToRollBack returns a sentence on the way out of a failed rollout, or "" if no other revision has served.
+// HowToRollBack returns a sentence to append to the message about a failed rollout. The sentence gives the rollback
+// command, or explains why the rollback is rejected. It returns "" if there is no other revision that has served, or if
+// a rollback is already in progress.
 func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapshot) string {
 	if choice.Refusal != "" {
 		return fmt.Sprintf(". The rollback to revision %d is refused: %s", choice.RollbackTo, choice.Refusal)
@@ -87,7 +91,9 @@ func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapsh
 	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, app.Namespace, app.Name)
 }
 
-// advisesRollback reports whether the wanted revision has failed in place of another that has served, and nothing is done about it.
+// advisesRollback reports whether the status should consider suggesting a rollback. This is the case if the rollout of
+// the revision in the spec has timed out, that revision is not the one that served last, and no rollback or other hold
+// is in effect.
 func (choice *Choice) advisesRollback(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return choice.Held == nil && choice.Applied == choice.Wanted &&
 		snap.Revisions.History.LastServed().Number != choice.Wanted.Number && choice.HasTimedOut(app, snap, choice.Wanted)

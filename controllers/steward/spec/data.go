@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// The ports of the data services.
+// These are the ports that the managed database, cache and queue listen on.
 const (
 	PostgresPort       = 5432
 	PostgresStatusPort = 8000
@@ -20,31 +20,39 @@ const (
 )
 
 const (
-	// FailoverInstances is the number of servers, and of Sentinels, in a highly available cache.
+	// FailoverInstances is the number of cache servers in a highly available cache. The cache has the same number of
+	// Sentinels.
 	FailoverInstances = 3
-	// OwnDatabase is the name of the database that CloudNativePG creates, and of its owner.
+	// OwnDatabase is the name of the PostgreSQL database that CloudNativePG creates in a new Cluster. It is also the
+	// name of the role that owns this database.
 	OwnDatabase = "app"
 )
 
-// DataService is what a spec says about its database, cache, queue or volume.
+// DataService describes the database, cache, queue or volume of an Application, as configured in its spec.
 type DataService struct {
-	// Ref is the child that runs the service if it is managed.
+	// Ref identifies the Kubernetes object that provides the service if the operator manages it, such as the
+	// CloudNativePG Cluster.
 	kinds.Ref
-	// Block is the field of the spec, and Condition reports on it.
+	// Block is the name of the spec field that configures the service, such as "database". Condition is the type of the
+	// status condition that reports the health of the service.
 	Block, Condition string
-	// Managed is true if the spec has the block, without secretRef.
+	// Managed is true if the operator provisions the service, which means that the spec configures the service and does
+	// not set its secretRef.
 	Managed bool
-	// ManagedSecret has the credentials of the managed service.
+	// ManagedSecret is the name of the Secret that contains the credentials if the operator provisions the service. The
+	// name is set even if Managed is false.
 	ManagedSecret string
-	// Secret has the credentials in use. It is "" if the spec does not have the block.
+	// Secret is the name of the Secret with the credentials that the Application uses: either ManagedSecret or the
+	// Secret named by secretRef. It is empty if the spec does not configure the service.
 	Secret string
-	// Variables are injected into the pods. The first is the URL, whose key is required.
+	// Variables are the environment variables through which pods receive the credentials. The first variable is the
+	// connection URL, and its key is the only one that the Secret must contain.
 	Variables []Variable
 
 	explicitPolicy, tierPolicy v1alpha1.RetentionPolicy
 }
 
-// Variable is an environment variable, and the key of the Secret that has its value.
+// Variable maps the name of an environment variable to the Secret key that contains its value.
 type Variable struct{ Name, Key string }
 
 var (
@@ -61,12 +69,13 @@ var (
 	}
 )
 
-// DataServices returns the database, cache and queue, whether or not the spec has them.
+// DataServices returns the database, cache and queue of an Application. It always returns all three, even if the spec
+// does not configure them.
 func DataServices(app *v1alpha1.Application) []DataService {
 	return []DataService{Database(app), Cache(app), Queue(app)}
 }
 
-// Database returns the database of an Application.
+// Database describes the database of an Application. The result is valid even if spec.database is not set.
 func Database(app *v1alpha1.Application) DataService {
 	name := v1alpha1.DatabaseName(app.Name)
 	s := DataService{
@@ -77,13 +86,15 @@ func Database(app *v1alpha1.Application) DataService {
 		Variables:     databaseVariables,
 	}
 	if d := app.Spec.Database; d != nil {
-		s.explicitPolicy = v1alpha1.RetentionRetain // for the database that a secretRef has replaced
+		// If a secretRef has replaced a managed database, the old Cluster is retained. For a managed database,
+		// configured overwrites this policy.
+		s.explicitPolicy = v1alpha1.RetentionRetain
 		return s.configured(app, d.SecretRef, d.DeletionPolicy)
 	}
 	return s
 }
 
-// Cache returns the cache of an Application.
+// Cache describes the cache of an Application. The result is valid even if spec.cache is not set.
 func Cache(app *v1alpha1.Application) DataService {
 	name := v1alpha1.CacheName(app.Name)
 	s := DataService{
@@ -102,7 +113,7 @@ func Cache(app *v1alpha1.Application) DataService {
 	return s
 }
 
-// Queue returns the queue of an Application.
+// Queue describes the message queue of an Application. The result is valid even if spec.queue is not set.
 func Queue(app *v1alpha1.Application) DataService {
 	name := v1alpha1.QueueName(app.Name)
 	s := DataService{
@@ -118,7 +129,7 @@ func Queue(app *v1alpha1.Application) DataService {
 	return s
 }
 
-// Volume returns the volume of an Application.
+// Volume describes the persistent volume of an Application. The result is valid even if spec.volume is not set.
 func Volume(app *v1alpha1.Application) DataService {
 	s := DataService{
 		Ref:       kinds.Claim.Named(v1alpha1.VolumeName(app.Name)),
@@ -131,13 +142,17 @@ func Volume(app *v1alpha1.Application) DataService {
 	return s
 }
 
-// CacheVolumes returns the claim of a single cache, and then the claims of a highly available cache.
+// CacheVolumes describes every PersistentVolumeClaim that the cache could use. The first element is the claim of a
+// single-instance cache, and the others are the claims of a highly available cache. Only the claims that the current
+// spec needs are marked as managed.
 func CacheVolumes(app *v1alpha1.Application) (volumes [1 + FailoverInstances]DataService) {
 	cache := ptr.Deref(app.Spec.Cache, v1alpha1.Cache{})
 	single := v1alpha1.CacheName(app.Name)
 	for i := range volumes {
 		name := single
-		if i > 0 { // a StatefulSet uses existing claims that have its names
+		// These names follow the naming scheme of the cache's StatefulSet, so that the StatefulSet uses the existing
+		// claims.
+		if i > 0 {
 			name = DataVolume + "-rfr-" + single + "-" + strconv.Itoa(i-1)
 		}
 		s := DataService{Ref: kinds.Claim.Named(name), Block: "cache", Condition: v1alpha1.ConditionCacheReady}
@@ -149,16 +164,18 @@ func CacheVolumes(app *v1alpha1.Application) (volumes [1 + FailoverInstances]Dat
 	return volumes
 }
 
-// DefaultDatabaseStorage is the size of a database without spec.database.storage.
+// DefaultDatabaseStorage is the disk size of a database if spec.database.storage is not set.
 const DefaultDatabaseStorage = "10Gi"
 
-// Persistent returns all that may hold data and outlive the Application, whether or not the spec has it.
+// Persistent returns the data services that can store data and outlive the Application: the database, the queue, the
+// volume and the claims of the cache. It includes services that the spec does not configure.
 func Persistent(app *v1alpha1.Application) []DataService {
 	volumes := CacheVolumes(app)
 	return slices.Concat([]DataService{Database(app), Queue(app), Volume(app)}, volumes[:])
 }
 
-// configured completes a service whose block is in the spec. Without a secretRef, the service is managed.
+// configured fills in the remaining fields of a data service that is present in the spec. The service is marked as
+// managed unless secretRef is set.
 func (s DataService) configured(
 	app *v1alpha1.Application, secretRef *v1alpha1.SecretRef, policy v1alpha1.RetentionPolicy,
 ) DataService {
@@ -173,7 +190,8 @@ func (s DataService) configured(
 	return s
 }
 
-// Host returns the name of the Service that the credentials of a managed service lead to.
+// Host returns the name of the Kubernetes Service that clients of a managed data service connect to. This is the host
+// in the generated credentials.
 func (s DataService) Host() string {
 	if s.Kind == kinds.Cluster {
 		return s.Name + "-rw"
@@ -181,8 +199,12 @@ func (s DataService) Host() string {
 	return s.Name
 }
 
-// Policy returns the deletion policy in force, given the annotations of the live object. Only an
-// explicit Delete lowers the recorded policy: another tier or a missing block does not.
+// Policy returns the effective deletion policy of a data service. annotations are the annotations of its existing
+// object, in which the operator has recorded the previous policy.
+//
+// A policy that is set explicitly in the spec always wins. Otherwise a recorded Retain stays in effect, so that
+// changing the tier or removing the service from the spec never downgrades it to Delete. In all other cases the tier's
+// default applies, with the recorded policy as the last fallback.
 func (s DataService) Policy(annotations map[string]string) v1alpha1.RetentionPolicy {
 	recorded := v1alpha1.RetentionPolicy(annotations[v1alpha1.AnnotationDeletionPolicy])
 	if recorded == v1alpha1.RetentionRetain {

@@ -5,21 +5,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// EarlierProcess is a process of an earlier revision.
+// EarlierProcess is a Deployment or CronJob as it is defined in an earlier revision of the Application. The operator
+// keeps running this definition while the revision in the spec is waiting to start or has been rolled back.
 type EarlierProcess struct {
 	revision.Process
-	// Uses are the values that its pods read.
+	// Uses lists the Secret and ConfigMap values that the pods of the process read.
 	Uses []Use
-	// IsLive is true if it was taken from its object, and false if from the record.
+	// IsLive is true if the process was reconstructed from its existing Deployment or CronJob, and false if it was
+	// loaded from the ControllerRevision.
 	IsLive bool
-	// KeptEdits are the fields that differ from the record, and are not corrected.
+	// KeptEdits lists the manually edited fields that differ from the ControllerRevision and that the operator leaves
+	// uncorrected.
 	KeptEdits []string
 }
 
-// Ref returns the Deployment or CronJob of the process.
+// Ref returns a reference to the Deployment or CronJob of the process.
 func (e *EarlierProcess) Ref() kinds.Ref { return RefOf(&e.Process) }
 
-// RefOf returns the Deployment or CronJob of a recorded process.
+// RefOf returns a reference to the Deployment or CronJob of a process that is stored in a revision.
 func RefOf(p *revision.Process) kinds.Ref {
 	if p.Deployment != nil {
 		return kinds.Deployment.Named(p.Name)
@@ -27,7 +30,8 @@ func RefOf(p *revision.Process) kinds.Ref {
 	return kinds.CronJob.Named(p.Name)
 }
 
-// HashedUses returns the values whose change restarts the pods.
+// HashedUses returns the Secret and ConfigMap values that are covered by the hash in the pod template. A change to one
+// of these values restarts the pods.
 func (e *EarlierProcess) HashedUses() (uses []Use) {
 	for _, value := range e.Hashed {
 		use := Use{Ref: kinds.Secret.Named(value.Name), Key: value.Key}
@@ -39,7 +43,7 @@ func (e *EarlierProcess) HashedUses() (uses []Use) {
 	return uses
 }
 
-// ValuesOf converts uses to the form in which a revision records them.
+// ValuesOf converts references to Secret and ConfigMap values into the format that is stored in a ControllerRevision.
 func ValuesOf(uses []Use) (values []revision.Value) {
 	for _, use := range uses {
 		values = append(values, revision.Value{Kind: use.Kind.Kind, Name: use.Name, Key: use.Key})

@@ -11,8 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// FileSets returns the files of the workload and of each sidecar, by [Process.FilePrefix]. The maps are the spec's own,
-// not copies.
+// FileSets iterates over the inline files of the workload and of each sidecar. It yields the container's
+// [Process.FilePrefix] and a map from path to content. The maps belong to the spec and are not copied.
 func FileSets(app *v1alpha1.Application) iter.Seq2[string, map[string]string] {
 	return func(yield func(string, map[string]string) bool) {
 		if app.Spec.Workload == nil || !yield("", app.Spec.Workload.Files) || !hasSidecars(&app.Spec) {
@@ -28,7 +28,8 @@ func FileSets(app *v1alpha1.Application) iter.Seq2[string, map[string]string] {
 	}
 }
 
-// FilePrefix returns the prefix that distinguishes the files of a sidecar from other files with the same path.
+// FilePrefix returns the prefix that distinguishes the files of a sidecar from files of other containers with the same
+// path. It returns "" if p is not a sidecar.
 func (p Process) FilePrefix() string {
 	if p.IsSidecar {
 		return p.Field + ":"
@@ -36,7 +37,8 @@ func (p Process) FilePrefix() string {
 	return ""
 }
 
-// AllFiles returns the content of all files by prefix and path. They share one ConfigMap, which a revision keeps.
+// AllFiles returns the content of the inline files of all containers, keyed by [Process.FilePrefix] plus path. All of
+// these files are stored in a single ConfigMap, which is kept as long as a revision refers to it.
 func AllFiles(app *v1alpha1.Application) map[string]string {
 	all := map[string]string{}
 	for prefix, files := range FileSets(app) {
@@ -47,17 +49,19 @@ func AllFiles(app *v1alpha1.Application) map[string]string {
 	return all
 }
 
-// HasFiles reports whether a container of the process has files.
+// HasFiles reports whether the main container or any sidecar of the process mounts inline files from the spec.
 func (p Process) HasFiles() bool {
 	return len(p.Workload.Files) > 0 || slices.ContainsFunc(p.Sidecars, Process.HasFiles)
 }
 
-// UnversionedFiles returns the ConfigMap in which releases up to 0.3 kept the files of an Application with one process.
+// UnversionedFiles returns the ConfigMap in which operator versions up to 0.3 stored the inline files of an Application
+// with a single process. Its name does not contain a hash of the content.
 func UnversionedFiles(app *v1alpha1.Application) kinds.Ref {
 	return kinds.ConfigMap.Named(app.Name + "-files")
 }
 
-// filesConfigMap returns the name under which a spec may refer to its own files.
+// filesConfigMap returns the ConfigMap name that a spec may use to refer to its own inline files. The name includes a
+// hash of the files if the Application has other processes besides the workload.
 func filesConfigMap(app *v1alpha1.Application) kinds.Ref {
 	if HasProcesses(app) {
 		return kinds.ConfigMap.Named(UnversionedFiles(app).Name + "-" + filesHash(AllFiles(app)))
@@ -65,7 +69,8 @@ func filesConfigMap(app *v1alpha1.Application) kinds.Ref {
 	return UnversionedFiles(app)
 }
 
-// AllFilesHash returns the hash of the files of all processes. It is computed once, because files may be large.
+// AllFilesHash returns a hash of the inline files of all processes of the Application. The result is cached, because
+// the files can be large.
 func (p Process) AllFilesHash() string {
 	hash := cmp.Or(p.knownFilesHash, new(string))
 	if *hash == "" {
@@ -82,7 +87,7 @@ func filesHash(files map[string]string) string {
 	return Digest(content)
 }
 
-// FilesSize returns the bytes in the files of the workload and of all sidecars.
+// FilesSize returns the total size in bytes of the inline files of the workload and of all sidecars.
 func FilesSize(app *v1alpha1.Application) (size int) {
 	for _, files := range FileSets(app) {
 		for _, content := range files {

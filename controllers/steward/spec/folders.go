@@ -2,14 +2,17 @@ package spec
 
 import "strings"
 
-// FolderName returns what the name of a new archive or repository is made of. No namespace has a dot, so namespaces that
-// share a bucket never get the same name.
+// FolderName returns the base name of the folder in the backup bucket for a new WAL archive or restic repository. The
+// separator is a dot, which a namespace name cannot contain, so namespaces that share a bucket never produce the same
+// folder name.
 func FolderName(namespace, name string) string { return namespace + "." + name }
 
-// FolderName04 is [FolderName] up to release 0.4.
+// FolderName04 returns the base name of a backup folder in the format of operator versions up to 0.4, which used a
+// hyphen as the separator. New folders use [FolderName].
 func FolderName04(namespace, name string) string { return namespace + "-" + name }
 
-// IsFolderOf reports whether a folder of either format is named after a namespace.
+// IsFolderOf reports whether a backup folder is named after the given namespace. It recognizes both the current format
+// (namespace.name) and the legacy format (namespace-name).
 func IsFolderOf(namespace, folder string) bool {
 	if owner, _, found := strings.Cut(folder, "."); found {
 		return owner == namespace
@@ -17,6 +20,7 @@ func IsFolderOf(namespace, folder string) bool {
 	return strings.HasPrefix(folder, FolderName04(namespace, ""))
 }
 
-// EarlierFolderAdvice follows each offer of an earlier archive or repository. The status does not say where that folder is.
+// EarlierFolderAdvice is appended to every message that suggests restoring from a previous WAL archive or restic
+// repository. The advice is needed because the status does not record which bucket and path contain that folder.
 const EarlierFolderAdvice = "An earlier folder must first be at the current place of backups: " +
 	"if they have moved to another bucket or path, have the platform team copy it there"

@@ -11,85 +11,95 @@ import (
 )
 
 const (
-	// LabelName has the name of the Application on its children.
+	// LabelName is the label that contains the name of the Application on the objects that the operator creates for it.
 	LabelName = "app.kubernetes.io/name"
-	// LabelInstance has the same value. Children that outlive the Application lack it.
+	// LabelInstance is a label that contains the name of the Application, like LabelName. It is omitted from objects
+	// that outlive the Application, because Argo CD prunes by this label.
 	LabelInstance = "app.kubernetes.io/instance"
-	// LabelFailover has the name of a RedisFailover on its servers and Sentinels.
+	// LabelFailover is the label that contains the name of a RedisFailover on its server and Sentinel pods.
 	LabelFailover = "redisfailovers.databases.spotahome.com/name"
-	// AnnotationMadeFor is on a child that acts only once. It says for which database, archive or password.
+	// AnnotationMadeFor is set on objects that perform a one-time operation, such as a backup or a restore Job. Its
+	// value identifies the database, archive or password that the object was created for, so that the operator can
+	// detect an outdated object.
 	AnnotationMadeFor = v1alpha1.Domain + "/made-for"
-	// AnnotationRestartedAt on a pod template says when a restart was last requested, by kubectl or by the plugin.
+	// AnnotationRestartedAt is the pod template annotation that records when a restart was last requested, either with
+	// kubectl or with the kubectl-terdut plugin.
 	AnnotationRestartedAt = "kubectl.kubernetes.io/restartedAt"
 
-	// DataVolume is the name of a claim within a pod.
+	// DataVolume is the name of the pod volume that mounts a PersistentVolumeClaim.
 	DataVolume = "data"
-	// WaitContainer is the name of the init container of a migration or job. It cannot collide with their main
-	// container, whose name always contains a hyphen.
+	// WaitContainer is the name of the init container that the operator adds to the pods of a migration or scheduled
+	// job. It cannot collide with the name of the main container, which always contains a hyphen.
 	WaitContainer = "wait"
 )
 
-// Selector returns the labels that select the pods of a Deployment. They can never change.
+// Selector returns the labels that select the pods of a Deployment. These labels must never change, because the
+// selector of a Deployment is immutable.
 func Selector(deployment string) map[string]string {
 	return map[string]string{v1alpha1.LabelApplication: deployment}
 }
 
-// OwnPods returns the labels of the pods of all processes and of a single cache.
+// OwnPods returns the labels that select the pods of all processes of an Application, and the pod of its
+// single-instance cache.
 func OwnPods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{LabelInstance: app.Name, "app.kubernetes.io/managed-by": apply.FieldManager}
 }
 
-// MigrationJob returns the Job of the migration. All versions have one name, so that no two run at once.
+// MigrationJob returns a reference to the migration Job. The Job has the same name in every revision, so that two
+// migrations can never run at the same time.
 func MigrationJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(v1alpha1.MigrationName(app.Name))
 }
 
-// MigrationPods returns the labels of the pods of all migrations.
+// MigrationPods returns the labels that select the migration pods of an Application, regardless of their revision.
 func MigrationPods(app *v1alpha1.Application) map[string]string {
 	return Selector(app.Name + ".migration")
 }
 
-// DatabasePods returns the labels of the database's instances and of the pods of its Jobs.
+// DatabasePods returns the labels that select the pods of the CloudNativePG Cluster: both the PostgreSQL instances and
+// the pods of the Cluster's Jobs.
 func DatabasePods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{"cnpg.io/cluster": v1alpha1.DatabaseName(app.Name)}
 }
 
-// QueuePods returns the labels of the instances of the queue.
+// QueuePods returns the labels that select the RabbitMQ pods of an Application.
 func QueuePods(app *v1alpha1.Application) map[string]string {
 	return map[string]string{LabelName: v1alpha1.QueueName(app.Name), "app.kubernetes.io/component": "rabbitmq"}
 }
 
-// VolumeBackupCronJob returns the CronJob that backs up the volume. It is no process, and belongs to no revision.
+// VolumeBackupCronJob returns a reference to the CronJob that backs up the volume. Unlike the CronJobs in spec.jobs, it
+// is not one of the Application's processes and is not part of a revision.
 func VolumeBackupCronJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.CronJob.Named(app.Name + ".backup")
 }
 
-// VolumeBackupJob returns the Job of a backup outside the schedule.
+// VolumeBackupJob returns a reference to the Job that runs an unscheduled backup of the volume.
 func VolumeBackupJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".backup-now")
 }
 
-// VolumeRestoreJob returns the Job that fills a new claim.
+// VolumeRestoreJob returns a reference to the Job that restores a backup into a new PersistentVolumeClaim.
 func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".restore")
 }
 
-// ProcessLabel returns the value of LabelApplication on the pods of a worker, a job or the migration. object is the name of
-// its Deployment, CronJob or Job.
+// ProcessLabel returns the value of LabelApplication for the pods of a worker, a scheduled job or the migration. object
+// is the name of the corresponding Deployment, CronJob or Job.
 func ProcessLabel(app *v1alpha1.Application, object string) string {
 	return app.Name + "." + strings.TrimPrefix(object, app.Name+"-")
 }
 
-// BackupLabel returns the value of LabelApplication on the pods of backups. It has two dots, so it cannot collide with
-// the label of a process.
+// BackupLabel returns the value of LabelApplication for the pods that back up the volume. The value contains two dots,
+// so it cannot collide with the label of a process, which contains at most one.
 func BackupLabel(app *v1alpha1.Application) string { return app.Name + ".data.backup" }
 
-// KeySecret returns the Secret that stores a generated key.
+// KeySecret returns a reference to the Secret in which the operator stores a key from spec.workload.generate.
 func KeySecret(app *v1alpha1.Application, key v1alpha1.GeneratedKey) kinds.Ref {
 	return kinds.Secret.Named(v1alpha1.KeySecretName(app.Name, key.Name))
 }
 
-// NetworkPolicyOf returns the NetworkPolicy that a data service has, or would have.
+// NetworkPolicyOf returns a reference to the NetworkPolicy that protects a data service. The policy does not have to
+// exist.
 func NetworkPolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
 	if s.Condition == v1alpha1.ConditionCacheReady {
 		return kinds.NetworkPolicy.Named(s.Name)
@@ -97,7 +107,7 @@ func NetworkPolicyOf(app *v1alpha1.Application, s DataService) kinds.Ref {
 	return kinds.NetworkPolicy.Named(app.Name + "." + s.Block)
 }
 
-// Digest returns a short hash of something that is no secret.
+// Digest returns a short hash of content. The hash is not salted, so do not use it for secret values.
 func Digest(content []byte) string {
 	sum := sha256.Sum256(content)
 	return hex.EncodeToString(sum[:8])

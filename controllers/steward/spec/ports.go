@@ -8,11 +8,13 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// AnnotationAppProtocol, followed by the name of a port, has its appProtocol in a pod template. A container has no such
-// field, and the Service must say what the running revision speaks.
+// AnnotationAppProtocol is the prefix of the pod template annotations that store the appProtocol of each port. The name
+// of the port follows the prefix. The Service must declare the protocol of the revision that is running, but container
+// ports have no appProtocol field to store it in.
 const AnnotationAppProtocol = v1alpha1.Domain + "/app-protocol."
 
-// PortsOf returns the ports that a process and its sidecars serve.
+// PortsOf returns the ports that a process and its sidecars serve. If the process still runs an earlier revision that
+// declares ports, it returns those ports instead of the ports in the spec.
 func PortsOf(p Process) (ports []v1alpha1.Port) {
 	if p.Earlier != nil {
 		template := p.Earlier.Template()
@@ -31,12 +33,12 @@ func PortsOf(p Process) (ports []v1alpha1.Port) {
 	return ports
 }
 
-// HasPortNumber reports whether one of the ports has this number.
+// HasPortNumber reports whether one of the ports has the given container port number.
 func HasPortNumber(ports []v1alpha1.Port, number int32) bool {
 	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.ContainerPort == number })
 }
 
-// HasPort reports whether one of the ports has this name.
+// HasPort reports whether one of the ports has the given name.
 func HasPort(ports []v1alpha1.Port, name string) bool {
 	return slices.ContainsFunc(ports, func(p v1alpha1.Port) bool { return p.Name == name })
 }

@@ -13,35 +13,44 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// Process is the workload, the migration, a worker or a job: a container with the configuration of the Application.
+// Process is a program that an Application runs: the main workload, the migration, a worker or a scheduled job. Each
+// process is a container that runs with the Application's configuration. The type is also used to describe the sidecars
+// of a process.
 type Process struct {
-	// Ref is its Deployment, Job or CronJob. The container has the same name, by which alerts find it.
+	// Ref identifies the Deployment, Job or CronJob of the process. The main container has the same name as this
+	// object, and the alert rules use that name to select the container.
 	kinds.Ref
 	Application *v1alpha1.Application
-	// Label is the value of LabelApplication. Except for the workload it has a dot, as no Application's name can.
+	// Label is the value of LabelApplication on the pods of the process. For the workload, it is the name of the
+	// Application. For other processes it contains a dot, so it cannot collide with the name of another Application.
 	Label string
-	// Field is its place in the spec.
+	// Field is the path of the process within the spec, such as "workers[mail]".
 	Field string
-	// Workload has its settings, including all that it inherits. It is nil if only an earlier revision has the process.
+	// Workload contains the effective settings of the process, including those inherited from spec.workload. It is nil
+	// if the process has been removed from the spec and exists only in an earlier revision.
 	Workload *v1alpha1.Workload
-	// Ports are the ports of its Service.
+	// Ports are the ports that the Service of the process exposes.
 	Ports []v1alpha1.Port
-	// Scaling configures its autoscaler, or is nil.
+	// Scaling configures the autoscaler of the process. It is nil if the spec does not enable autoscaling.
 	Scaling *v1alpha1.Scaling
-	// Sidecars are the other containers of its pods. Each is named after its container, and has IsSidecar set.
+	// Sidecars are the additional containers in the pods of the process. In each element, Name is the name of the
+	// container and IsSidecar is true.
 	Sidecars  []Process
 	IsSidecar bool
-	// Path is the URL path that the route sends to a worker.
+	// Path is the URL path that the route forwards to this process. It is set only for workers.
 	Path string
-	// Job is the entry of spec.jobs for a CronJob, or nil.
+	// Job is the entry in spec.jobs that defines this process. It is nil unless the process is a scheduled job.
 	Job *v1alpha1.Job
-	// Earlier is what it runs while the wanted revision is held, or nil.
+	// Earlier is the definition from an earlier revision that the process runs while the revision in the spec is
+	// waiting to start or has been rolled back. It is nil otherwise.
 	Earlier *EarlierProcess
-	// knownFilesHash is shared by the results of one call of [Processes], and set at its first use.
+	// knownFilesHash caches the result of [Process.AllFilesHash], and is filled on first use. All processes returned by
+	// one call to [Processes] share the pointer.
 	knownFilesHash *string
 }
 
-// Processes returns the processes of an Application, the workload first.
+// Processes returns all processes in the spec of an Application, starting with the workload. It returns nil if
+// spec.workload is not set.
 func Processes(app *v1alpha1.Application) []Process {
 	if app.Spec.Workload == nil {
 		return nil
@@ -63,10 +72,11 @@ func Processes(app *v1alpha1.Application) []Process {
 	return all
 }
 
-// IsWorkload reports whether the process is spec.workload.
+// IsWorkload reports whether p is the main process of the Application, which is configured in spec.workload.
 func (p Process) IsWorkload() bool { return p.Name == p.Application.Name }
 
-// WorkloadOf returns the process of spec.workload. Without that block, it has only its names.
+// WorkloadOf returns the main process of an Application. If spec.workload is not set, only the fields that identify the
+// process are filled in.
 func WorkloadOf(app *v1alpha1.Application) Process {
 	p := Process{
 		Ref:         kinds.Deployment.Named(app.Name),
@@ -83,7 +93,7 @@ func WorkloadOf(app *v1alpha1.Application) Process {
 	return p
 }
 
-// MigrationOf returns the process of spec.migration, which must be set.
+// MigrationOf returns the migration process of an Application. The caller must ensure that spec.migration is set.
 func MigrationOf(app *v1alpha1.Application) Process {
 	return inherit(app, kinds.Job, "migration", "migration", &app.Spec.Migration.Process)
 }
@@ -106,7 +116,8 @@ func jobOf(app *v1alpha1.Application, job *v1alpha1.Job) Process {
 	return p
 }
 
-// inherit returns a process with the settings of the workload, overridden by its own.
+// inherit builds the process for a worker, a scheduled job or the migration. It starts from the settings in
+// spec.workload and overrides them with the settings in own.
 func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, own *v1alpha1.Process) Process {
 	workload := *app.Spec.Workload
 	workload.Args = own.Args
@@ -134,7 +145,8 @@ func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, ow
 	workload.Env = slices.Clone(workload.Env)
 	for _, e := range own.Env {
 		if i := IndexOfVariable(workload.Env, e.Name); i >= 0 {
-			workload.Env[i] = e // in place, because later variables may refer to it
+			// Keep the position of the variable, because later variables may refer to it with $(NAME).
+			workload.Env[i] = e
 		} else {
 			workload.Env = append(workload.Env, e)
 		}
@@ -151,12 +163,13 @@ func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, ow
 	return p
 }
 
-// HasProcesses reports whether there are more processes than the workload.
+// HasProcesses reports whether the spec defines a migration, a worker or a scheduled job in addition to the workload.
 func HasProcesses(app *v1alpha1.Application) bool {
 	return app.Spec.Migration != nil || len(app.Spec.GetWorkers()) > 0 || len(app.Spec.GetJobs()) > 0
 }
 
-// FieldOf returns the block of the spec that sets a value of the process.
+// FieldOf returns the path of the spec field in which a setting of the process is defined, for use in messages. It
+// returns "workload" if the setting is inherited, and the path of the process itself otherwise.
 func (p Process) FieldOf(inherited bool) string {
 	if inherited {
 		return "workload"
@@ -164,13 +177,14 @@ func (p Process) FieldOf(inherited bool) string {
 	return p.Field
 }
 
-// TimeoutSeconds returns a timeout in seconds, or 0 if it is not set.
+// TimeoutSeconds converts a timeout from the spec to seconds. It returns 0 if the timeout is not set.
 func TimeoutSeconds(timeout v1alpha1.Timeout) int64 {
-	duration, _ := time.ParseDuration(string(timeout)) // admission has checked it
+	// The API server has already validated the format, so the error can be ignored.
+	duration, _ := time.ParseDuration(string(timeout))
 	return int64(duration.Seconds())
 }
 
-// QuantityBytes returns the value of a quantity, or 0 if it is none.
+// QuantityBytes converts a quantity such as "10Gi" to bytes. It returns 0 if size is not a valid quantity.
 func QuantityBytes(size string) int64 {
 	quantity, _ := resource.ParseQuantity(size)
 	return quantity.Value()

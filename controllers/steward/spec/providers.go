@@ -11,10 +11,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// unnamedServices are the services of an Application without a name, so that their names are the suffixes of all.
+// unnamedServices describes the data services of an Application whose name is empty. Their object and Secret names are
+// therefore the suffixes that are appended to the name of any real Application.
 var unnamedServices = DataServices(&v1alpha1.Application{})
 
-// Provider returns the name of the Application whose managed service would have a Secret, or "".
+// Provider returns the name of the Application whose managed database, cache or queue would store its credentials in
+// the named Secret. For example, it returns "shop" for the Secret of shop's database. The result is derived from the
+// name alone, and is empty if the name does not match any of these patterns.
 func Provider(secret string) string {
 	for _, s := range unnamedServices {
 		if app, found := strings.CutSuffix(secret, s.ManagedSecret); found {
@@ -24,8 +27,9 @@ func Provider(secret string) string {
 	return ""
 }
 
-// Providers returns the names of the other Applications whose managed services would have a Secret of the migration or
-// a job.
+// Providers returns the names of the other Applications whose managed database, cache or queue may be used by the
+// migration or a scheduled job of app. They are derived from the names of the Secrets involved, so the Applications do
+// not necessarily exist.
 func Providers(app *v1alpha1.Application) []string {
 	secrets := MigrationSecrets(app)
 	for _, p := range Processes(app) {
@@ -40,7 +44,9 @@ func Providers(app *v1alpha1.Application) []string {
 	return sets.List(names.Delete("", app.Name))
 }
 
-// MigrationSecrets returns the names of the Secrets that the migration reads, and of the Secrets of all data services.
+// MigrationSecrets returns the names of the Secrets that the migration depends on: the Secrets that its pod reads, and
+// the credentials of all data services in the spec. The general Secret that is named after the Application is not
+// included. The result is nil if the spec has no migration.
 func MigrationSecrets(app *v1alpha1.Application) sets.Set[string] {
 	if app.Spec.Migration == nil {
 		return nil
@@ -57,7 +63,8 @@ func MigrationSecrets(app *v1alpha1.Application) sets.Set[string] {
 	return names
 }
 
-// Secrets returns the names of the Secrets that the pods of a process read.
+// Secrets returns the names of the Secrets that the pods of a process read. If the process still runs an earlier
+// revision, the result describes that revision.
 func (p Process) Secrets() sets.Set[string] {
 	var uses []Use
 	if p.Earlier != nil {
@@ -74,7 +81,8 @@ func (p Process) Secrets() sets.Set[string] {
 	return names
 }
 
-// IsObservedReady reports whether the status of an Application says that a condition is True for the present spec.
+// IsObservedReady reports whether the given status condition of an Application is True and was observed for the current
+// generation.
 func IsObservedReady(app *v1alpha1.Application, condition string) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, condition)
 	return c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == app.Generation

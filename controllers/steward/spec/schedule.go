@@ -12,15 +12,17 @@ var macros = map[string]string{
 	"@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
 }
 
-// untilSunday matches the weekdays 7, 5-7 and 1-7/2.
+// untilSunday matches a day-of-week item of a cron schedule that ends with 7 (Sunday), such as 7, 5-7 or 1-7/2.
 var untilSunday = regexp.MustCompile(`^(?:0?([0-6])-)?0?7(?:/([1-9]))?$`)
 
-// ExpandSchedule returns a schedule as five fields with single spaces.
+// ExpandSchedule normalizes a cron schedule to five fields that are separated by single spaces. It expands macros such
+// as @daily.
 func ExpandSchedule(schedule string) string {
 	return cmp.Or(macros[strings.ToLower(schedule)], strings.Join(strings.Fields(schedule), " "))
 }
 
-// SundayAsZero returns a schedule without the weekday 7, which Kubernetes and CloudNativePG refuse.
+// SundayAsZero rewrites a cron schedule so that Sunday is written as 0 instead of 7, because Kubernetes and
+// CloudNativePG reject 7 as a day of the week.
 func SundayAsZero(schedule string) string {
 	last := strings.LastIndex(schedule, " ") + 1
 	var days []string

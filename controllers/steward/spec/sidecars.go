@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// sidecarsOf returns the sidecars of a process as processes that inherit only readOnlyRootFilesystem.
+// sidecarsOf converts the sidecars of a process to Process values. The only setting that a sidecar inherits from its
+// process is readOnlyRootFilesystem.
 func sidecarsOf(p Process) (sidecars []Process) {
 	for i := range p.Workload.Sidecars {
 		s := &p.Workload.Sidecars[i]
@@ -39,24 +40,25 @@ func sidecarsOf(p Process) (sidecars []Process) {
 	return sidecars
 }
 
-// hasSidecars reports whether any process has a sidecar. The manifest must have a workload.
+// hasSidecars reports whether any process in the spec has a sidecar. manifest.Workload must not be nil.
 func hasSidecars(manifest *v1alpha1.ApplicationSpec) bool {
 	return len(manifest.Workload.Sidecars) > 0 || manifest.Migration != nil && len(manifest.Migration.Sidecars) > 0 ||
 		slices.ContainsFunc(manifest.GetWorkers(), func(w v1alpha1.Worker) bool { return len(w.Sidecars) > 0 }) ||
 		slices.ContainsFunc(manifest.GetJobs(), func(j v1alpha1.Job) bool { return len(j.Sidecars) > 0 })
 }
 
-// Containers returns the process, and then its sidecars.
+// Containers returns the process itself, which represents the main container, followed by its sidecars.
 func (p Process) Containers() []Process { return append([]Process{p}, p.Sidecars...) }
 
-// refersTo reports whether the variables, the command or the arguments of a container contain $(name).
+// refersTo reports whether $(name) appears in the environment variables, the command or the arguments of the container.
 func (p Process) refersTo(name string) bool {
 	contains := func(text string) bool { return strings.Contains(text, VariableReference(name)) }
 	return slices.ContainsFunc(p.Workload.Command, contains) || slices.ContainsFunc(p.Workload.Args, contains) ||
 		slices.ContainsFunc(p.Workload.Env, func(e corev1.EnvVar) bool { return contains(e.Value) })
 }
 
-// SidecarNames returns the names of the sidecars in the revision of a process that runs.
+// SidecarNames returns the names of the sidecar containers of a process. If the process still runs an earlier revision,
+// it returns the sidecars of that revision.
 func (p Process) SidecarNames() (names []string) {
 	if p.Earlier == nil {
 		for _, s := range p.Sidecars {

@@ -12,23 +12,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/revision"
 )
 
-// AnnotationOldDatabase on the Deployment of the workload names the Secret of the database that a switch leaves. It is set
-// when the stop begins, and removed when no pod has that database any more.
+// AnnotationOldDatabase is set on the workload's Deployment during a cutover from one database to another. Its value is
+// the name of the Secret of the old database. The operator sets it when it starts to stop the processes, and removes it
+// when no pod uses the old database any more.
 const AnnotationOldDatabase = v1alpha1.Domain + "/old-database"
 
-// IsSwitch reports whether two Secrets lead to different databases. Two Secrets of the team's own do not, because they are
-// usually two versions of the same credentials.
+// IsSwitch reports whether replacing the credentials Secret from with the Secret to is a cutover to a different
+// database. At least one of the two Secrets must belong to a database that the operator manages. A change between two
+// user-provided Secrets is not a cutover, because they are usually two versions of the same credentials.
 func IsSwitch(from, to string) bool {
 	return from != to && from != "" && to != "" && (Provider(from) != "" || Provider(to) != "")
 }
 
-// IsStoppedForSwitch reports whether the stop of a switch has begun, and the workload still has the old database.
+// IsStoppedForSwitch reports whether the operator has started to stop the processes for a database cutover, and the
+// workload's pod template still refers to the old database.
 func IsStoppedForSwitch(workload *appsv1.Deployment) bool {
 	old := workload.Annotations[AnnotationOldDatabase]
 	return old != "" && old == DatabaseSecretOf(&workload.Spec.Template.Spec)
 }
 
-// DatabaseSecretOf returns the Secret from which a pod gets the variables of its database, or "".
+// DatabaseSecretOf returns the name of the Secret from which a pod reads its database variables, such as DATABASE_URL.
+// It returns "" if the pod has no such variable.
 func DatabaseSecretOf(pod *corev1.PodSpec) string {
 	for i := range pod.Containers {
 		if secret := databaseSecretIn(pod.Containers[i].Env); secret != "" {
@@ -38,7 +42,8 @@ func DatabaseSecretOf(pod *corev1.PodSpec) string {
 	return ""
 }
 
-// RecordedDatabaseSecret returns the Secret of the database of a process in a revision, or "".
+// RecordedDatabaseSecret returns the name of the Secret with the database credentials of a process that is stored in a
+// revision. It returns "" if the process does not read database credentials from a Secret.
 func RecordedDatabaseSecret(p *revision.Process) string {
 	return DatabaseSecretOf(apply.As[corev1.PodSpec](p.Template().Spec))
 }
@@ -54,8 +59,9 @@ func databaseSecretIn(variables []corev1.EnvVar) string {
 	return ""
 }
 
-// DatabaseSecret returns the Secret of the database that the spec names for one of its processes, or "". Without injected
-// credentials, the variables of the process count before spec.database.
+// DatabaseSecret returns the name of the Secret with the database credentials that the spec assigns to a process, or ""
+// if there is none. This is normally the Secret of spec.database. If the operator does not inject these credentials, a
+// database variable in the env of the process takes precedence.
 func (p Process) DatabaseSecret() string {
 	named := Database(p.Application).Secret
 	isInjected := named != "" && len(InjectedServices(p.Application)) > 0
@@ -65,8 +71,9 @@ func (p Process) DatabaseSecret() string {
 	return named
 }
 
-// HasLeftDatabase reports whether the spec has moved one of its processes away from the database of a Secret, or has dropped
-// that database.
+// HasLeftDatabase reports whether the spec no longer connects a process to the database whose credentials are in the
+// given Secret. This is the case if the spec moves the process to a different database. It is also the case if the
+// process has no database now, and no longer reads the given Secret of a managed database.
 func (p Process) HasLeftDatabase(secret string) bool {
 	if named := p.DatabaseSecret(); named != "" {
 		return IsSwitch(secret, named)

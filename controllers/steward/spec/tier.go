@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// tier has the values for what a spec leaves open.
+// tier contains the defaults that a tier provides for settings that the spec does not specify.
 type tier struct {
 	Replicas, Instances          int32
 	backups                      bool
@@ -19,7 +19,7 @@ type tier struct {
 	policy                       v1alpha1.RetentionPolicy
 }
 
-// Tiers has the values of each tier.
+// Tiers maps each tier to its defaults.
 var Tiers = map[v1alpha1.Tier]tier{
 	v1alpha1.TierDevelopment: {
 		Replicas: 1, Instances: 1, scrapeInterval: "60s", policy: v1alpha1.RetentionDelete,
@@ -32,7 +32,7 @@ var Tiers = map[v1alpha1.Tier]tier{
 	},
 }
 
-// Sizes are the CPU and memory of one instance of a data service.
+// Sizes maps each size name to the CPU and memory of one instance of a data service.
 var Sizes = map[v1alpha1.Size]struct{ cpu, Memory string }{
 	"":       {"250m", "512Mi"},
 	"small":  {"250m", "512Mi"},
@@ -41,7 +41,7 @@ var Sizes = map[v1alpha1.Size]struct{ cpu, Memory string }{
 	"xlarge": {"8", "16Gi"},
 }
 
-// Effective returns what a spec and its tier result in.
+// Effective returns the settings that result from combining the spec of an Application with the defaults of its tier.
 func Effective(app *v1alpha1.Application) *v1alpha1.Effective {
 	manifest := &app.Spec
 	byTier := Tiers[manifest.Tier]
@@ -67,7 +67,9 @@ func Effective(app *v1alpha1.Application) *v1alpha1.Effective {
 	return out
 }
 
-// WorkloadReplicas returns the number of pods of the workload, within the limits of its scaling or its volume.
+// WorkloadReplicas returns the number of pods for the workload, using byTier if the spec does not set one. With
+// autoscaling, the number is clamped to the scaling range and is at least 1. Otherwise it is limited to 1 if the
+// Application has a volume that only one node can attach.
 func WorkloadReplicas(manifest *v1alpha1.ApplicationSpec, byTier int32) int32 {
 	wanted := ptr.Deref(manifest.Workload.Replicas, byTier)
 	switch {
@@ -79,7 +81,8 @@ func WorkloadReplicas(manifest *v1alpha1.ApplicationSpec, byTier int32) int32 {
 	return wanted
 }
 
-// Instances returns the number of instances of a database or queue. An explicit highAvailability overrides the tier.
+// Instances returns the number of instances of a database or queue. If highAvailability is set, it overrides the tier's
+// default, byTier.
 func Instances(highAvailability *bool, byTier int32) int32 {
 	switch {
 	case highAvailability == nil:
@@ -90,7 +93,8 @@ func Instances(highAvailability *bool, byTier int32) int32 {
 	return 1
 }
 
-// backupSchedule returns when the database is backed up, or "" without backups.
+// backupSchedule returns the cron schedule of the database backups, or "" if backups are disabled. byTier is true if
+// the tier enables backups by default.
 func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
 	if b == nil {
 		b = &v1alpha1.Backup{}
@@ -104,7 +108,8 @@ func backupSchedule(b *v1alpha1.Backup, byTier bool) string {
 	return "0 3 * * *"
 }
 
-// ResourcesOf returns the resources of a size. A CPU limit would throttle a database in the middle of a query.
+// ResourcesOf returns the resource requests and limits for an instance of a data service with the given size. There is
+// no CPU limit, because it would throttle a database in the middle of a query.
 func ResourcesOf(size v1alpha1.Size) corev1.ResourceRequirements {
 	cpu := resource.MustParse(Sizes[size].cpu)
 	memory := resource.MustParse(Sizes[size].Memory)
@@ -114,8 +119,8 @@ func ResourcesOf(size v1alpha1.Size) corev1.ResourceRequirements {
 	}
 }
 
-// VolumeBackupSchedule returns when the volume is backed up, or "" without backups. A tier asks for them only where the
-// site has them.
+// VolumeBackupSchedule returns the cron schedule of the volume backups, or "" if they are disabled. A tier enables
+// volume backups by default only if they are configured in the operator's site settings.
 func VolumeBackupSchedule(app *v1alpha1.Application, settings site.Settings) string {
 	if app.Spec.Volume == nil {
 		return ""
@@ -128,12 +133,14 @@ func VolumeBackupSchedule(app *v1alpha1.Application, settings site.Settings) str
 	return SundayAsZero(ExpandSchedule(cmp.Or(backup.Schedule, "0 2 * * *")))
 }
 
-// IsPinned reports whether the spec has a volume that only one node can attach.
+// IsPinned reports whether the spec has a volume that only one node can attach, which pins all pods that mount it to
+// that node.
 func IsPinned(manifest *v1alpha1.ApplicationSpec) bool {
 	return manifest.Volume != nil && !manifest.Volume.Shared
 }
 
-// HasDrill reports whether an Application asks for restore drills.
+// HasDrill reports whether the spec enables restore drills, which test the database backups by restoring them into a
+// temporary database.
 func HasDrill(app *v1alpha1.Application) bool {
 	database := app.Spec.Database
 	return database != nil && database.Backup != nil && database.Backup.Drill != nil

@@ -15,26 +15,28 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// AliasPrefix begins the name of a credential that the spec extends, as in REDIS_URL=$(REDIS_URL)/1.
-// A container cannot be applied with two variables of one name.
+// AliasPrefix is prepended to the name of an injected credential variable if the spec defines a variable of the same
+// name that builds on it, as in REDIS_URL=$(REDIS_URL)/1. The alias is needed because server-side apply rejects a
+// container with two variables of the same name.
 const AliasPrefix = "STEWARD_"
 
-// Use is a value that pods read from a Secret or ConfigMap when they start.
+// Use is a reference to a value in a Secret or ConfigMap that pods read when they start.
 type Use struct {
 	kinds.Ref
-	// Key is "" for all keys.
+	// Key is the key within the Secret or ConfigMap. It is empty if the pods read all keys.
 	Key string
-	// NonEmpty is true if an empty value counts as a missing key.
+	// NonEmpty is true if a key with an empty value is treated as missing.
 	NonEmpty bool
-	// Optional is true if pods start without it.
+	// Optional is true if the pods can start without the value.
 	Optional bool
-	// Field is the field of the spec that asks for it.
+	// Field is the path of the spec field that references the value, for use in messages.
 	Field string
-	// Generated is true if the Secret comes with a managed service.
+	// Generated is true if the Secret is created automatically together with a managed database, cache or queue.
 	Generated bool
 }
 
-// Sources returns the Secrets and ConfigMaps that an Application refers to. There may be duplicates.
+// Sources returns the Secrets and ConfigMaps that the spec of an Application refers to. The result may contain
+// duplicates.
 func Sources(app *v1alpha1.Application) (sources []kinds.Ref) {
 	for _, s := range DataServices(app) {
 		if s.Secret != "" {
@@ -49,7 +51,8 @@ func Sources(app *v1alpha1.Application) (sources []kinds.Ref) {
 	return sources
 }
 
-// Uses returns the values whose change restarts the process.
+// Uses returns the Secret and ConfigMap values that a process and its sidecars read. A change to one of these values
+// restarts the process.
 func (p Process) Uses() []Use {
 	uses := p.appendUses([]Use{{Ref: kinds.Secret.Named(p.Application.Name), Optional: true}})
 	for _, s := range p.Sidecars {
@@ -58,7 +61,7 @@ func (p Process) Uses() []Use {
 	return WithoutOwnConfigMaps(p.Application, uses)
 }
 
-// appendUses appends the values that one container names.
+// appendUses appends the Secret and ConfigMap values that a single container reads, without those of its sidecars.
 func (p Process) appendUses(uses []Use) []Use {
 	app := p.Application
 	for _, s := range InjectedServices(app) {
@@ -89,8 +92,9 @@ func (p Process) appendUses(uses []Use) []Use {
 	return append(uses, DeclaredUses(p.Field, p.Workload.Env, p.Workload.EnvFrom)...)
 }
 
-// WithoutOwnConfigMaps removes the uses of the ConfigMaps that we render: team and tier restart nothing, and the files
-// have their own hash.
+// WithoutOwnConfigMaps removes the references to ConfigMaps that the operator itself renders for the Application. One
+// of them contains the team and the tier, and changing those should not restart any pods. The other contains the inline
+// files, which are covered by a separate hash.
 func WithoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 	return slices.DeleteFunc(uses, func(u Use) bool {
 		if u.Kind != kinds.ConfigMap {
@@ -101,7 +105,8 @@ func WithoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 	})
 }
 
-// DeclaredUses returns what env and envFrom refer to.
+// DeclaredUses returns the Secret and ConfigMap values that env and envFrom refer to. process is the path of the
+// process in the spec, which is used to fill in [Use.Field].
 func DeclaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromSource) (uses []Use) {
 	add := func(field string, ref kinds.Ref, key string, optional *bool) {
 		uses = append(uses, Use{Ref: ref, Key: key, Optional: ptr.Deref(optional, false), Field: field})
@@ -126,7 +131,8 @@ func DeclaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromS
 	return uses
 }
 
-// InjectedServices returns the data services whose credentials the workload gets.
+// InjectedServices returns the data services whose credentials the operator injects into the pods as environment
+// variables. It returns nil if there is no workload or if injectCredentials is false.
 func InjectedServices(app *v1alpha1.Application) []DataService {
 	if w := app.Spec.Workload; w == nil || !ptr.Deref(w.InjectCredentials, true) {
 		return nil
@@ -134,16 +140,21 @@ func InjectedServices(app *v1alpha1.Application) []DataService {
 	return slices.DeleteFunc(DataServices(app), func(s DataService) bool { return s.Secret == "" })
 }
 
-// VariableReference returns $(name), which the kubelet replaces with the value of the variable.
+// VariableReference returns "$(name)", which the kubelet expands to the value of the named environment variable.
 func VariableReference(name string) string { return "$(" + name + ")" }
 
-// IndexOfVariable returns the position of a variable in env, or -1.
+// IndexOfVariable returns the index of the named variable in env, or -1 if it is not present.
 func IndexOfVariable(env []corev1.EnvVar, name string) int {
 	return slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name })
 }
 
-// InjectedAs returns the name under which a credential is injected, or "" if the spec replaces it or a sidecar does not
-// name it.
+// InjectedAs returns the name of the environment variable through which a container receives the credential called
+// name. The result is:
+//   - name itself, in the normal case.
+//   - name with [AliasPrefix], if the spec defines a variable of that name that builds on the credential and the
+//     defaults d support this.
+//   - "", if the credential is not injected, because the spec overrides the variable or because the container is a
+//     sidecar that does not refer to $(name).
 func (p Process) InjectedAs(name string, d defaults.Set) string {
 	env := p.Workload.Env
 	switch i := IndexOfVariable(env, name); {
@@ -156,7 +167,8 @@ func (p Process) InjectedAs(name string, d defaults.Set) string {
 	return ""
 }
 
-// CacheUses returns what the pod of the cache reads.
+// CacheUses returns the Secret value that the cache's own pod reads, which is the password. It returns nil unless the
+// operator manages the cache.
 func CacheUses(app *v1alpha1.Application) []Use {
 	if s := Cache(app); s.Managed {
 		return []Use{{Ref: kinds.Secret.Named(s.Secret), Key: "password", NonEmpty: true, Field: "cache"}}
@@ -164,9 +176,9 @@ func CacheUses(app *v1alpha1.Application) []Use {
 	return nil
 }
 
-// SecretsOfFormat02 returns what release 0.2 hashed for the workload: whole Secrets, sorted by name.
-// That hash shows whether a value has changed during the upgrade. It returns nil unless 0.2 was the
-// last to apply the Deployment.
+// SecretsOfFormat02 returns the inputs from which operator version 0.2 computed the hash in the workload's pod
+// template: entire Secrets, sorted by name. Recomputing that hash reveals whether a value changed while the operator
+// was being upgraded. It returns nil unless the Deployment was last applied by version 0.2.
 func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
 	if app.Spec.Workload == nil || deployment == nil {
 		return nil
@@ -191,7 +203,7 @@ func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment)
 	return uses
 }
 
-// SourcesOfPod returns the Secrets and ConfigMaps that the containers of a pod read.
+// SourcesOfPod returns the Secrets and ConfigMaps that the containers and sidecars of a pod read.
 func SourcesOfPod(pod *corev1.PodSpec) (sources []kinds.Ref) {
 	for i := range pod.Containers {
 		for _, use := range ContainerUses(pod, &pod.Containers[i]) {
@@ -204,7 +216,8 @@ func SourcesOfPod(pod *corev1.PodSpec) (sources []kinds.Ref) {
 	return sources
 }
 
-// ContainerUses returns the values in the variables of a container, and in the Secret volumes of its pod.
+// ContainerUses returns the Secret and ConfigMap values that a container reads through environment variables, and the
+// Secrets that its pod mounts as volumes.
 func ContainerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
 	uses := DeclaredUses("workload", container.Env, container.EnvFrom)
 	for i := range pod.Volumes {
@@ -216,7 +229,7 @@ func ContainerUses(pod *corev1.PodSpec, container *corev1.Container) []Use {
 	return uses
 }
 
-// SidecarUses returns the values in the variables of the sidecars of a pod.
+// SidecarUses returns the Secret and ConfigMap values that the sidecars of a pod read through environment variables.
 func SidecarUses(pod *corev1.PodSpec) (uses []Use) {
 	for i := range pod.InitContainers {
 		if c := &pod.InitContainers[i]; c.RestartPolicy != nil {

@@ -13,10 +13,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// These checks cover the values that admission cannot check, with the parsers that Kubernetes uses.
+// The checks in this file validate values that the API server cannot validate at admission. They use the same parsers
+// as Kubernetes.
 
-// CheckImage returns a problem if the kubelet would refuse the name of the image, or nil. The API server
-// admits any name, and with Recreate the running pods would be stopped for it.
+// CheckImage returns an error if the kubelet would reject the image reference of the process. The API server accepts
+// any image name, so without this check a Deployment with the Recreate strategy would stop its running pods for a
+// replacement that can never start.
 func (p Process) CheckImage() *status.Error {
 	if _, err := imageref.ParseNormalizedNamed(p.Workload.Image); err == nil || p.Workload.Image == "" {
 		return nil
@@ -26,7 +28,8 @@ func (p Process) CheckImage() *status.Error {
 		p.FieldOf(p.Workload.Image == p.Application.Spec.Workload.Image))
 }
 
-// CheckSidecars returns a problem if a sidecar has an invalid image, or a name or port that is taken in its pod, or nil.
+// CheckSidecars returns an error if a sidecar of the process has an invalid image reference, or if its name or one of
+// its ports is already in use in the pod.
 func (p Process) CheckSidecars() *status.Error {
 	taken := slices.Clip(p.Workload.Ports)
 	for _, s := range p.Sidecars {
@@ -50,7 +53,8 @@ func (p Process) CheckSidecars() *status.Error {
 	return nil
 }
 
-// CheckMounts returns a problem if a path of scratch or of a sidecar's files is mounted twice in a container, or nil.
+// CheckMounts returns an error if a container would mount the same path twice. It checks only processes that have
+// scratch directories or sidecars.
 func (p Process) CheckMounts() *status.Error {
 	if len(p.Workload.Scratch)+len(p.Sidecars) == 0 {
 		return nil
@@ -82,7 +86,8 @@ func (p Process) CheckMounts() *status.Error {
 	return nil
 }
 
-// HasMovingTag reports whether an image has the tag latest or none, and no digest.
+// HasMovingTag reports whether an image reference resolves to the tag "latest", either explicitly or because it has no
+// tag, and is not pinned by a digest.
 func HasMovingTag(image string) bool {
 	name := image[strings.LastIndex(image, "/")+1:]
 	_, tag, _ := strings.Cut(name, ":")
