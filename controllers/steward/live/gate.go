@@ -21,13 +21,13 @@ func HasStopGate(pod *corev1.PodSpec) bool { return slices.Contains(pod.Scheduli
 // SetStopGate adds or removes the scheduling gate that keeps the pods of a stopped Deployment from running. It replaces
 // the slice of gates instead of modifying it, because other objects may share the slice.
 func SetStopGate(pod *corev1.PodSpec, isGated bool) {
-	switch {
-	case isGated == HasStopGate(pod):
-	case isGated:
-		pod.SchedulingGates = append(slices.Clone(pod.SchedulingGates), stopGate)
-	default:
-		pod.SchedulingGates = slices.DeleteFunc(slices.Clone(pod.SchedulingGates), func(gate corev1.PodSchedulingGate) bool {
-			return gate == stopGate
-		})
+	if isGated == HasStopGate(pod) {
+		return
 	}
+	if isGated {
+		pod.SchedulingGates = append(slices.Clone(pod.SchedulingGates), stopGate)
+		return
+	}
+	gates := slices.Clone(pod.SchedulingGates)
+	pod.SchedulingGates = slices.DeleteFunc(gates, func(gate corev1.PodSchedulingGate) bool { return gate == stopGate })
 }

@@ -131,10 +131,10 @@ func ContainerFinished(pod *corev1.Pod) bool {
 // deleted or evicted, because the exit code then does not show whether the work was completed.
 func ExitBesideSidecar(pod *corev1.Pod) *int32 {
 	ended := ownStatus(pod).State.Terminated
-	goesOn := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
+	hasActiveContainer := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool {
 		return c.State.Terminated == nil
 	})
-	if ended == nil || !goesOn || wasStopped(pod) {
+	if ended == nil || !hasActiveContainer || wasStopped(pod) {
 		return nil
 	}
 	return &ended.ExitCode

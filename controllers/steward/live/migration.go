@@ -51,19 +51,24 @@ func (m Migration) Condition(conditionType batchv1.JobConditionType) *batchv1.Jo
 // Succeeded reports whether the migration has succeeded. This includes a migration container that exited with code 0
 // while an injected container keeps the Job running.
 func (m Migration) Succeeded() bool {
-	return m.Condition(batchv1.JobComplete) != nil && !m.Unconfirmed || m.ExitCode != nil && *m.ExitCode == 0
+	jobSucceeded := m.Condition(batchv1.JobComplete) != nil && !m.Unconfirmed
+	containerSucceeded := m.ExitCode != nil && *m.ExitCode == 0
+	return jobSucceeded || containerSucceeded
 }
 
 // Failed reports whether the migration was attempted and has failed. A Job that timed out without creating a pod does
 // not count as an attempt.
 func (m Migration) Failed() bool {
-	return m.Unconfirmed || m.Condition(batchv1.JobFailed) != nil && !m.NeverStarted || m.ExitCode != nil && *m.ExitCode != 0
+	jobFailed := m.Condition(batchv1.JobFailed) != nil && !m.NeverStarted
+	containerFailed := m.ExitCode != nil && *m.ExitCode != 0
+	return m.Unconfirmed || jobFailed || containerFailed
 }
 
 // Running reports whether a migration may currently be modifying the database. The operator never interrupts a
 // migration in this state.
 func (m Migration) Running() bool {
-	return m.Leftover != "" || m.Job != nil && m.Stuck == nil && !m.NeverStarted && !m.Succeeded() && !m.Failed()
+	jobIsRunning := m.Job != nil && m.Stuck == nil && !m.NeverStarted && !m.Succeeded() && !m.Failed()
+	return m.Leftover != "" || jobIsRunning
 }
 
 // Is reports whether the Job exists and was created for the migration with the given ID.
@@ -96,7 +101,7 @@ func (m Migration) Result() revision.Migration {
 // AnswersRetry reports whether the migration Job was created in response to the current value of the Application's
 // `reconcile` annotation.
 func (m Migration) AnswersRetry(app *v1alpha1.Application) bool {
-	return m.Job != nil && answersRetry(app, m.Job.Annotations)
+	return m.Job != nil && matchesRetryRequest(app, m.Job.Annotations)
 }
 
 // LastMigration returns the result of the migration that preceded the workload's current revision, as stored in an

@@ -160,7 +160,7 @@ func (p Pods) ScaledByOthers() bool {
 // IsScaledToZero reports whether the Deployment exists and is configured to run no pods. Either spec.replicas is 0, or
 // its pod template has the scheduling gate that blocks new pods.
 func (p Pods) IsScaledToZero() bool {
-	return p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0 || p.IsGated()
+	return (p.Deployment != nil && ptr.Deref(p.Deployment.Spec.Replicas, 1) == 0) || p.IsGated()
 }
 
 // PodsOf returns the observed state of the given Deployment or CronJob of an Application. It returns the zero value if

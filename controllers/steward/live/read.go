@@ -116,7 +116,8 @@ func (reader *Reader) readProcesses(ctx context.Context, app *v1alpha1.Applicati
 	}
 	for ref := range snap.Existing {
 		isJob := ref.Kind == kinds.CronJob && ref != spec.VolumeBackupCronJob(app)
-		if isJob || ref.Kind == kinds.Deployment && ref.Name != spec.Cache(app).Name {
+		isWorkloadOrWorker := ref.Kind == kinds.Deployment && ref.Name != spec.Cache(app).Name
+		if isJob || isWorkloadOrWorker {
 			refs.Insert(ref)
 		}
 	}
@@ -223,13 +224,14 @@ func (reader *Reader) readExisting(ctx context.Context, app *v1alpha1.Applicatio
 func (reader *Reader) readProviders(ctx context.Context, app *v1alpha1.Application, snap *Snapshot) error {
 	for _, name := range spec.Providers(app) {
 		provider := &v1alpha1.Application{}
-		switch err := reader.Cached.Get(ctx, Key(app, name), provider); {
-		case apierrors.IsNotFound(err):
-		case err != nil:
-			return fmt.Errorf("read Application %s: %w", name, err)
-		default:
-			snap.Providers = append(snap.Providers, provider)
+		err := reader.Cached.Get(ctx, Key(app, name), provider)
+		if apierrors.IsNotFound(err) {
+			continue
 		}
+		if err != nil {
+			return fmt.Errorf("read Application %s: %w", name, err)
+		}
+		snap.Providers = append(snap.Providers, provider)
 	}
 	return nil
 }

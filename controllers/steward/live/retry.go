@@ -28,9 +28,9 @@ func RetryAnnotations(app *v1alpha1.Application) map[string]string {
 	return map[string]string{AnnotationRequest: spec.Digest([]byte(request))}
 }
 
-// answersRetry reports whether the object with the given annotations was created under the current value of the
+// matchesRetryRequest reports whether the object with the given annotations was created under the current value of the
 // Application's `reconcile` annotation.
-func answersRetry(app *v1alpha1.Application, annotations map[string]string) bool {
+func matchesRetryRequest(app *v1alpha1.Application, annotations map[string]string) bool {
 	request := RetryAnnotations(app)[AnnotationRequest]
 	return request != "" && annotations[AnnotationRequest] == request
 }
@@ -38,7 +38,7 @@ func answersRetry(app *v1alpha1.Application, annotations map[string]string) bool
 // RetriesAttempt reports whether the migration, restore or backup object with the given annotations should be replaced
 // if it has failed. This is the case if the user has requested a retry and the object was created before that request.
 func (snap *Snapshot) RetriesAttempt(app *v1alpha1.Application, annotations map[string]string) bool {
-	return snap.Retry && !answersRetry(app, annotations)
+	return snap.Retry && !matchesRetryRequest(app, annotations)
 }
 
 // RetriesJob reports whether a Job has failed and should be replaced because the user has requested a retry. job may be

@@ -113,7 +113,7 @@ func (c *SourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData,
 		return known.(SourceData), nil
 	}
 	current, values, err := c.fetch(ctx, v.SourceID)
-	if apierrors.IsNotFound(err) || err == nil && current.SourceID != v.SourceID {
+	if apierrors.IsNotFound(err) || (err == nil && current.SourceID != v.SourceID) {
 		return nil, status.ErrStale
 	}
 	return values, err

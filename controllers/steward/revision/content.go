@@ -53,7 +53,8 @@ func (p *Process) Template() *corev1ac.PodTemplateSpecApplyConfiguration {
 // IsComplete reports whether the process has a pod template with metadata and at least one container.
 func (p *Process) IsComplete() bool {
 	template := p.Template()
-	return template != nil && template.ObjectMetaApplyConfiguration != nil && template.Spec != nil && len(template.Spec.Containers) > 0
+	return template != nil && template.ObjectMetaApplyConfiguration != nil &&
+		template.Spec != nil && len(template.Spec.Containers) > 0
 }
 
 // Decode parses the data of a ControllerRevision that belongs to the Application named app. It returns an error unless

@@ -70,7 +70,7 @@ func (k Key) Annotations() map[string]string {
 func Next(id string, known ...Key) Key {
 	var latest Key
 	for _, key := range known {
-		if key.Number > latest.Number || key.Number == latest.Number && latest.ID == "" {
+		if key.Number > latest.Number || (key.Number == latest.Number && latest.ID == "") {
 			latest = key
 		}
 	}

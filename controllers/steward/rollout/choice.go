@@ -113,20 +113,7 @@ func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, appli
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
 	history := snap.Revisions.History
 
-	deployment := snap.Workload.Deployment
-	if deployment != nil {
-		applied = revision.KeyOf(deployment.Annotations)
-	}
-	switch {
-	case applied.Number != 0 && (reported.Running == 0 || !wasUndone(deployment)):
-	case reported.Running != 0 && applied.Number == 0 && deployment != nil:
-		applied = keyWithoutAnnotations(snap, reported)
-	// Either the Deployment no longer exists, or `kubectl rollout undo` has rewritten its annotations.
-	case reported.Running != 0:
-		applied = revision.Key{Number: reported.Running, ID: history.Find(reported.Running).ID}
-	case deployment != nil:
-		applied = inferKey(app, snap, id)
-	}
+	applied = appliedKey(app, snap, reported, id)
 	requested := revision.RollbackOf(app).From
 	if requested.Number > maxRequestedNumber {
 		requested = revision.Key{}
@@ -137,6 +124,29 @@ func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, appli
 		applied = wanted
 	}
 	return wanted, applied
+}
+
+// appliedKey returns the key of the revision that the workload's Deployment has, or had before it was deleted. It
+// prefers the Deployment's annotations, and falls back to reported, which is status.revision. id is the revision ID of
+// the current spec.
+func appliedKey(app *v1alpha1.Application, snap *live.Snapshot, reported v1alpha1.RevisionStatus, id string) revision.Key {
+	var annotated revision.Key
+	deployment := snap.Workload.Deployment
+	if deployment != nil {
+		annotated = revision.KeyOf(deployment.Annotations)
+	}
+	switch {
+	case annotated.Number != 0 && (reported.Running == 0 || !wasUndone(deployment)):
+		return annotated
+	case reported.Running != 0 && annotated.Number == 0 && deployment != nil:
+		return keyWithoutAnnotations(snap, reported)
+	case reported.Running != 0:
+		// Either the Deployment no longer exists, or `kubectl rollout undo` has rewritten its annotations.
+		return revision.Key{Number: reported.Running, ID: snap.Revisions.History.Find(reported.Running).ID}
+	case deployment != nil:
+		return inferKey(app, snap, id)
+	}
+	return revision.Key{}
 }
 
 // revisionID returns the revision ID of the Application's spec, which must have a workload. Cron schedules are

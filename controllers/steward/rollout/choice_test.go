@@ -132,7 +132,7 @@ func TestRevisionAfterADowngrade(t *testing.T) {
 			f.App.Status = v1alpha1.ApplicationStatus{}
 			f.App.Status.ObservedGeneration = f.App.Generation
 
-			f.askForRollback(1)
+			f.requestRollback(1)
 			f.record()
 			f.Expect(f.App.Status.Revision.Running).To(Equal(c.want))
 			f.Expect(f.image()).To(Equal("shop:1"))

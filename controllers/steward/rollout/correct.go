@@ -53,7 +53,7 @@ func dropOutdated(app *v1alpha1.Application, snap *live.Snapshot, existing, reco
 		return ptr.Deref(c.Name, "") == spec.WaitContainer
 	})
 	isRestricted := snap.Restricted || app.Spec.Workload.SecurityProfile == child.ProfileRestricted ||
-		existing.SecurityContext != nil && existing.SecurityContext.RunAsNonRoot != nil
+		(existing.SecurityContext != nil && existing.SecurityContext.RunAsNonRoot != nil)
 	if security := recorded.SecurityContext; security != nil {
 		security.SELinuxOptions = nil
 		if !isRestricted {

@@ -17,8 +17,8 @@ const heldRelease = "{workload: {image: 'shop:3'}, migration: {args: [migrate]}}
 
 func (f *cluster) pod() *corev1.PodSpec { return &f.Snap.Workload.Deployment.Spec.Template.Spec }
 
-// removeByHand lets a function remove fields of the workload's container, which then have no manager.
-func (f *cluster) removeByHand(remove func(*corev1.Container)) {
+// removeManually lets a function remove fields of the workload's container, which then have no manager.
+func (f *cluster) removeManually(remove func(*corev1.Container)) {
 	d := f.Snap.Workload.Deployment
 	remove(&f.pod().Containers[0])
 	d.ManagedFields = f.managedFields(d)
@@ -27,7 +27,7 @@ func (f *cluster) removeByHand(remove func(*corev1.Container)) {
 func TestHoldRestoresRemovedFields(t *testing.T) {
 	f := serving(t, "")
 	before := f.pod().DeepCopy()
-	f.removeByHand(func(c *corev1.Container) {
+	f.removeManually(func(c *corev1.Container) {
 		c.Env = c.Env[1:]
 		c.EnvFrom = nil
 		delete(c.Resources.Requests, corev1.ResourceCPU)
@@ -41,7 +41,7 @@ func TestHoldRestoresAReadOnlyRoot(t *testing.T) {
 	f := serving(t, "")
 	f.Edit("workload: {readOnlyRootFilesystem: true}")
 	f.deploy()
-	f.removeByHand(func(c *corev1.Container) { c.SecurityContext = nil })
+	f.removeManually(func(c *corev1.Container) { c.SecurityContext = nil })
 	f.Edit(heldRelease)
 	f.deploy()
 	f.Expect(f.pod().Containers[0].SecurityContext).To(Equal(&corev1.SecurityContext{ReadOnlyRootFilesystem: new(true)}))
@@ -77,16 +77,16 @@ func TestEditsOfRelease07StayUntilARollback(t *testing.T) {
 	f.Edit(heldRelease)
 	f.deploy()
 	delete(f.Snap.Workload.Deployment.Annotations, rollout.AnnotationKeptEdits)
-	f.removeByHand(func(c *corev1.Container) { c.Env = c.Env[1:] })
+	f.removeManually(func(c *corev1.Container) { c.Env = c.Env[1:] })
 	edited := f.pod().DeepCopy()
 	f.deploy()
 	f.Expect(f.pod()).To(Equal(edited))
 
-	f.removeByHand(func(c *corev1.Container) { c.EnvFrom = nil })
+	f.removeManually(func(c *corev1.Container) { c.EnvFrom = nil })
 	f.deploy()
 	f.Expect(f.pod()).To(Equal(edited), "only the later edit is corrected")
 
-	f.askForRollback(1)
+	f.requestRollback(1)
 	workload := f.choose().RunningProcesses(f.App, f.Snap)[0]
 	f.Expect(apply.As[corev1.PodSpec](workload.Earlier.Template().Spec)).To(Equal(recorded))
 }
@@ -98,7 +98,7 @@ func TestOnlyTheRecordedImageCountsAsServed(t *testing.T) {
 	f.deploy()
 	d := f.Snap.Workload.Deployment
 	ours := d.ManagedFields
-	f.removeByHand(func(c *corev1.Container) { c.Image = "" })
+	f.removeManually(func(c *corev1.Container) { c.Image = "" })
 	f.pod().Containers[0].Image = "shop:1"
 	d.ManagedFields = append(d.ManagedFields, metav1.ManagedFieldsEntry{
 		Manager: "kubectl-set", Operation: metav1.ManagedFieldsOperationUpdate, FieldsV1: metav1.NewFieldsV1(image),

@@ -137,7 +137,9 @@ func (choice *Choice) earlierProcesses(app *v1alpha1.Application, snap *live.Sna
 // recordedProcess returns the definition to use for a process p of a stored revision. If the live Deployment or CronJob
 // already has the revision that should run, the definition comes from that object, with manual edits reverted.
 // Otherwise it comes from the ControllerRevision.
-func (choice *Choice) recordedProcess(app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process) *spec.EarlierProcess {
+func (choice *Choice) recordedProcess(
+	app *v1alpha1.Application, snap *live.Snapshot, p *revision.Process,
+) *spec.EarlierProcess {
 	recorded := fromRecord(app, snap, p)
 	existing := fromLiveObject(app, snap, recorded.Ref())
 	if existing == nil || !choice.HasRevision(app, snap, recorded.Ref(), choice.Run) {
@@ -159,7 +161,8 @@ func (choice *Choice) existingProcesses(app *v1alpha1.Application, snap *live.Sn
 		return all
 	}
 	for i, existing := range all {
-		if j := slices.IndexFunc(content.Processes, func(p revision.Process) bool { return spec.RefOf(&p) == existing.Ref() }); j >= 0 {
+		isSameProcess := func(p revision.Process) bool { return spec.RefOf(&p) == existing.Ref() }
+		if j := slices.IndexFunc(content.Processes, isSameProcess); j >= 0 {
 			all[i] = choice.recordedProcess(app, snap, &content.Processes[j])
 		}
 	}
@@ -209,7 +212,7 @@ func wasUndone(deployment *appsv1.Deployment) bool {
 // the process is rendered entirely from the spec or from a ControllerRevision, and not reconstructed from the live
 // Deployment.
 func RevertsUndo(existing live.Pods, p spec.Process) bool {
-	if existing.Deployment == nil || p.Earlier != nil && p.Earlier.IsLive {
+	if existing.Deployment == nil || (p.Earlier != nil && p.Earlier.IsLive) {
 		return false
 	}
 	return wasUndone(existing.Deployment)

@@ -118,7 +118,7 @@ func (f *cluster) endMigration(end batchv1.JobConditionType) {
 	f.record()
 }
 
-func (f *cluster) askForRollback(to int64) {
+func (f *cluster) requestRollback(to int64) {
 	request := revision.Rollback{From: f.choose().Wanted, To: to}
 	f.App.Annotations = map[string]string{v1alpha1.AnnotationRollback: request.String()}
 }

@@ -26,7 +26,7 @@ const AnnotationKeptEdits = v1alpha1.Domain + "/kept-edits"
 // upgrade from operator version 0.7 or older.
 func (choice *Choice) keepsEdit(app *v1alpha1.Application, snap *live.Snapshot, process, field string) bool {
 	workload := snap.Workload.Deployment
-	if workload == nil || choice.IsRolledBack() && choice.awaitsAcceptance(app) {
+	if workload == nil || (choice.IsRolledBack() && choice.awaitsAcceptance(app)) {
 		return false
 	}
 	if kept, isListed := workload.Annotations[AnnotationKeptEdits]; isListed {

@@ -117,7 +117,7 @@ func usesDatabaseNow(app *v1alpha1.Application, snap *live.Snapshot) bool {
 func dataOfWorkload(snap *live.Snapshot, data *metav1.ObjectMeta) types.UID {
 	applied := apply.LastApplied(snap.Workload.Deployment)
 	isYounger := !applied.IsZero() && data.CreationTimestamp.After(applied)
-	if data.UID == "" || isYounger && snap.LastMigration().ID != "" {
+	if data.UID == "" || (isYounger && snap.LastMigration().ID != "") {
 		return lostData
 	}
 	return data.UID

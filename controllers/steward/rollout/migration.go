@@ -94,7 +94,7 @@ func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.
 		return false
 	}
 	record := choice.recordOf(app, snap, choice.Applied)
-	return migratesVolume(app) || record.Migration.ID != "" && hasOnlyVolume(app, record)
+	return migratesVolume(app) || (record.Migration.ID != "" && hasOnlyVolume(app, record))
 }
 
 // RecordedResult is like [Choice.FinalResult], but it considers only recorded results and ignores the migration Job.
@@ -126,7 +126,7 @@ func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.S
 		return false
 	}
 	id := MigrationID(app, snap)
-	return HasRecordedFailure(snap, id) || snap.Migration.Is(id) && snap.Migration.Failed()
+	return HasRecordedFailure(snap, id) || (snap.Migration.Is(id) && snap.Migration.Failed())
 }
 
 // MigrationResult returns the migration result to store in the ControllerRevision of the revision in the spec. before
@@ -167,10 +167,12 @@ func (choice *Choice) retriesMigration(snap *live.Snapshot) bool {
 func (choice *Choice) MigrationAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	var migration revision.Migration
 	switch {
-	case choice.Held == nil && app.Spec.Migration != nil:
+	case choice.Held == nil:
+		if app.Spec.Migration == nil {
+			return nil
+		}
 		migration.ID = MigrationID(app, snap)
 		migration.Result = choice.FinalResult(snap, migration.ID)
-	case choice.Held == nil:
 	case choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), choice.Run):
 		migration = snap.LastMigration()
 	default:

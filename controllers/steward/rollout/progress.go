@@ -104,7 +104,7 @@ func (choice *Choice) needsClock(app *v1alpha1.Application, snap *live.Snapshot,
 	if pods.AwaitsOldPods(d) {
 		return isSlow && snap.PodsOf(app, kinds.Deployment.Named(d.Name)).Draining == ""
 	}
-	return pods.LacksDeadline(d) || isSlow && hasNoLastingPod(d)
+	return pods.LacksDeadline(d) || (isSlow && hasNoLastingPod(d))
 }
 
 // hasNoLastingPod reports whether a Deployment has new pods, but none of them has stayed ready for minReadySeconds. The
@@ -158,7 +158,8 @@ func isAlone(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool
 
 // RanAlone reports whether a process is held at an earlier revision in which it was limited to a single pod.
 func (choice *Choice) RanAlone(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
-	return p.Earlier != nil && choice.Run != choice.Wanted && slices.Contains(choice.recordOf(app, snap, choice.Run).Alone, p.Name)
+	return p.Earlier != nil && choice.Run != choice.Wanted &&
+		slices.Contains(choice.recordOf(app, snap, choice.Run).Alone, p.Name)
 }
 
 // ReplacesSinglePod reports whether a process is moving to another revision while a pod may still exist that must be

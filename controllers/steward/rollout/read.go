@@ -52,7 +52,9 @@ func ReadEarlier(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 
 // ReadEarlierHashes hashes the Secret and ConfigMap values that are read by each Deployment that runs an earlier
 // revision. It stores the hashes in the snapshot.
-func ReadEarlierHashes(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *Choice) error {
+func ReadEarlierHashes(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *Choice,
+) error {
 	for ref, uses := range choice.earlierHashes(app, snap) {
 		sum, err := reader.HashValues(ctx, app, snap, uses, ref.Name)
 		if err != nil {
@@ -72,7 +74,9 @@ func ReadEarlierHashes(ctx context.Context, reader *live.Reader, app *v1alpha1.A
 }
 
 // readContent reads the ControllerRevision with the given number into snap.Revisions.Content.
-func readContent(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64) (err error) {
+func readContent(
+	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, number int64,
+) (err error) {
 	snap.Revisions.Content, err = readRecord(ctx, reader, app, snap, number)
 	return err
 }

@@ -26,7 +26,7 @@ func TestRollbackIsRefused(t *testing.T) {
 			f.Snap.Queue = &live.Queue{}
 			f.Edit(newImage)
 			f.deploy()
-			f.askForRollback(1)
+			f.requestRollback(1)
 			f.Expect(f.image()).To(Equal("shop:1"))
 			change(f)
 			f.Expect(f.choose().Refusal).To(Equal(want))

@@ -40,12 +40,12 @@ func (choice *Choice) Status(
 	}
 	applied := cmp.Or(revision.KeyOf(workload.Annotations).Number, choice.Applied.Number)
 	counted := workload.Status.ObservedGeneration >= workload.Generation
-	switch {
-	case applied != choice.Wanted.Number:
-	case counted:
-		out.NewPods = workload.Status.UpdatedReplicas
-	case before.Wanted == choice.Wanted.Number:
-		out.NewPods = min(before.NewPods, workload.Status.Replicas)
+	if applied == choice.Wanted.Number {
+		if counted {
+			out.NewPods = workload.Status.UpdatedReplicas
+		} else if before.Wanted == choice.Wanted.Number {
+			out.NewPods = min(before.NewPods, workload.Status.Replicas)
+		}
 	}
 	out.OldPods = workload.Status.Replicas - out.NewPods
 
@@ -84,8 +84,8 @@ func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapsh
 		return ""
 	}
 	if choice.advisesRollback(app, snap) {
-		if refusal := checkSameDatabase(app, snap, last); refusal != "" {
-			return fmt.Sprintf(". A rollback to revision %d is refused: %s", last, refusal)
+		if rejection := checkSameDatabase(app, snap, last); rejection != "" {
+			return fmt.Sprintf(". A rollback to revision %d is refused: %s", last, rejection)
 		}
 	}
 	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, app.Namespace, app.Name)

@@ -42,7 +42,8 @@ func sidecarsOf(p Process) (sidecars []Process) {
 
 // hasSidecars reports whether any process in the spec has a sidecar. manifest.Workload must not be nil.
 func hasSidecars(manifest *v1alpha1.ApplicationSpec) bool {
-	return len(manifest.Workload.Sidecars) > 0 || manifest.Migration != nil && len(manifest.Migration.Sidecars) > 0 ||
+	return len(manifest.Workload.Sidecars) > 0 ||
+		(manifest.Migration != nil && len(manifest.Migration.Sidecars) > 0) ||
 		slices.ContainsFunc(manifest.GetWorkers(), func(w v1alpha1.Worker) bool { return len(w.Sidecars) > 0 }) ||
 		slices.ContainsFunc(manifest.GetJobs(), func(j v1alpha1.Job) bool { return len(j.Sidecars) > 0 })
 }

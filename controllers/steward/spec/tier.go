@@ -126,7 +126,8 @@ func VolumeBackupSchedule(app *v1alpha1.Application, settings site.Settings) str
 		return ""
 	}
 	backup := ptr.Deref(app.Spec.Volume.Backup, v1alpha1.VolumeBackup{})
-	byDefault := app.Spec.Volume.Backup != nil || Tiers[app.Spec.Tier].backups && settings.VolumeBackupSecret != ""
+	enabledByTier := Tiers[app.Spec.Tier].backups && settings.VolumeBackupSecret != ""
+	byDefault := app.Spec.Volume.Backup != nil || enabledByTier
 	if !ptr.Deref(backup.Enabled, byDefault) {
 		return ""
 	}

@@ -101,7 +101,7 @@ func WithoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 			return false
 		}
 		mayBeFiles := len(app.Spec.Workload.Files) > 0 && strings.HasPrefix(u.Name, UnversionedFiles(app).Name)
-		return u.Name == app.Name || mayBeFiles && u.Ref == filesConfigMap(app)
+		return u.Name == app.Name || (mayBeFiles && u.Ref == filesConfigMap(app))
 	})
 }
 
@@ -156,9 +156,11 @@ func IndexOfVariable(env []corev1.EnvVar, name string) int {
 //   - "", if the credential is not injected, because the spec overrides the variable or because the container is a
 //     sidecar that does not refer to $(name).
 func (p Process) InjectedAs(name string, d defaults.Set) string {
+	if p.IsSidecar && !p.refersTo(name) {
+		return ""
+	}
 	env := p.Workload.Env
 	switch i := IndexOfVariable(env, name); {
-	case p.IsSidecar && !p.refersTo(name):
 	case i < 0:
 		return name
 	case d.ExtendsCredentials() && strings.Contains(env[i].Value, VariableReference(name)):
