@@ -86,8 +86,8 @@ func Database(app *v1alpha1.Application) DataService {
 		Variables:     databaseVariables,
 	}
 	if d := app.Spec.Database; d != nil {
-		// If a secretRef has replaced a managed database, the old Cluster is retained. For a managed database,
-		// configured overwrites this policy.
+		// Retain the old Cluster if a secretRef has replaced a managed database. If the database is still managed, the
+		// call below overwrites this policy with the one from the spec.
 		s.explicitPolicy = v1alpha1.RetentionRetain
 		return s.configured(app, d.SecretRef, d.DeletionPolicy)
 	}
