@@ -11,13 +11,14 @@ import (
 	"slices"
 )
 
-// builder builds tests with bugs in them.
+// builder compiles test binaries in which the operator's source contains planted bugs.
 type builder struct {
 	root, scratch string
-	// together has all bugs but those that are planted alone.
+	// together contains the modified source files for all bugs that can share one binary. The other bugs are listed by
+	// name in the alone field, and each needs a separate build.
 	together overlay
 	alone    []string
-	// programs are the tests that were built with it, by their directory.
+	// programs maps the directory of a test package to the shared test binary that has been built for it.
 	programs map[string]string
 }
 
@@ -35,7 +36,7 @@ func (b *builder) directoryOf(s *bug) string {
 	return filepath.Join(b.root, "test/sim", cmp.Or(s.Package, "faults"))
 }
 
-// testsFor returns the path of a program with the tests and a bug.
+// testsFor returns the path of a test binary that contains the given bug. It builds the binary if necessary.
 func (b *builder) testsFor(ctx context.Context, s *bug) (program string, err error) {
 	directory := b.directoryOf(s)
 	if slices.Contains(b.alone, s.Name) {
@@ -51,7 +52,8 @@ func (b *builder) testsFor(ctx context.Context, s *bug) (program string, err err
 	return b.programs[directory], err
 }
 
-// build builds the tests of a directory with other contents of some files.
+// build compiles the tests in a directory and returns the path of the binary. The files parameter overrides the
+// contents of some source files.
 func (b *builder) build(ctx context.Context, directory, name string, files overlay) (string, error) {
 	replace := map[string]string{}
 	for path, content := range files {

@@ -1,5 +1,6 @@
-// Command planted proves that the fault scenarios find bugs: it puts the bugs of bugs.yaml into the operator, one after the
-// other, and the tests have to fail each time. The source tree is not changed: see -overlay in `go help build`.
+// Command planted runs mutation tests to verify that the simulations under test/sim detect bugs. It plants each bug
+// from bugs.yaml in the operator, one at a time, and expects the tests to fail. It does not modify the source tree,
+// because it uses the -overlay flag described in `go help build`.
 package main
 
 import (
@@ -25,17 +26,22 @@ import (
 //go:embed bugs.yaml
 var bugsYAML []byte
 
-// bug is a mistake that somebody could make.
+// bug is an entry of bugs.yaml: a plausible programming mistake, expressed as a text replacement in one source file.
 type bug struct {
+	// Name identifies the bug in the output and in the -only flag.
 	Name string `json:"name"`
-	// What the operator does wrong.
+	// What describes how the operator misbehaves with this bug.
 	What string `json:"what"`
+	// File is the path of the source file, relative to the repository root.
 	File string `json:"file"`
-	Old  string `json:"old"`
-	New  string `json:"new"`
-	// FoundBy is a pattern for go test -run with a test that finds the bug. Without it, the whole suite runs.
+	// Old is the source text to replace. It must occur exactly once in File.
+	Old string `json:"old"`
+	// New is the faulty source text that replaces Old.
+	New string `json:"new"`
+	// FoundBy is a pattern for go test -run that selects a test that detects the bug. If it is empty, all tests of the
+	// package run.
 	FoundBy string `json:"foundBy"`
-	// Package is the directory of that test below test/sim. The default is faults.
+	// Package is the directory under test/sim whose tests should detect the bug. It defaults to "faults".
 	Package string `json:"package"`
 }
 
@@ -66,7 +72,8 @@ func run(ctx context.Context, only string, quick bool) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(scratch) }() // it is in the directory for temporary files
+	// A failed cleanup only leaves files in the system's temporary directory.
+	defer func() { _ = os.RemoveAll(scratch) }()
 	b, err := newBuilder(root, scratch, bugs)
 	if err != nil {
 		return err
@@ -94,7 +101,8 @@ func run(ctx context.Context, only string, quick bool) error {
 
 var failure = regexp.MustCompile(`--- FAIL: \S+/.*\n.*`)
 
-// play runs the tests with a bug, and returns the first failure, or "".
+// play runs the tests with the bug planted and returns the first test failure. It returns an empty string if the tests
+// pass.
 func (s *bug) play(ctx context.Context, b *builder) (string, error) {
 	program, err := b.testsFor(ctx, s)
 	if err != nil {
@@ -114,7 +122,7 @@ func (s *bug) play(ctx context.Context, b *builder) (string, error) {
 	return "", fmt.Errorf("play %s: %w\n%s", s.Name, err, out)
 }
 
-// sow returns the source file with the bug in it.
+// sow returns the contents of the bug's source file with the bug planted in it.
 func (s *bug) sow(root string) ([]byte, error) {
 	content, err := os.ReadFile(filepath.Join(root, s.File))
 	if err != nil {
@@ -126,7 +134,7 @@ func (s *bug) sow(root string) ([]byte, error) {
 	return bytes.Replace(content, []byte(s.Old), []byte(s.New), 1), nil
 }
 
-// all returns the bugs, and the root of the source tree.
+// all returns the bugs from bugs.yaml and the path of the repository root.
 func all() (bugs []bug, root string, err error) {
 	if err = yaml.UnmarshalStrict(bugsYAML, &bugs); err != nil {
 		return nil, "", fmt.Errorf("read bugs.yaml: %w", err)

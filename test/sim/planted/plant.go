@@ -13,23 +13,26 @@ import (
 	"strings"
 )
 
-// variable names the bug that is active in a build with many.
+// variable is the environment variable that selects the active bug in a test binary that contains several bugs.
 const variable = "PLANTED_BUG"
 
-// overlay has the contents of source files by their absolute paths.
+// overlay maps the absolute path of a source file to the content that replaces it during a build.
 type overlay map[string][]byte
 
-// mutant is a function with a bug, beside its original.
+// mutant is a copy of a function with a bug planted in it. The original function remains in the file, and calls the
+// copy when the bug is active.
 type mutant struct {
-	// offset is where the body of the original begins, and call is what is inserted there.
+	// offset is the position in the source file at which the body of the original function begins. The call field
+	// contains the statement to insert there, which calls the faulty copy if the bug is active.
 	offset int
 	call   string
-	// declaration is the function with the bug, under another name.
+	// declaration is the source code of the faulty copy of the function, which has a different name than the original.
 	declaration string
 }
 
-// plantTogether returns the files with as many bugs as possible, each active only while [variable] names it. One build then
-// serves them all. alone are the bugs that need a build of their own, because they change more than the body of a function.
+// plantTogether returns source files that contain as many of the bugs as possible, so that one build can test them all.
+// Each bug is active only if the PLANTED_BUG environment variable is set to its name. The alone result lists the bugs
+// that need a separate build, for example because they change code outside a function body.
 func plantTogether(root string, bugs []bug) (files overlay, alone []string, err error) {
 	files = overlay{}
 	mutants := map[string][]mutant{}
@@ -53,7 +56,8 @@ func plantTogether(root string, bugs []bug) (files overlay, alone []string, err 
 			"package %s\n\nimport \"os\"\n\nvar plantedBug = os.Getenv(%q)\n", parsed.Name.Name, variable)
 	}
 	for path, all := range mutants {
-		slices.SortFunc(all, func(a, b mutant) int { return cmp.Compare(b.offset, a.offset) }) // so that the offsets stay
+		// Insert from the end of the file to the start, so that the remaining offsets stay valid.
+		slices.SortFunc(all, func(a, b mutant) int { return cmp.Compare(b.offset, a.offset) })
 		for _, m := range all {
 			files[path] = slices.Concat(files[path][:m.offset], []byte(m.call), files[path][m.offset:], []byte(m.declaration))
 		}
@@ -61,7 +65,9 @@ func plantTogether(root string, bugs []bug) (files overlay, alone []string, err 
 	return files, alone, nil
 }
 
-// mutate returns the function that has the bug's text, with the bug and with a suffix on its name.
+// mutate finds the function whose body contains the text that the bug replaces. It returns a copy of that function with
+// the bug planted and the suffix appended to its name. It returns false if there is no such function, or if calls
+// cannot be forwarded to the copy.
 func (s *bug) mutate(source []byte, file *ast.File, suffix string) (m mutant, found bool) {
 	offset := func(p token.Pos) int { return int(p - file.FileStart) }
 	at := bytes.Index(source, []byte(s.Old))
@@ -82,7 +88,8 @@ func (s *bug) mutate(source []byte, file *ast.File, suffix string) (m mutant, fo
 	return mutant{}, false
 }
 
-// forward returns the statements with which a function passes its call on to another. That needs a name for each argument.
+// forward returns the statements that make function f pass its arguments to the target function and return the results.
+// It returns false if f is generic or has an unnamed or blank parameter.
 func forward(f *ast.FuncDecl, target string) (statements string, possible bool) {
 	fields := f.Type.Params.List
 	if f.Recv != nil {

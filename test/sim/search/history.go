@@ -7,13 +7,17 @@ import (
 	"time"
 )
 
-// History is what people and accidents do.
+// History is a test case: a sequence of user actions and faults to simulate.
 type History []Step
 
-// Step is one action, and the time until the next. It is printed as "edit tier: critical; cache: null @5s".
+// Step is one action in a [History], followed by a pause. Its text form looks like "edit tier: critical; cache: null
+// @5s".
 type Step struct {
-	Verb  string
-	Args  []string
+	// Verb identifies the action. It is one of [Suite.Verbs].
+	Verb string
+	// Args are the arguments of the action.
+	Args []string
+	// Pause is the simulated time that passes before the next step.
 	Pause time.Duration
 }
 
@@ -22,7 +26,7 @@ func (s Step) String() string {
 	return fmt.Sprintf("%s @%s", strings.TrimSpace(s.Verb+" "+strings.Join(s.Args, "; ")), s.Pause)
 }
 
-// String returns one step a line.
+// String returns the history with one step per line.
 func (h History) String() string {
 	var lines []string
 	for _, s := range h {
@@ -31,7 +35,7 @@ func (h History) String() string {
 	return strings.Join(lines, "\n")
 }
 
-// Parse reads a printed history. Lines that begin with # are comments.
+// Parse parses a history in the format that [History.String] produces. It ignores lines that begin with #.
 func (s *Suite) Parse(text string) (h History, err error) {
 	for line := range strings.Lines(text) {
 		line = strings.TrimSpace(line)
@@ -56,7 +60,8 @@ func (s *Suite) Parse(text string) (h History, err error) {
 	return h, nil
 }
 
-// shrink drops steps and optional arguments from a history, and makes its pauses plain, for as long as it fails.
+// shrink reduces a failing history to a simpler one that still fails. It removes steps, replaces pauses with
+// PlainPause, and removes optional arguments. Each change is kept only if the fails function still returns true.
 func (s *Suite) shrink(h History, fails func(History) bool) History {
 	try := func(candidate History) bool {
 		if !fails(candidate) {

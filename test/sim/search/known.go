@@ -9,16 +9,18 @@ import (
 )
 
 const (
-	// knownFile has the failures that are not mended. Its first paragraph describes the format.
+	// knownFile lists the histories that fail because of a bug that has not been fixed. Its first paragraph describes
+	// the format.
 	knownFile = "testdata/known.txt"
-	// foundFile has the failures that are mended.
+	// foundFile lists the histories that used to fail and now serve as regression tests.
 	foundFile = "testdata/found.txt"
 )
 
-// knownFailure is a shrunk history that still breaks rules.
+// knownFailure is an entry of known.txt: a minimized history that violates invariants because of a bug that has not
+// been fixed.
 type knownFailure struct {
 	reason string
-	// rules are sorted.
+	// rules are the names of the invariants that the history violates, in sorted order.
 	rules   []string
 	history History
 }
@@ -47,7 +49,8 @@ func (s *Suite) readKnown(t *testing.T) (all []knownFailure) {
 	return all
 }
 
-// isKnown reports whether a history that breaks a rule shrinks to a known failure. The rule alone would excuse other faults.
+// isKnown reports whether a history that violates a rule shrinks to one of the known failures. Comparing only the name
+// of the rule would not be enough, because that would hide new bugs that violate the same rule.
 func (s *Suite) isKnown(t *testing.T, known []knownFailure, h History, rule string) bool {
 	t.Helper()
 	var candidates []string
@@ -59,7 +62,7 @@ func (s *Suite) isKnown(t *testing.T, known []knownFailure, h History, rule stri
 	return len(candidates) > 0 && slices.Contains(candidates, s.shrinkFor(t, h, rule).String())
 }
 
-// CheckKnown checks that each known failure still breaks its rules, and no others.
+// CheckKnown checks that each history in testdata/known.txt still violates exactly the rules that are listed for it.
 func (s *Suite) CheckKnown(t *testing.T) {
 	t.Helper()
 	for i, failure := range s.readKnown(t) {

@@ -1,8 +1,13 @@
-// Package search looks for faults in random histories. It plays the history of each seed, shrinks those that break a rule,
-// and replays printed ones. A [Suite] says what the steps do, and what the rules are.
+// Package search is a property-based testing framework that finds bugs by running randomly generated histories.
 //
-// A failure prints its seed and the shortest history that still breaks the rule. It fails the test unless the suite's
-// testdata/known.txt has that history.
+// A [History] is a sequence of user actions and faults, generated from a seed. A rule is a named invariant that must
+// hold in every history. Each test package provides a [Suite], which executes the steps and checks the rules. Start
+// reading at [Suite.PlaySeeds].
+//
+// When a history violates a rule, the framework shrinks it by removing everything that is not needed to reproduce the
+// violation. The test then fails and prints the seed and the shrunk history, unless the suite's testdata/known.txt
+// lists that history. A printed history can be run again with the -replay flag. Shrinking and replaying both require
+// that a history has the same outcome every time it runs.
 package search
 
 import (
@@ -27,40 +32,47 @@ var (
 	number    = flag.Uint64("n", 0, "the number of histories; the default is smaller with -short or -race, and larger with FULL=1")
 	examples  = flag.Int("examples", 1, "the number of histories to shrink for each broken rule")
 	only      = flag.String("rule", "", "shrink only for rules that contain this text")
-	// ReplayFlag names a file to replay. A suite needs to keep a trace only if it is set.
+	// ReplayFlag is the value of the -replay flag: the path of a file with histories to run. A suite needs to record
+	// [Outcome.Trace] only if this flag is set.
 	ReplayFlag = flag.String("replay", "", "a file with histories, separated by empty lines")
 )
 
-// Suite is one kind of histories.
+// Suite defines one family of random histories: the steps that they can contain, and how to run and shrink them.
 type Suite struct {
-	// Verbs are those that a step may have.
+	// Verbs lists the valid values of [Step.Verb].
 	Verbs []string
-	// OptionalFrom has, for some verbs, the index of the first argument that shrinking may drop.
+	// OptionalFrom maps a verb to the index of its first optional argument. Shrinking may remove the arguments from
+	// that index on. It does not remove arguments of verbs that are not in the map.
 	OptionalFrom map[string]int
-	// PlainPause is what shrinking tries in place of each other pause. 0 leaves the pauses as they are.
+	// PlainPause is the standard pause between steps. Shrinking tries to replace every other pause with it. If it is
+	// zero, pauses are left unchanged.
 	PlainPause time.Duration
-	// Play plays a history to its end, with the same outcome each time.
+	// Play runs a history to its end. It must return the same outcome every time for the same history.
 	Play func(t *testing.T, h History) Outcome
 }
 
-// Outcome is the result of one play.
+// Outcome is the result of running one history.
 type Outcome struct {
-	// Broken has a description for each broken rule.
+	// Broken maps the name of each violated rule to a description of the violation.
 	Broken map[string]string
-	// Trace has all that happened, one line each.
+	// Trace is a log of the run, with one line per event.
 	Trace []string
-	// Writes is the number of writes. Two plays of a history must agree on it.
+	// Writes is the number of writes during the run. [Suite.CheckRepeatable] requires it to be the same for two
+	// runs of one history.
 	Writes int64
 }
 
-// Main is the TestMain of a suite.
+// Main implements TestMain for a package that contains a [Suite].
 func Main(m *testing.M) {
-	debug.SetGCPercent(400) // a play allocates a lot and keeps little
+	// Collect garbage less often, because running a history allocates a lot of memory but retains little.
+	debug.SetGCPercent(400)
 	logf.SetLogger(logr.Discard())
 	m.Run()
 }
 
-// Number returns how many histories to play: the flag -n, or else the sample for -short and -race, for a plain run, or for FULL=1.
+// Number returns the number of histories to run. The -n flag takes precedence. Otherwise, it returns the full argument
+// if the FULL environment variable is set, the short argument for tests that run with -short or -race, and the plain
+// argument in all other cases.
 func Number(short, plain, full uint64) uint64 {
 	info, _ := debug.ReadBuildInfo()
 	switch {
@@ -74,8 +86,9 @@ func Number(short, plain, full uint64) uint64 {
 	return plain
 }
 
-// PlaySeeds plays n histories of a generator, and reports the share that keeps all rules as a figure. A known
-// failure does not fail the test, and does not count as passed.
+// PlaySeeds generates and runs n histories from consecutive seeds, and fails the test if one of them violates a rule.
+// It records how many histories passed as a measurement for `make figures`, under the name in the figure parameter. A
+// history that shrinks to an entry of testdata/known.txt does not fail the test, but does not count as passed either.
 func (s *Suite) PlaySeeds(t *testing.T, figure string, generate func(seed uint64) History, n uint64) {
 	t.Helper()
 	seeds := map[string][]uint64{}
@@ -112,13 +125,14 @@ func (s *Suite) PlaySeeds(t *testing.T, figure string, generate func(seed uint64
 	}
 }
 
-// shrinkFor returns the shortest form of a history that still breaks a rule.
+// shrinkFor reduces a history to a minimal one that still violates the given rule.
 func (s *Suite) shrinkFor(t *testing.T, h History, rule string) History {
 	t.Helper()
 	return s.shrink(h, func(candidate History) bool { return s.Play(t, candidate).Broken[rule] != "" })
 }
 
-// Replay plays the histories that have once broken a rule, or those of the flag -replay.
+// Replay runs the regression histories in testdata/found.txt. If the -replay flag is set, it runs the histories in that
+// file instead.
 func (s *Suite) Replay(t *testing.T) {
 	t.Helper()
 	file := *ReplayFlag
@@ -128,7 +142,7 @@ func (s *Suite) Replay(t *testing.T) {
 	s.ReplayFile(t, file)
 }
 
-// ReplayFile plays the histories of a file, each as a subtest with its number.
+// ReplayFile runs each history in a file as a numbered subtest.
 func (s *Suite) ReplayFile(t *testing.T, file string) {
 	t.Helper()
 	for i, text := range readParagraphs(t, file) {
@@ -148,7 +162,7 @@ func (s *Suite) ReplayFile(t *testing.T, file string) {
 	}
 }
 
-// readParagraphs returns the parts of a file that empty lines separate.
+// readParagraphs reads a file and splits it at empty lines.
 func readParagraphs(t *testing.T, file string) []string {
 	t.Helper()
 	content, err := os.ReadFile(file)
@@ -158,7 +172,8 @@ func readParagraphs(t *testing.T, file string) []string {
 	return strings.Split(strings.TrimSpace(string(content)), "\n\n")
 }
 
-// CheckRepeatable checks that a printed history plays as its seed does.
+// CheckRepeatable checks that a history can be reproduced from its printed form. For a few seeds, it runs the generated
+// history and a printed and parsed copy, and compares their numbers of writes.
 func (s *Suite) CheckRepeatable(t *testing.T, generate func(seed uint64) History) {
 	t.Helper()
 	for seed := range uint64(5) {

@@ -25,30 +25,36 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// Client is a client of a world. It lacks what no test here needs: DeleteAllOf, JSON patches, and subresources other than
-// the status.
+// Client is a controller-runtime client for a [World]. It does not implement the features that no test needs:
+// DeleteAllOf, JSON patches, and subresources other than status and eviction.
 type Client struct {
 	client.Client
+	// World is the in-memory API server that the client reads and writes.
 	World *World
-	// Manager is the field manager of writes that name none.
+	// Manager is the default field manager, for writes that do not specify one.
 	Manager string
-	// Cache is what reads show; nil for the API server itself.
+	// Cache simulates the informer cache from which reads are served. If it is nil, reads return the current state of
+	// the API server.
 	Cache *Cache
-	// Unlabeled makes the cache show objects whatever their labels.
+	// Unlabeled makes cached reads ignore the label selectors in [Cache.Labels], so that they also return objects
+	// without the operator's label.
 	Unlabeled bool
-	// Send sends each request that does not end at the cache, such as "update TerdutTeam/status ns/name", or makes it fail.
-	// It may be nil.
+	// Send is an optional hook that intercepts each request to the API server. It calls do to execute the request, and
+	// can return an error to inject a fault. The request parameter is a description such as "update TerdutTeam/status
+	// ns/name". Reads that are served from the cache bypass the hook.
 	Send func(ctx context.Context, request string, do func() error) error
 }
 
-// Cache is the cache of a client. It can be stale.
+// Cache simulates the informer cache of a [Client]. A test can configure it to return stale objects.
 type Cache struct {
-	// Lag is the number of writes that it has not seen.
+	// Lag is the number of most recent writes that are not yet visible in the cache.
 	Lag int64
-	// Frozen reports whether a kind is shown as it was at revision FrozenAt. It may be nil.
-	Frozen   func(kind string) bool
+	// Frozen is an optional function that selects the kinds for which the cache has stopped updating. Reads return
+	// objects of those kinds as they were at revision FrozenAt.
+	Frozen func(kind string) bool
+	// FrozenAt is the [World.Revision] at which the cache stopped updating the kinds that Frozen selects.
 	FrozenAt int64
-	// Labels select the objects of some kinds.
+	// Labels maps a kind to a label selector. The cache hides the objects of that kind that do not match the selector.
 	Labels map[string]labels.Selector
 }
 
@@ -59,7 +65,7 @@ func (c *Client) send(ctx context.Context, request string, do func() error) erro
 	return c.Send(ctx, request, do)
 }
 
-// IsRead reports whether a request changes nothing.
+// IsRead reports whether a request, as described to [Client.Send], is a get or a list.
 func IsRead(request string) bool {
 	return strings.HasPrefix(request, "get ") || strings.HasPrefix(request, "list ")
 }
@@ -101,7 +107,8 @@ func (c *Client) List(ctx context.Context, list client.ObjectList, opts ...clien
 			}
 			switch {
 			case !c.hasFields(o.FieldSelector, k, item):
-			case c.Cache != nil && ptr.Deref(o.UnsafeDisableDeepCopy, false): // as a real cache does
+			// Like a real informer cache, return the shared object if the caller has disabled deep copies.
+			case c.Cache != nil && ptr.Deref(o.UnsafeDisableDeepCopy, false):
 				items = append(items, item)
 			default:
 				items = append(items, item.DeepCopyObject())
@@ -111,7 +118,7 @@ func (c *Client) List(ctx context.Context, list client.ObjectList, opts ...clien
 	})
 }
 
-// itemTypeOf returns the type of a pointer to an item of a list.
+// itemTypeOf returns the pointer type of a list's items, such as *corev1.Pod for a PodList.
 func itemTypeOf(list client.ObjectList, gvk schema.GroupVersionKind) reflect.Type {
 	switch list.(type) {
 	case *unstructured.UnstructuredList:
@@ -122,14 +129,16 @@ func itemTypeOf(list client.ObjectList, gvk schema.GroupVersionKind) reflect.Typ
 	return reflect.PointerTo(known().scheme.AllKnownTypes()[gvk])
 }
 
-// hasFields reports whether an object has the indexed fields of a selector, which may be nil.
+// hasFields reports whether an object matches a field selector, using the indexes registered with IndexField. A nil
+// selector matches every object.
 func (c *Client) hasFields(selector fields.Selector, k *kind, item client.Object) bool {
 	return selector == nil || !slices.ContainsFunc(selector.Requirements(), func(r fields.Requirement) bool {
 		return !slices.Contains(c.World.indices[k.Kind+" "+r.Field](item), r.Value)
 	})
 }
 
-// read returns an object as the client sees it, or nil. The history may be nil.
+// read returns the version of an object that is visible to this client, which may be stale if the client has a cache.
+// It returns nil if the object does not exist in that view or if h is nil.
 func (c *Client) read(h *history) *version {
 	if c.Cache == nil || h == nil {
 		return h.at(c.World.Revision)
@@ -180,7 +189,7 @@ func (c *Client) Patch(ctx context.Context, obj client.Object, patch client.Patc
 	return c.patch(ctx, "", obj, patch, o.FieldManager)
 }
 
-// applyPatch is Apply for a configuration in JSON.
+// applyPatch handles a patch of type ApplyPatchType, which is a server-side apply with a JSON body.
 func (c *Client) applyPatch(ctx context.Context, obj client.Object, patch client.Patch, o *client.PatchOptions) error {
 	data, err := patch.Data(obj)
 	if err != nil {
@@ -219,7 +228,8 @@ func (c *Client) Apply(ctx context.Context, config runtime.ApplyConfiguration, o
 		return err
 	}
 	intent := &unstructured.Unstructured{Object: content.(map[string]any)}
-	answer := &unstructured.Unstructured{Object: intent.Object} // it names the object until it is overwritten
+	// The write takes the object's kind and name from this variable, and then overwrites it with the response.
+	answer := &unstructured.Unstructured{Object: intent.Object}
 	err = c.write(ctx, "apply", "", answer, o.FieldManager, func(w *write) (*version, error) {
 		return w.apply(intent, o.Force != nil && *o.Force)
 	})
@@ -243,7 +253,7 @@ func (c *Client) Delete(ctx context.Context, obj client.Object, opts ...client.D
 	return c.write(ctx, "delete", "", obj, "", func(w *write) (*version, error) { return nil, w.remove(o) })
 }
 
-// write sends a write, and decodes the answer into obj.
+// write sends a write request and decodes the response into obj. The do function performs the write on the server.
 func (c *Client) write(
 	ctx context.Context, verb, sub string, obj client.Object, manager string, do func(*write) (*version, error),
 ) error {
@@ -261,7 +271,8 @@ func (c *Client) write(
 	})
 }
 
-// encode returns a copy of an object as it travels. The spec of a Go type is left out where only the status counts.
+// encode returns a copy of an object in the form in which the server receives it. For a status write with a typed
+// object, it skips the spec, which the server ignores.
 func (w *write) encode(obj client.Object) (o *object) {
 	if u, ok := obj.(*unstructured.Unstructured); ok {
 		o = newObject(u.DeepCopy().Object)
@@ -300,7 +311,7 @@ func (s *statusClient) Patch(ctx context.Context, obj client.Object, patch clien
 	return s.client.patch(ctx, "/status", obj, patch, "")
 }
 
-// SubResource implements client.Client, for evictions alone. They ignore disruption budgets.
+// SubResource implements client.Client. It supports only pod evictions, and those ignore PodDisruptionBudgets.
 func (c *Client) SubResource(string) client.SubResourceClient { return &evictionClient{client: c} }
 
 type evictionClient struct {

@@ -9,9 +9,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Step does what the garbage collector and the controller of namespaces do next: it deletes objects whose owner or namespace
-// is gone or being deleted, and ends deletions that have waited for that. An object with another owner only loses the reference.
-// A deleted claim goes once no pod holds it.
+// Step runs one pass of the built-in Kubernetes controllers that complete deletions:
+//   - The garbage collector deletes objects whose owners are all gone or being deleted in the foreground. If another
+//     owner remains, it only removes the obsolete owner references. It completes a foreground deletion once no
+//     dependent blocks it.
+//   - The namespace controller deletes the contents of a terminating namespace, and removes the namespace once it is
+//     empty.
+//   - A deleted PersistentVolumeClaim loses its protection finalizer once no pod uses it.
 func (w *World) Step() {
 	all := w.Objects()
 	owners, going := map[types.UID]*unstructured.Unstructured{}, map[string]bool{}
@@ -63,7 +67,8 @@ func (w *World) to(o *unstructured.Unstructured) *write {
 	return &write{World: w, kind: known().kinds[o.GroupVersionKind().GroupKind()], id: IDOf(o)}
 }
 
-// inForeground reports whether an object waits for the deletion of what it owns.
+// inForeground reports whether an object is being deleted in the foreground, which means that it waits until its
+// dependents are deleted.
 func inForeground(o *unstructured.Unstructured) bool {
 	return slices.Contains(o.GetFinalizers(), metav1.FinalizerDeleteDependents)
 }

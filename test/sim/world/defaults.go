@@ -6,7 +6,8 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 )
 
-// defaults is the part of a schema that leads to defaults. It is nil where there are none.
+// defaults is a CRD schema reduced to the fields that have a default value or contain a field with one. A nil pointer
+// stands for a schema without defaults.
 type defaults struct {
 	value      any
 	properties map[string]*defaults
@@ -32,7 +33,8 @@ func defaultsOf(s *apiextensionsv1.JSONSchemaProps) *defaults {
 	return d
 }
 
-// set sets the defaults for what a value lacks. It does not write to a value that has them.
+// set fills in the default for each field that is missing from value. If no default is missing, it does not modify
+// value.
 func (d *defaults) set(value any) {
 	if d == nil {
 		return

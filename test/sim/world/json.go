@@ -10,7 +10,7 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 )
 
-// Equal reports whether two values of unstructured content are the same. A nil map or list equals an empty one.
+// Equal reports whether two values of unstructured content are deeply equal. A nil map or list equals an empty one.
 func Equal(a, b any) bool {
 	switch a := a.(type) {
 	case map[string]any:
@@ -23,14 +23,15 @@ func Equal(a, b any) bool {
 	return a == b
 }
 
-// sameMap reports whether two values are one map in memory.
+// sameMap reports whether a and b refer to the same map in memory.
 func sameMap(a, b any) bool {
 	one, isMap := a.(map[string]any)
 	other, otherIsMap := b.(map[string]any)
 	return isMap && otherIsMap && reflect.ValueOf(one).UnsafePointer() == reflect.ValueOf(other).UnsafePointer()
 }
 
-// received returns a copy of a value as a server decodes it from JSON. Only what JSON can change is really encoded.
+// received returns a deep copy of a value as a server would decode it from a JSON request. To save time, it marshals
+// only the values that a round trip through JSON could change, and copies the others directly.
 func received(value any) (out any, err error) {
 	switch value := value.(type) {
 	case nil, bool, int64:

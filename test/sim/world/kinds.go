@@ -18,14 +18,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 )
 
-// group are kinds of one API version.
+// group is a space-separated list of kinds that share an API version and a scope.
 type group struct {
 	apiVersion, kinds string
 	clusterScoped     bool
 }
 
-// served are the kinds of other operators, and those of Kubernetes that are no children of Applications. Ours come from
-// their definitions. Only the mapper of [WithMonitoring] shows those of the Prometheus operator.
+// served lists the kinds of third-party operators, and the built-in kinds that an Application does not create. The
+// World also serves the kinds from builtInChildren and from this project's CRDs. The kinds of the Prometheus operator
+// are discoverable only through the REST mapper that [WithMonitoring] returns.
 var served = []group{
 	{"v1", "Namespace Node", true},
 	{"v1", "Secret Pod ResourceQuota LimitRange", false},
@@ -45,7 +46,7 @@ var served = []group{
 	{monitoringGroup + "/v1", "PrometheusRule ServiceMonitor PodMonitor Probe", false},
 }
 
-// builtInChildren returns the kinds of Kubernetes that Applications have as children.
+// builtInChildren returns the built-in Kubernetes kinds that the operator creates for an Application.
 func builtInChildren() (groups []group) {
 	for _, child := range kinds.Children {
 		if child.Provider == "" {
@@ -55,15 +56,16 @@ func builtInChildren() (groups []group) {
 	return groups
 }
 
-// kind is a kind that the world serves.
+// kind describes one kind that the in-memory API server serves.
 type kind struct {
 	schema.GroupVersionKind
 	namespaced bool
-	// defaults are those of a custom resource of ours.
+	// defaults contains the default values from the CRD. It is set only for this project's custom resources.
 	defaults *defaults
-	// validator returns the checks of its spec. It is nil for other kinds.
+	// validator returns the validator for the spec of one of this project's custom resources. The field is nil for all
+	// other kinds.
 	validator func() *validator
-	// object and status are the field managers of the two resources.
+	// object is the field manager for the main resource, and status is the field manager for the status subresource.
 	object, status *managedfields.FieldManager
 }
 
@@ -71,11 +73,12 @@ type catalogue struct {
 	scheme *runtime.Scheme
 	mapper *meta.DefaultRESTMapper
 	kinds  map[schema.GroupKind]*kind
-	// types has the kinds by the pointer types of their objects and lists.
+	// types maps the Go pointer type of an object or a list to its kind.
 	types map[reflect.Type]*kind
 }
 
-// known returns all kinds. Parsing the schemas of Kubernetes takes a moment, and is done once.
+// known returns the catalogue of all served kinds. The catalogue is built only once, because parsing the Kubernetes
+// schemas is slow.
 var known = sync.OnceValue(func() *catalogue {
 	c := &catalogue{controllers.Scheme(), meta.NewDefaultRESTMapper(nil), map[schema.GroupKind]*kind{}, map[reflect.Type]*kind{}}
 	builtIn, deduced := clientac.NewTypeConverter(c.scheme), managedfields.NewDeducedTypeConverter()
@@ -126,7 +129,8 @@ func (c *catalogue) add(k *kind, converter managedfields.TypeConverter) {
 	}
 }
 
-// asIs converts nothing: each kind has one version here.
+// asIs is a converter and defaulter that leaves objects unchanged. No conversion is needed, because the World serves
+// only one version of each kind.
 type asIs struct{ runtime.ObjectConvertor }
 
 // ConvertToVersion implements runtime.ObjectConvertor.
@@ -144,7 +148,7 @@ func (asIs) New(gvk schema.GroupVersionKind) (runtime.Object, error) {
 	return u, nil
 }
 
-// must panics at an error that cannot happen.
+// must panics if err is not nil. Use it for errors that can only result from a programming mistake.
 func must(err error) {
 	if err != nil {
 		panic(err)

@@ -1,11 +1,15 @@
 package world
 
-// The field managers of kubectl's commands. TestEditsWithKubectl in test/integration/plugin compares them with the real ones.
+// These are the field manager names that kubectl commands use. TestEditsWithKubectl in test/integration/plugin checks
+// them against the real kubectl.
 const (
-	KubectlSet   = "kubectl-set"
+	// KubectlSet is the field manager of kubectl set.
+	KubectlSet = "kubectl-set"
+	// KubectlPatch is the field manager of kubectl patch.
 	KubectlPatch = "kubectl-patch"
-	// KubectlRollout pauses, resumes and restarts.
+	// KubectlRollout is the field manager of kubectl rollout pause, resume and restart.
 	KubectlRollout = "kubectl-rollout"
-	// KubectlUndo is the name of the program, because kubectl rollout undo names no manager.
+	// KubectlUndo is the field manager of kubectl rollout undo. That command does not specify a manager, so the API
+	// server falls back to the program name.
 	KubectlUndo = "kubectl"
 )

@@ -22,26 +22,36 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 )
 
-// Manager is one process of the operator. It runs nothing by itself: the test says what is reconciled.
+// Manager is a controller-runtime manager that represents one operator process. It does not run the controllers in the
+// background. Instead, the test calls their Reconcile methods.
 type Manager struct {
-	manager.Manager // what is not implemented here is not called before the start
-	// Controllers has the controllers by their names, such as terdutteam.
+	// The embedded interface is nil. Its remaining methods are not called while controllers are being registered.
+	manager.Manager
+	// Controllers maps the name of each registered controller, such as terdutteam, to its reconciler.
 	Controllers map[string]reconcile.Reconciler
-	// Cached and Live are the clients of the controllers.
+	// Cached and Live are the clients that the controllers use. Cached reads from the simulated informer cache, and
+	// Live reads directly from the API server.
 	Cached, Live *Client
 
-	// A test may change the following before Register.
-	Mapper           meta.RESTMapper
-	Log              logr.Logger
+	// Mapper is the REST mapper, which determines the kinds that appear to be installed. A test may change Mapper, Log,
+	// ReconcileTimeout and Event before it calls Register.
+	Mapper meta.RESTMapper
+	// Log is the logger of the controllers. By default, it discards all output.
+	Log logr.Logger
+	// ReconcileTimeout limits the duration of each reconcile. Zero means no limit.
 	ReconcileTimeout time.Duration
-	Event            func(about runtime.Object, text string)
+	// Event is called for each Kubernetes Event that a controller records. The text has the form "Type Reason:
+	// message".
+	Event func(about runtime.Object, text string)
 }
 
-// cacheOptions are those of the operator. They are made once, because they come with a new scheme.
+// cacheOptions are the operator's cache options. They are computed only once, because each call of ManagerOptions also
+// builds a new scheme.
 var cacheOptions = controllers.ManagerOptions().Cache
 
-// NewManager returns a process without controllers, whose requests go through send, as in [Client]. It sets the operator's
-// label selectors in view.
+// NewManager returns a Manager with no controllers registered. Its clients pass their requests through the send hook;
+// see [Client.Send]. The view parameter is the Manager's cache, and NewManager sets the operator's label selectors on
+// it.
 func (w *World) NewManager(view *Cache, send func(context.Context, string, func() error) error) *Manager {
 	view.Labels = map[string]labels.Selector{}
 	for object, selected := range cacheOptions.ByObject {
@@ -57,13 +67,14 @@ func (w *World) NewManager(view *Cache, send func(context.Context, string, func(
 	}
 }
 
-// Register adds the operator's controllers.
+// Register adds the operator's controllers to the Manager.
 func (m *Manager) Register(ctx context.Context, options controllers.Options) {
 	options.Unlabeled = &Client{World: m.Cached.World, Cache: m.Cached.Cache, Unlabeled: true}
 	must(controllers.Register(ctx, m, options))
 }
 
-// Start returns a process of the operator with a cache that is never stale. Its Events go to event.
+// Start returns a Manager with the operator's controllers registered and a cache that is never stale. It calls the
+// event function for each Kubernetes Event that the controllers record.
 func (w *World) Start(
 	ctx context.Context, options controllers.Options, send func(context.Context, string, func() error) error, event func(text string),
 ) *Manager {
@@ -73,7 +84,8 @@ func (w *World) Start(
 	return m
 }
 
-// Add implements manager.Manager. Only a field has the name of a controller.
+// Add implements manager.Manager. It stores each controller under its name, which it reads by reflection because
+// controller-runtime has no method that returns it.
 func (m *Manager) Add(r manager.Runnable) error {
 	if controller, ok := r.(reconcile.Reconciler); ok {
 		m.Controllers[reflect.ValueOf(controller).Elem().FieldByName("Name").String()] = controller

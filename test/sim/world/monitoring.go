@@ -4,7 +4,8 @@ import "k8s.io/apimachinery/pkg/api/meta"
 
 const monitoringGroup = "monitoring.coreos.com"
 
-// WithMonitoring returns the mapper of a cluster that has the Prometheus operator. Most tests are faster without it.
+// WithMonitoring returns the REST mapper of a cluster in which the Prometheus operator is installed. The default mapper
+// omits the Prometheus kinds, which makes most tests faster.
 func WithMonitoring() meta.RESTMapper {
 	monitoring := meta.NewDefaultRESTMapper(nil)
 	for _, k := range known().kinds {

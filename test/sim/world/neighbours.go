@@ -16,11 +16,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 )
 
-// This file drives the stand-ins of test/fake in memory. A suite decides when each of them takes its turn.
+// This file contains the helpers that run the fake controllers of test/fake against a World. Each test suite decides
+// when a fake controller runs.
 
 const claimProtection = "kubernetes.io/pvc-protection"
 
-// Decode returns a copy of an object as a struct, which is empty for nil.
+// Decode returns a copy of an unstructured object as a struct of type T. If o is nil, it returns an empty struct.
 func Decode[T any](o *unstructured.Unstructured) *T {
 	typed := new(T)
 	if o != nil {
@@ -29,14 +30,15 @@ func Decode[T any](o *unstructured.Unstructured) *T {
 	return typed
 }
 
-// Report is SetStatus for a pointer to a struct.
+// Report replaces the status of an object, like [World.SetStatus], but takes the status as a pointer to a struct.
 func (w *World) Report(id ID, status any) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(status)
 	must(err)
 	w.SetStatus(id, content)
 }
 
-// Provide creates the missing children of an object, and adopts the children without an owner, such as restored ones.
+// Provide simulates a controller that manages the given objects for an owner. It creates the objects that do not exist.
+// It adopts existing objects that have no owner reference, such as objects restored from a backup.
 func (w *World) Provide(owner *unstructured.Unstructured, children ...client.Object) {
 	owners := []metav1.OwnerReference{*metav1.NewControllerRef(owner, owner.GroupVersionKind())}
 	for _, child := range children {
@@ -60,7 +62,8 @@ func (w *World) Provide(owner *unstructured.Unstructured, children ...client.Obj
 	}
 }
 
-// CompleteBackup ends a Backup, and records it in an archive of an ObjectStore.
+// CompleteBackup marks a CloudNativePG Backup as completed at the given time. It also records the backup in the status
+// of the ObjectStore, under the given archive name.
 func (w *World) CompleteBackup(backup, store *unstructured.Unstructured, archive string, at time.Time) {
 	recorded := Decode[cnpg.ObjectStore](store)
 	recorded.Record(archive, at)
@@ -68,7 +71,8 @@ func (w *World) CompleteBackup(backup, store *unstructured.Unstructured, archive
 	w.Report(IDOf(backup), cnpg.Completed(at))
 }
 
-// Schedule binds a pod to the node if all its claims are bound and none is being deleted. It reports whether the pod has a node.
+// Schedule simulates the scheduler. It binds a pod to the single simulated node if all of the pod's
+// PersistentVolumeClaims are bound and none is being deleted. It reports whether the pod is now assigned to a node.
 func (w *World) Schedule(id ID) bool {
 	spec := &View[corev1.Pod](w, id).Spec
 	if spec.NodeName != "" {
@@ -88,14 +92,16 @@ func (w *World) Schedule(id ID) bool {
 	return true
 }
 
-// protectClaim gives a new claim the finalizer that an API server adds.
+// protectClaim adds the pvc-protection finalizer to a new PersistentVolumeClaim, as a real API server does. It ignores
+// other kinds.
 func protectClaim(o *unstructured.Unstructured) {
 	if o.GetKind() == "PersistentVolumeClaim" && !slices.Contains(o.GetFinalizers(), claimProtection) {
 		o.SetFinalizers(append(o.GetFinalizers(), claimProtection))
 	}
 }
 
-// releaseClaims removes that finalizer from the deleted claims that no pod holds.
+// releaseClaims removes the pvc-protection finalizer from each deleted PersistentVolumeClaim that is no longer used by
+// a pod.
 func (w *World) releaseClaims() {
 	for _, id := range w.IDs("PersistentVolumeClaim") {
 		claim := w.Object(id)

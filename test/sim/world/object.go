@@ -11,14 +11,16 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/typed"
 )
 
-// object is an object with its managedFields beside the content. Inside of the content, they would be its largest part, and
-// field managers and Go types would convert them to JSON and back at each use.
+// object is an unstructured object whose managedFields are stored separately from its content. This is an optimization:
+// managedFields would be the largest part of the content, and field managers and typed conversions would convert them
+// to and from JSON on every use.
 type object struct {
 	*unstructured.Unstructured
 	managedFields []metav1.ManagedFieldsEntry
 }
 
-// newObject moves the managedFields out of some content, which it keeps.
+// newObject wraps unstructured content, and moves its managedFields into the separate field. It modifies and retains
+// the content map instead of copying it.
 func newObject(content map[string]any) *object {
 	u := &unstructured.Unstructured{Object: content}
 	o := &object{u, u.GetManagedFields()}
@@ -26,10 +28,10 @@ func newObject(content map[string]any) *object {
 	return o
 }
 
-// GetManagedFields implements metav1.Object. The entries are read only.
+// GetManagedFields implements metav1.Object. The caller must not modify the entries.
 func (o *object) GetManagedFields() []metav1.ManagedFieldsEntry { return o.managedFields }
 
-// SetManagedFields implements metav1.Object. Times are rounded down to seconds, as in JSON.
+// SetManagedFields implements metav1.Object. It truncates timestamps to seconds, as JSON encoding would.
 func (o *object) SetManagedFields(entries []metav1.ManagedFieldsEntry) {
 	o.managedFields = nil
 	for _, entry := range entries {
@@ -43,7 +45,8 @@ func (o *object) SetManagedFields(entries []metav1.ManagedFieldsEntry) {
 // DeepCopyObject implements runtime.Object.
 func (o *object) DeepCopyObject() runtime.Object { return &object{o.DeepCopy(), o.managedFields} }
 
-// draft returns a copy whose top-level fields and metadata fields may be replaced. It shares everything below them.
+// draft returns a shallow copy of the object. The caller may replace top-level fields and metadata fields in the copy,
+// but must not modify nested values, which are shared with the original.
 func (o *object) draft() *object {
 	content := maps.Clone(o.Object)
 	content["metadata"] = maps.Clone(o.metadata())
@@ -55,7 +58,7 @@ func (o *object) metadata() map[string]any {
 	return metadata
 }
 
-// objectConverter lets a field manager work on the type object.
+// objectConverter adapts a TypeConverter so that a field manager can work with this package's [object] wrapper.
 type objectConverter struct{ managedfields.TypeConverter }
 
 // ObjectToTyped implements managedfields.TypeConverter.

@@ -15,7 +15,7 @@ import (
 	celconfig "k8s.io/apiserver/pkg/apis/cel"
 )
 
-// validator has the schema and the CEL rules of a spec.
+// validator checks the spec of a custom resource against the OpenAPI schema and the CEL rules of its CRD.
 type validator struct {
 	structure *structural.Structural
 	schema    validation.SchemaValidator
@@ -32,8 +32,9 @@ func newValidator(spec apiextensionsv1.JSONSchemaProps) *validator {
 	return &validator{structure: structure, schema: schema, rules: cel.NewValidator(structure, false, celconfig.PerCallLimit)}
 }
 
-// ValidateSpec checks the spec of a custom resource of ours against the schema and the CEL rules of its definition, for use in
-// [World.Admit]. It passes other kinds. before is nil for a new object.
+// ValidateSpec checks the spec of one of this project's custom resources against the schema and the CEL rules of its
+// CRD. It is intended for use in [World.Admit], and accepts objects of all other kinds. The before parameter is nil
+// when the object is being created.
 func ValidateSpec(before, after *unstructured.Unstructured) field.ErrorList {
 	k := known().kinds[after.GroupVersionKind().GroupKind()]
 	if k.validator == nil {

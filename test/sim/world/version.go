@@ -13,18 +13,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// version is an object as one write has left it. It never changes, so it shares what that write did not touch with the version
-// before it, and is converted only once to each Go type.
+// version is the state of an object after one write. A version is immutable. It can therefore share unchanged fields
+// with the previous version, and needs to be converted to each Go type only once.
 type version struct {
 	*object
 	labels labels.Set
-	// views has the object by the type of a client's pointer. They are read only.
+	// views caches the conversions of the object, keyed by the Go pointer type that a client requested. The cached
+	// objects must not be modified.
 	views map[reflect.Type]client.Object
-	// specs has the field Spec of such views. Versions with the same spec have the same map.
+	// specs caches the decoded Spec field for each Go type, so that an unchanged spec is not decoded again. Consecutive
+	// versions of an object share this map while the spec does not change.
 	specs map[reflect.Type]reflect.Value
 }
 
-// newVersion returns the version that follows another one, which may be nil.
+// newVersion returns a new version of an object. The before parameter is the previous version, and is nil for a new
+// object.
 func newVersion(o *object, before *version) *version {
 	v := &version{object: o, labels: o.GetLabels(), views: map[reflect.Type]client.Object{}}
 	if before != nil && sameMap(before.Object["spec"], o.Object["spec"]) {
@@ -35,7 +38,7 @@ func newVersion(o *object, before *version) *version {
 	return v
 }
 
-// content returns the object without its managedFields, or nil for nil.
+// content returns the object without its managedFields. It returns nil if v is nil.
 func (v *version) content() *unstructured.Unstructured {
 	if v == nil {
 		return nil
@@ -43,7 +46,7 @@ func (v *version) content() *unstructured.Unstructured {
 	return v.Unstructured
 }
 
-// copyInto overwrites a client's object.
+// copyInto overwrites obj with a deep copy of this version.
 func (v *version) copyInto(obj client.Object) error {
 	view, err := v.view(reflect.TypeOf(obj))
 	if err != nil {
@@ -53,7 +56,7 @@ func (v *version) copyInto(obj client.Object) error {
 	return nil
 }
 
-// view returns the object as a type of pointer. It is read only.
+// view returns the object converted to the given pointer type. The result is cached, so the caller must not modify it.
 func (v *version) view(as reflect.Type) (view client.Object, err error) {
 	if view = v.views[as]; view != nil {
 		return view, nil
@@ -108,10 +111,11 @@ func (v *version) unstructuredView() (client.Object, error) {
 	return view.Unstructured, nil
 }
 
-// fieldSets has recent fieldsV1 as unstructured content, by their JSON: most objects of a kind have the same, in all worlds.
+// fieldSets caches the decoded form of recently used fieldsV1 values, keyed by their JSON. The cache is shared by all
+// Worlds, because most objects of a kind have identical fieldsV1 values.
 var fieldSets = lru.New(512)
 
-// entryContent returns an entry of managedFields as unstructured content. It is read only.
+// entryContent converts a managedFields entry to unstructured content. The caller must not modify the result.
 func entryContent(entry metav1.ManagedFieldsEntry) (map[string]any, error) {
 	raw := entry.FieldsV1.GetRawString()
 	fields, isKnown := fieldSets.Get(raw)

@@ -23,13 +23,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// write is one request that changes an object.
+// write represents one API request that creates, changes or deletes an object.
 type write struct {
 	*World
 	*kind
 	verb string
 	id   ID
-	// status is true for the subresource of that name.
+	// status is true if the request targets the status subresource.
 	status  bool
 	manager string
 }
@@ -43,7 +43,8 @@ func (w *write) create(given *object) (*version, error) {
 	return w.store(nil, given)
 }
 
-// update replaces an object or its status. What is given becomes part of the world.
+// update replaces an object or its status. The World takes ownership of the given object, so the caller must not modify
+// it afterwards.
 func (w *write) update(given *object) (*version, error) {
 	live := w.live()
 	if live == nil {
@@ -52,7 +53,8 @@ func (w *write) update(given *object) (*version, error) {
 	if err := w.check(live, given.GetUID(), given.GetResourceVersion()); err != nil {
 		return nil, err
 	}
-	// Status and the rest are written apart.
+	// A write to the main resource preserves the stored status, and a write to the status subresource preserves
+	// everything else.
 	next := given
 	status, hasStatus := live.Object["status"]
 	if w.status {
@@ -68,7 +70,8 @@ func (w *write) update(given *object) (*version, error) {
 	return w.store(live, next)
 }
 
-// patch is a merge patch. Only the top-level fields that it names go through JSON.
+// patch applies a JSON merge patch. To save time, it converts only the top-level fields that appear in the patch to
+// JSON and back.
 func (w *write) patch(data []byte) (*version, error) {
 	live := w.live()
 	if live == nil {
@@ -96,10 +99,12 @@ func (w *write) patch(data []byte) (*version, error) {
 		return nil, apierrors.NewBadRequest(err.Error())
 	}
 	maps.Copy(content, patched)
-	return w.update(newObject(content)) // an update without managedFields keeps them
+	// The content has no managedFields, so the update starts from the stored ones.
+	return w.update(newObject(content))
 }
 
-// apply is a server-side apply. The intent becomes part of the world.
+// apply performs a server-side apply. The intent parameter is the applied configuration. The World takes ownership of
+// it, so the caller must not modify it afterwards.
 func (w *write) apply(intent *unstructured.Unstructured, force bool) (*version, error) {
 	live, base := w.live(), w.empty()
 	uid, resourceVersion := intent.GetUID(), intent.GetResourceVersion()
@@ -122,7 +127,7 @@ func (w *write) apply(intent *unstructured.Unstructured, force bool) (*version, 
 	return w.store(live, next.(*object))
 }
 
-// remove is a DELETE.
+// remove handles a DELETE request.
 func (w *write) remove(o *client.DeleteOptions) error {
 	live := w.live()
 	if live == nil {
@@ -146,7 +151,9 @@ func (w *write) remove(o *client.DeleteOptions) error {
 		next.SetFinalizers(append(next.GetFinalizers(), metav1.FinalizerDeleteDependents))
 	}
 	switch {
-	case len(next.GetFinalizers()) == 0 && w.Kind != "Namespace": // that one goes when it is empty
+	// An object without finalizers is removed immediately. A Namespace is the exception: Step removes it once it is
+	// empty.
+	case len(next.GetFinalizers()) == 0 && w.Kind != "Namespace":
 		w.put(w.id, nil)
 	case live.GetDeletionTimestamp() == nil:
 		grace, isSet, _ := unstructured.NestedInt64(live.Object, "spec", "terminationGracePeriodSeconds")
@@ -172,8 +179,8 @@ func (w *write) empty() *object {
 	return o
 }
 
-// recordOwner records in the managedFields of next what a create, an update or a patch has changed. The field manager looks
-// only at differences, so it does not get a spec or a status that has none.
+// recordOwner updates the managedFields of next with the fields that a create, update or patch has changed. The field
+// manager considers only differences, so an unchanged spec or status is left out of its input to save time.
 func (w *write) recordOwner(live, next *object) {
 	setStrategy(next.Unstructured)
 	manager := w.kind.object
@@ -191,7 +198,8 @@ func (w *write) recordOwner(live, next *object) {
 	next.managedFields = manager.UpdateNoErrors(before, after, w.manager).(*object).managedFields
 }
 
-// check returns a conflict if an object is not the one that the caller has read.
+// check verifies the preconditions of a request. It returns an error if the stored object does not have the given UID
+// or resourceVersion. An empty value is not checked.
 func (w *write) check(live *version, uid types.UID, resourceVersion string) error {
 	switch {
 	case resourceVersion != "" && resourceVersion != live.GetResourceVersion():
@@ -204,7 +212,9 @@ func (w *write) check(live *version, uid types.UID, resourceVersion string) erro
 	return w.conflict("the UID is %s, not %s", live.GetUID(), uid)
 }
 
-// store is the last part of each write. live is nil for a new object. A write that changes nothing is none.
+// store is the final step of a create, update, patch or apply. It sets the server-managed metadata and the defaults,
+// runs validation, and saves the object. The live parameter is nil for a new object. If nothing has changed, no new
+// version is stored.
 func (w *write) store(live *version, next *object) (*version, error) {
 	metadata := next.metadata()
 	if live == nil {
@@ -240,7 +250,8 @@ func (w *write) store(live *version, next *object) (*version, error) {
 	if live != nil {
 		switch sameSpec := Equal(live.Object["spec"], next.Object["spec"]); {
 		case sameSpec && live.Object["spec"] != nil:
-			next.Object["spec"] = live.Object["spec"] // shared, so that it is not decoded again
+			// Share the unchanged spec with the previous version, so that it does not have to be decoded again.
+			next.Object["spec"] = live.Object["spec"]
 		case !sameSpec && !w.status:
 			next.SetGeneration(live.GetGeneration() + 1)
 		}
@@ -255,7 +266,7 @@ func (w *write) store(live *version, next *object) (*version, error) {
 	return stored, nil
 }
 
-// admits returns an error if the namespace does not exist or is being deleted.
+// admits returns an error if an object cannot be created because its namespace does not exist or is being deleted.
 func (w *write) admits() error {
 	if !w.namespaced {
 		return nil
@@ -272,8 +283,11 @@ func (w *write) admits() error {
 	return err
 }
 
-// refuses returns an error for what the operator could do wrong between two writes: a finalizer for an object that is being
-// deleted, and the rollingUpdate that a Deployment has by default beside another strategy.
+// refuses implements two validation rules of the real API server that the operator could violate when it changes an
+// existing object:
+//   - A finalizer cannot be added to an object that is being deleted.
+//   - A Deployment with the Recreate strategy cannot have rollingUpdate settings, which may be left over from the
+//     default strategy.
 func (w *write) refuses(live, next *unstructured.Unstructured) error {
 	var wrong field.ErrorList
 	if next.GetDeletionTimestamp() != nil && slices.ContainsFunc(next.GetFinalizers(), func(f string) bool { return !slices.Contains(live.GetFinalizers(), f) }) {
@@ -299,14 +313,15 @@ func setStrategy(o *unstructured.Unstructured) {
 	}
 }
 
-// fromText moves the stringData of a Secret to its data.
+// fromText moves the stringData of a Secret into its data, as the API server does. It ignores other kinds.
 func fromText(secret *unstructured.Unstructured) {
 	text, found, _ := unstructured.NestedStringMap(secret.Object, "stringData")
 	if !found || secret.GetKind() != "Secret" {
 		return
 	}
 	if data, ok := secret.Object["data"].(map[string]any); ok {
-		secret.Object["data"] = maps.Clone(data) // it may be that of an earlier version
+		// Copy the map before changing it, because it may be shared with an earlier version of the Secret.
+		secret.Object["data"] = maps.Clone(data)
 	}
 	for name, value := range text {
 		must(unstructured.SetNestedField(secret.Object, base64.StdEncoding.EncodeToString([]byte(value)), "data", name))
