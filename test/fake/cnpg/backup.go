@@ -6,19 +6,20 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// BackupStatus is the status of a Backup.
+// BackupStatus is a subset of the status of a CloudNativePG Backup.
 type BackupStatus struct {
 	Phase     string      `json:"phase"`
 	ID        string      `json:"backupId,omitempty"`
 	StoppedAt metav1.Time `json:"stoppedAt"`
 }
 
-// Completed returns the status of a Backup that was made at a time.
+// Completed returns the status of a Backup that completed at the given time.
 func Completed(at time.Time) *BackupStatus {
 	return &BackupStatus{Phase: "completed", ID: at.UTC().Format("20060102T150405"), StoppedAt: metav1.NewTime(at)}
 }
 
-// ObjectStore is the kind of the Barman Cloud plugin.
+// ObjectStore is a subset of the ObjectStore resource of the Barman Cloud plugin. Its status lists a recovery window
+// for each archive.
 type ObjectStore struct {
 	Status struct {
 		Windows map[string]window `json:"serverRecoveryWindow"`
@@ -30,7 +31,8 @@ type window struct {
 	Last  metav1.Time `json:"lastSuccessfulBackupTime"`
 }
 
-// Record notes a backup as the only one in its archive.
+// Record adds a backup to the ObjectStore's status as the only backup of the given archive. It sets both ends of the
+// archive's recovery window to the time of the backup.
 func (s *ObjectStore) Record(archive string, at time.Time) {
 	if s.Status.Windows == nil {
 		s.Status.Windows = map[string]window{}

@@ -1,7 +1,9 @@
-// Package cnpg stands in for CloudNativePG: pure functions from its objects to what it creates and reports once all has gone well.
-// No database runs. Package neighbours drives it on API servers, and package world in memory.
+// Package cnpg is a fake of the CloudNativePG operator. Its pure functions take a CloudNativePG object, and return the
+// objects and the status that the real operator produces on success. No database runs. The package test/fake/neighbours
+// uses these functions with a real API server, and test/sim/world uses them in memory.
 //
-// Its types are independent of the operator's, so that a wrong field name there fails a test.
+// The types are deliberately not shared with terdut-operator's own CloudNativePG types, so that a misspelled field name
+// in those types makes a test fail.
 package cnpg
 
 import (
@@ -19,20 +21,22 @@ import (
 )
 
 const (
-	// APIVersion is the API version of its kinds.
+	// APIVersion is the API version of the CloudNativePG kinds.
 	APIVersion = "postgresql.cnpg.io/v1"
-	// DefaultImage is what a Cluster runs that names neither an image nor a catalog.
+	// DefaultImage is the PostgreSQL image of a Cluster that specifies neither an image nor an image catalog.
 	DefaultImage = "ghcr.io/cloudnative-pg/postgresql:17.6-system-trixie"
-	// AnnotationLoop with the value "disabled" has CloudNativePG leave a Cluster alone. Set it before a test writes the status.
+	// AnnotationLoop is the annotation that stops CloudNativePG from reconciling a Cluster if its value is "disabled".
+	// A test must set it before writing the Cluster's status itself.
 	AnnotationLoop = "cnpg.io/reconciliationLoop"
-	// AnnotationData on a claim stands for its content: it has the UID of the Cluster that initialized it.
+	// AnnotationData is an annotation on a PersistentVolumeClaim that represents the data on the volume. Its value is
+	// the UID of the Cluster that initialized the volume.
 	AnnotationData = "example.com/data"
 
 	claimStatus = "cnpg.io/pvcStatus"
 	hibernation = "cnpg.io/hibernation"
 )
 
-// Cluster has the fields of that kind that the stand-in reads.
+// Cluster contains the fields of a CloudNativePG Cluster that this fake reads.
 type Cluster struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {
@@ -56,7 +60,7 @@ type Cluster struct {
 	} `json:"spec"`
 }
 
-// Plugin writes or reads an archive.
+// Plugin is the configuration of a CloudNativePG plugin that writes to or reads from a backup archive.
 type Plugin struct {
 	Enabled       *bool `json:"enabled"`
 	IsWALArchiver bool  `json:"isWALArchiver"`
@@ -66,7 +70,7 @@ type Plugin struct {
 	} `json:"parameters"`
 }
 
-// Status is the status of a Cluster.
+// Status is a subset of the status of a CloudNativePG Cluster.
 type Status struct {
 	Phase           string              `json:"phase"`
 	Conditions      []metav1.Condition  `json:"conditions"`
@@ -79,21 +83,23 @@ type Status struct {
 	Data            ImageInfo           `json:"pgDataImageInfo"`
 }
 
-// ImageInfo names the image that has last run on the data.
+// ImageInfo identifies the PostgreSQL image that last ran on a Cluster's data directory.
 type ImageInfo struct {
 	Image        string `json:"image"`
 	MajorVersion int    `json:"majorVersion"`
 }
 
-// IsIgnored reports whether CloudNativePG leaves the Cluster alone.
+// IsIgnored reports whether CloudNativePG would skip the Cluster, because reconciliation is disabled or the Cluster is
+// being deleted.
 func (c *Cluster) IsIgnored() bool {
 	return c.Annotations[AnnotationLoop] == "disabled" || c.DeletionTimestamp != nil
 }
 
-// Hibernates reports whether the Cluster is asked to stop its pods.
+// Hibernates reports whether the Cluster has the hibernation annotation, which tells CloudNativePG to stop its pods.
 func (c *Cluster) Hibernates() bool { return c.Annotations[hibernation] == "on" }
 
-// Archive returns the folder that the Cluster archives into, or "".
+// Archive returns the folder in the object store to which the Cluster archives its WAL. It returns an empty string if
+// archiving is not enabled.
 func (c *Cluster) Archive() string {
 	for _, plugin := range c.Spec.Plugins {
 		if plugin.IsWALArchiver && ptr.Deref(plugin.Enabled, true) {
@@ -103,7 +109,8 @@ func (c *Cluster) Archive() string {
 	return ""
 }
 
-// Store returns the ObjectStore that the Cluster archives into, or "".
+// Store returns the name of the ObjectStore to which the Cluster archives its WAL. It returns an empty string if the
+// Cluster has no archiver plugin.
 func (c *Cluster) Store() string {
 	for _, plugin := range c.Spec.Plugins {
 		if plugin.IsWALArchiver {
@@ -113,7 +120,8 @@ func (c *Cluster) Store() string {
 	return ""
 }
 
-// Source returns the folder that the Cluster is restored from, or "".
+// Source returns the folder in the object store from which the Cluster is restored. It returns an empty string if the
+// Cluster is not restored from a backup.
 func (c *Cluster) Source() string {
 	if len(c.Spec.ExternalClusters) == 0 {
 		return ""
@@ -121,8 +129,10 @@ func (c *Cluster) Source() string {
 	return c.Spec.ExternalClusters[0].Plugin.Parameters.ServerName
 }
 
-// Healthy returns the status of a Cluster that has reached its spec. CloudNativePG counts claims as instances and pods as
-// ready instances, so a hibernated Cluster has instances, none of them ready. Its condition Ready stays True.
+// Healthy returns the status of a Cluster that is healthy and matches its spec.
+//
+// CloudNativePG counts PersistentVolumeClaims as instances, and pods as ready instances. A hibernated Cluster therefore
+// reports its instances, but none of them as ready. Its Ready condition remains True.
 func (c *Cluster) Healthy() *Status {
 	data := c.image()
 	status := &Status{
@@ -156,18 +166,21 @@ func (c *Cluster) instance(serial int) string { return fmt.Sprint(c.Name, "-", s
 
 var majorOfImage = regexp.MustCompile(`^[^@]*:(\d+)[^/]*$`)
 
-// image returns the image of the spec. It reads no catalog, and makes up a name instead.
+// image returns the PostgreSQL image that the Cluster's spec selects. If the spec refers to an image catalog, it makes
+// up an image name from the major version instead of reading the catalog.
 func (c *Cluster) image() ImageInfo {
 	image := cmp.Or(c.Spec.ImageName, DefaultImage)
 	if catalog := c.Spec.ImageCatalogRef; catalog != nil {
 		image = fmt.Sprint("example.com/postgresql:", catalog.Major)
 	}
-	major, _ := strconv.Atoi(majorOfImage.ReplaceAllString(image, "$1")) // 0 for a tag that is no version
+	// If the tag is not a version, the conversion fails and the major version is 0.
+	major, _ := strconv.Atoi(majorOfImage.ReplaceAllString(image, "$1"))
 	return ImageInfo{Image: image, MajorVersion: major}
 }
 
-// Children returns the credentials, the ServiceAccount and the claim of the first instance. hasData is false if the Cluster
-// fails to fill that claim.
+// Children returns the objects that CloudNativePG creates for the Cluster: the credential Secrets, the ServiceAccount
+// and the PersistentVolumeClaim of the first instance. Pass false for hasData to simulate a Cluster that fails to
+// initialize that claim.
 func (c *Cluster) Children(hasData bool) []client.Object {
 	children := []client.Object{c.secret("-app", "app", "app")}
 	if c.Spec.EnableSuperuserAccess {
@@ -201,13 +214,13 @@ func (c *Cluster) childMeta(name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: c.Namespace, Name: name, Labels: all}
 }
 
-// DatabaseStatus is the status of a Database.
+// DatabaseStatus is a subset of the status of a CloudNativePG Database.
 type DatabaseStatus struct {
 	Applied            bool  `json:"applied"`
 	ObservedGeneration int64 `json:"observedGeneration"`
 }
 
-// Applied returns the status of a Database that exists with its extensions.
+// Applied returns the status of a CloudNativePG Database that has been created successfully, including its extensions.
 func Applied(database metav1.Object) *DatabaseStatus {
 	return &DatabaseStatus{Applied: true, ObservedGeneration: database.GetGeneration()}
 }

@@ -13,7 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
-// on applies a fault to some routes.
+// on returns middleware that applies a fault to the given routes and leaves all other routes unchanged.
 func on(fault refserver.Fault, routes ...string) refserver.FaultFunc {
 	return func(_ *http.Request, route string) refserver.Fault {
 		if slices.Contains(routes, route) {
@@ -23,41 +23,47 @@ func on(fault refserver.Fault, routes ...string) refserver.FaultFunc {
 	}
 }
 
-// edit changes a body.
+// edit transforms the body of a request or a response.
 type edit func(body []byte) []byte
 
 func unchanged(body []byte) []byte { return body }
 
-// replace replaces a pattern by a template, as regexp.Regexp.ReplaceAll does.
+// replace returns an edit that replaces each match of a regular expression with a template, like
+// regexp.Regexp.ReplaceAll.
 func replace(pattern, template string) edit {
 	compiled := regexp.MustCompile(pattern)
 	return func(body []byte) []byte { return compiled.ReplaceAll(body, []byte(template)) }
 }
 
-// property returns the pattern of a JSON property with one of the names. Its two groups are the name, and a string or a number.
+// property returns a regular expression that matches a JSON property with one of the given names. The first group
+// captures the name, and the second captures the value, which must be a string or a number.
 func property(names ...string) string {
 	return `"(` + strings.Join(names, "|") + `)":("[^"]*"|[\d.]+)`
 }
 
-// without removes the JSON properties with these names, each with one adjacent comma. Their values must be scalars.
+// without returns an edit that removes the JSON properties with the given names, each together with one adjacent comma.
+// The values of the properties must be scalars.
 func without(names ...string) edit {
 	scalar := `"(?:` + strings.Join(names, "|") + `)":(?:"[^"]*"|[\w.]+)`
 	return replace(`(?:`+scalar+`,)+|,`+scalar+`(\})`, "$1")
 }
 
-// rewrite changes the bodies of a request and of its answer.
+// rewrite returns a fault that edits the request body before it reaches the server, and then edits the body of a
+// successful response.
 func rewrite(request, answer edit) refserver.Fault {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		relay(w, call(next, r, request(bodyOf(r))), answer)
 	}
 }
 
-// InEnvelope returns a fault that moves a successful answer into a property with this name.
+// InEnvelope returns a fault that wraps the body of each successful response in a JSON object, under the given property
+// name.
 func InEnvelope(name string) refserver.Fault {
 	return rewrite(unchanged, replace(`(?s).+`, `{"`+name+`":$0}`))
 }
 
-// refuseIf answers 400 to the requests whose body has a pattern, and changes the answers to the others.
+// refuseIf returns a fault that responds with 400 and the given message if the request body matches a regular
+// expression. It forwards all other requests to the server, and applies the given edit to successful responses.
 func refuseIf(pattern, message string, answer edit) refserver.Fault {
 	refused := regexp.MustCompile(pattern)
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
@@ -70,7 +76,8 @@ func refuseIf(pattern, message string, answer edit) refserver.Fault {
 	}
 }
 
-// answerIf lets a fault replace the server's answers that contain a text.
+// answerIf returns a fault that forwards each request to the server. If the response body contains the given text, it
+// discards that response and lets the given fault respond instead.
 func answerIf(text string, fault refserver.Fault) refserver.Fault {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		answer := call(next, r, bodyOf(r))
@@ -90,7 +97,7 @@ func bodyOf(r *http.Request) []byte {
 	return body
 }
 
-// call returns the server's answer to a request with a body.
+// call sends a copy of a request with the given body to the server, and returns the recorded response.
 func call(next http.Handler, r *http.Request, body []byte) *httptest.ResponseRecorder {
 	r = r.Clone(r.Context())
 	r.Body = io.NopCloser(bytes.NewReader(body))
@@ -101,7 +108,8 @@ func call(next http.Handler, r *http.Request, body []byte) *httptest.ResponseRec
 	return answer
 }
 
-// relay sends an answer, with a changed body if it is a success.
+// relay writes a recorded response to the client. If the response is successful, it first applies the given edit to the
+// body.
 func relay(w http.ResponseWriter, answer *httptest.ResponseRecorder, change edit) {
 	body := answer.Body.Bytes()
 	if answer.Code < http.StatusMultipleChoices {
@@ -109,7 +117,8 @@ func relay(w http.ResponseWriter, answer *httptest.ResponseRecorder, change edit
 	}
 	maps.Copy(w.Header(), answer.Header())
 	w.WriteHeader(answer.Code)
-	_, _ = w.Write(body) // the caller may be gone
+	// A write error only means that the client has disconnected.
+	_, _ = w.Write(body)
 }
 
 func must(err error) {

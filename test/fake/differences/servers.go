@@ -16,7 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
-// Other routes and status codes.
+// The following functions simulate servers with different routes or status codes.
 
 func noContent(*refserver.Server) refserver.FaultFunc {
 	return on(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
@@ -52,11 +52,13 @@ func jsonForUnknownRoutes(s *refserver.Server) refserver.FaultFunc {
 func pageForUnknownRoutes(s *refserver.Server) refserver.FaultFunc {
 	return forUnknownRoutes(s, func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
 		w.Header().Set("Content-Type", "text/html")
-		_, _ = io.WriteString(w, "<html></html>") // the caller may be gone
+		// A write error only means that the client has disconnected.
+		_, _ = io.WriteString(w, "<html></html>")
 	})
 }
 
-// forUnknownRoutes also turns the optional routes off, so that the operator calls unknown routes.
+// forUnknownRoutes lets the given fault respond to requests for unknown routes. It also disables the server's optional
+// routes, so that the operator does request routes that the server does not serve.
 func forUnknownRoutes(s *refserver.Server, fault refserver.Fault) refserver.FaultFunc {
 	s.SetCapabilities(refserver.Capabilities{CreatedAt: true})
 	return refserver.Below("", answerIf("404 page not found", fault))
@@ -66,7 +68,8 @@ func noTeams(*refserver.Server) refserver.FaultFunc {
 	return refserver.Below(wire.Path(wire.ListTeams), noRoute)
 }
 
-// switchPath does not serve the other path, because no client would find it.
+// switchPath simulates a server that serves dead man's switches at an undocumented path. It only removes the documented
+// routes, because no client would find the other path.
 func switchPath(*refserver.Server) refserver.FaultFunc {
 	return on(noRoute, wire.ListDeadmanSwitches, wire.CreateDeadmanSwitch, wire.DeleteDeadmanSwitch)
 }
@@ -88,9 +91,10 @@ func accountDeletion404(*refserver.Server) refserver.FaultFunc {
 	return on(refserver.JSONError(http.StatusNotFound, "not found"), wire.DeleteServiceAccount)
 }
 
-// Other rules.
+// The following functions simulate servers with different validation rules or behaviour.
 
-// duplicateNames stores a name that is in use with a mark, which no answer shows.
+// duplicateNames simulates a server that allows duplicate names within a team. If the reference server rejects a name
+// as already in use, it retries with a "~" appended to the name, and strips that suffix from all responses.
 func duplicateNames(*refserver.Server) refserver.FaultFunc {
 	mark, unmark := replace(`("name":"[^"]*)"`, `$1~"`), replace(`~"`, `"`)
 	return on(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
@@ -141,11 +145,13 @@ func unlistedTeams(s *refserver.Server) refserver.FaultFunc {
 	}), wire.ListTeams)
 }
 
-// Other bodies.
+// The following functions simulate servers with different request or response bodies.
 
 func bootstrapAPIKey(*refserver.Server) refserver.FaultFunc {
 	value := `{"id":1,"key":$2}`
-	if wire.BootstrapResultKey == "api_key" { // the description has that name already, and says which type it has
+	// If the OpenAPI document already calls the property api_key, it also defines the property's type, so leave the
+	// value unchanged.
+	if wire.BootstrapResultKey == "api_key" {
 		value = "$2"
 	}
 	return on(rewrite(unchanged, replace(property(wire.BootstrapResultKey), `"api_key":`+value)), wire.Bootstrap)
@@ -160,7 +166,8 @@ func otherVersion(*refserver.Server) refserver.FaultFunc {
 func versionAs(name string) refserver.FaultFunc {
 	return on(func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
 		w.Header().Set("Content-Type", "application/json")
-		_, _ = fmt.Fprintf(w, `{%q:"v1.0.0"}`, name) // the caller may be gone
+		// A write error only means that the client has disconnected.
+		_, _ = fmt.Fprintf(w, `{%q:"v1.0.0"}`, name)
 	}, wire.GetVersion)
 }
 
@@ -181,7 +188,8 @@ func groupKeysInAnswers(*refserver.Server) refserver.FaultFunc {
 	return on(rewrite(unchanged, otherGroupKeys), groupRoutes...)
 }
 
-// groupKeysIgnored finds none of its keys in a request, and so clears the groups.
+// groupKeysIgnored simulates a server that uses different property names for a team's OIDC groups. That server does not
+// recognize the documented names in a request, so each request clears the groups.
 func groupKeysIgnored(*refserver.Server) refserver.FaultFunc {
 	empty := replace(property(wire.OIDCGroupsMemberGroup, wire.OIDCGroupsOwnerGroup), `"$1":""`)
 	return on(rewrite(empty, otherGroupKeys), groupRoutes...)
@@ -196,7 +204,8 @@ func otherUnitRequired(*refserver.Server) refserver.FaultFunc {
 	return on(refuseIf(aTimeout.String(), "the timeout is missing", inOtherUnit), timeoutRoutes...)
 }
 
-// otherUnitWithDefault finds no timeout in a request, and takes an hour.
+// otherUnitWithDefault simulates a server that uses a different property name and unit for timeouts. That server does
+// not recognize the documented timeout in a request, so it falls back to one hour.
 func otherUnitWithDefault(*refserver.Server) refserver.FaultFunc {
 	hour := `"1h"`
 	if wire.TimeoutUnit != 0 {
@@ -205,7 +214,8 @@ func otherUnitWithDefault(*refserver.Server) refserver.FaultFunc {
 	return on(rewrite(replace(aTimeout.String(), `"$1":`+hour), inOtherUnit), timeoutRoutes...)
 }
 
-// inOtherUnit gives timeouts another name. It turns text into seconds, and seconds into text.
+// inOtherUnit renames the timeout properties in a JSON body and changes their format. A duration string becomes a
+// number of seconds, and a number of seconds becomes a duration string.
 func inOtherUnit(body []byte) []byte {
 	return aTimeout.ReplaceAllFunc(body, func(match []byte) []byte {
 		parts := aTimeout.FindStringSubmatch(string(match))
@@ -217,7 +227,8 @@ func inOtherUnit(body []byte) []byte {
 	})
 }
 
-// fewerProperties omits the properties that the description requires, but that the operator works without.
+// fewerProperties simulates a server that omits response properties which the OpenAPI document requires but the
+// operator does not need.
 func fewerProperties(*refserver.Server) refserver.FaultFunc {
 	user := without("email", "created_at", "has_password")
 	accountKey := replace(`("`+wire.CreatedServiceAccountKey+`":\{[^}]*),`+property(wire.CreatedServiceAccountKeyName), "$1")

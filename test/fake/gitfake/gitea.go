@@ -62,19 +62,22 @@ func (s *Server) serveGitea() {
 	})
 }
 
-// Lag keeps Gitea's record of a pull request as it is now: the merge base, and also the head if asked.
-// Gitea updates both in the background, but not after a merge.
+// Lag simulates a delay in Gitea's background job that updates the merge base and the head commit of a pull request.
+// The fake keeps reporting the current merge base after later changes. If head is true, it also keeps reporting the
+// current head commit. In real Gitea, values that are stale when the pull request is merged are never updated.
 func (p *Pull) Lag(head bool) {
 	if p.recordedBase = p.Head.base; head {
 		p.recorded = p.Head
 	}
 }
 
-// RecordMergeAsBase makes the merge its own merge base, as when Gitea checks a pull request between a
-// fast-forward and its record of the merge.
+// RecordMergeAsBase makes the fake report the merge commit as both the head and the merge base of a pull request. Real
+// Gitea does this if its background check runs after a fast-forward merge, but before it has marked the pull request as
+// merged.
 func (p *Pull) RecordMergeAsBase() { p.recordedBase, p.recorded = p.merge, p.merge }
 
-// servePulls adds the routes that Gitea has in common with GitHub. duplicate is the status for a second pull request.
+// servePulls registers the routes that are the same in Gitea and GitHub. The duplicate parameter is the HTTP status for
+// an attempt to open a second pull request for a branch.
 func (s *Server) servePulls(prefix string, duplicate int) {
 	s.serve(prefix, map[string]func(*request) any{
 		"GET contents/{file...}": func(r *request) any {

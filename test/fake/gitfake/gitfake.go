@@ -1,5 +1,5 @@
-// Package gitfake is a Git server in memory with one repository. It answers the requests that the
-// operator sends, as an http.RoundTripper. It is not safe for concurrent use.
+// Package gitfake is an in-memory fake of the Gitea, GitHub and GitLab APIs with a single repository. It implements
+// http.RoundTripper, and supports only the requests that the operator sends. It is not safe for concurrent use.
 package gitfake
 
 import (
@@ -15,49 +15,57 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// Server has a repository whose base branch is main, and the team approvers.
+// Server is a fake Git hosting service. It has one repository, whose base branch is "main", and one team named
+// "approvers".
 type Server struct {
 	Repository, Token string
-	// Down refuses all connections.
-	Down     bool
+	// Down simulates an outage, in which every request fails with "connection refused".
+	Down bool
+	// Branches maps the name of each branch to its latest commit.
 	Branches map[string]*Commit
-	Pulls    []*Pull
-	// Counted is the number of answers that were not 304.
+	// Pulls lists all pull requests in the order of their numbers, starting at 1.
+	Pulls []*Pull
+	// Counted is the number of responses with a status other than 304 Not Modified.
 	Counted int
-	// DiffLimit is the number of changed files that GitLab lists, or 0 for all.
+	// DiffLimit is the maximum number of changed files that the GitLab API lists for a merge request. Zero means no
+	// limit.
 	DiffLimit int
 
 	commits map[string]*Commit
 	mux     *http.ServeMux
 }
 
-// Commit has all files by path.
+// Commit is a Git commit with a full copy of the repository's files.
 type Commit struct {
 	SHA, Message string
-	Files        map[string]string
-	// base is the commit of main that its branch has last seen.
+	// Files maps the path of each file to its content.
+	Files map[string]string
+	// base is the merge base: the latest commit of the main branch that this commit's branch contains.
 	base   *Commit
 	parent *Commit
 }
 
-// Pull is a pull request, whose state is open, closed or merged.
+// Pull is a pull request, or a merge request in GitLab. Its State is "open", "closed" or "merged".
 type Pull struct {
 	Number                        int64
 	State, Branch, Body, MergedBy string
-	Head                          *Commit
-	// Checking is true while the server has not found out whether it can be merged.
+	// Head is the latest commit of the pull request.
+	Head *Commit
+	// Checking simulates the period in which the server has not yet determined whether the pull request can be merged.
 	Checking bool
 	endedAt  *time.Time
 	reviews  []review
-	// target and merge are what main had before and after the merge.
+	// target is the tip of the main branch just before the pull request was merged, and merge is the tip just
+	// afterwards.
 	target, merge *Commit
-	// recorded is the head that Gitea has noticed, if it is not Head. recordedBase is the same for the merge base.
+	// recorded and recordedBase override the head commit and the merge base that the Gitea API reports, to simulate
+	// stale values. If they are nil, the API reports the current values.
 	recorded, recordedBase *Commit
 }
 
 type review struct{ user, event, commit string }
 
-// New returns a server whose repository has a README.
+// New returns a server whose repository contains only a README.
 func New(repository, token string) *Server {
 	s := &Server{Repository: repository, Token: token, Branches: map[string]*Commit{}, commits: map[string]*Commit{}, mux: http.NewServeMux()}
 	s.Branches["main"] = s.commit(&Commit{}, "Begin", map[string]string{"README.md": "hello"})
@@ -72,7 +80,8 @@ func hash(values ...any) string {
 	return fmt.Sprintf("%.20x", sha256.Sum256(fmt.Append(nil, values...)))
 }
 
-// commit adds a commit. An empty file is deleted.
+// commit creates a commit that applies the given file changes to its parent. A change with empty content deletes the
+// file.
 func (s *Server) commit(parent *Commit, message string, changes map[string]string) *Commit {
 	c := &Commit{SHA: hash(len(s.commits)), Message: message, Files: map[string]string{}, base: parent, parent: parent}
 	maps.Copy(c.Files, parent.Files)
@@ -82,7 +91,8 @@ func (s *Server) commit(parent *Commit, message string, changes map[string]strin
 	return c
 }
 
-// Changes returns the files that differ from the base, with "" for a deleted one.
+// Changes returns the files in which the commit differs from its merge base with the main branch. A deleted file has
+// empty content.
 func (c *Commit) Changes() map[string]string { return c.changesSince(c.base) }
 
 func (c *Commit) changesSince(base *Commit) map[string]string {
@@ -102,7 +112,7 @@ func (s *Server) move(branch string, to *Commit) {
 	}
 }
 
-// find returns the last pull request of a branch, or nil.
+// find returns the most recent pull request for a branch. It returns nil if there is none.
 func (s *Server) find(branch string) *Pull {
 	for _, p := range slices.Backward(s.Pulls) {
 		if p.Branch == branch {
@@ -112,7 +122,8 @@ func (s *Server) find(branch string) *Pull {
 	return nil
 }
 
-// open returns a new pull request, or nil if the branch is missing or has an open one.
+// open creates a pull request for a branch. It returns nil if the branch does not exist or already has an open pull
+// request.
 func (s *Server) open(branch, body string) *Pull {
 	if p := s.find(branch); s.Branches[branch] == nil || p != nil && p.State == "open" {
 		return nil
@@ -121,7 +132,7 @@ func (s *Server) open(branch, body string) *Pull {
 	return s.find(branch)
 }
 
-// Push adds a commit to a branch.
+// Push adds a commit with the given files to a branch, and returns the commit's SHA.
 func (s *Server) Push(_ context.Context, _, branch string, files map[string]string) (string, error) {
 	parent := s.Branches[branch]
 	if parent == nil {
@@ -133,26 +144,29 @@ func (s *Server) Push(_ context.Context, _, branch string, files map[string]stri
 	return c.SHA, nil
 }
 
-// Rebase puts the changes of a pull request on top of main.
+// Rebase reapplies the changes of a pull request on top of the main branch.
 func (s *Server) Rebase(p *Pull) {
 	s.move(p.Branch, s.commit(s.Branches["main"], p.Head.Message, p.Head.Changes()))
 }
 
-// Prepend force-pushes a commit in front of the changes of a pull request.
+// Prepend simulates a force push that inserts a commit with the given files before the existing changes of a pull
+// request.
 func (s *Server) Prepend(p *Pull, files map[string]string) {
 	c := s.commit(s.commit(p.Head.base, "Push", files), p.Head.Message, p.Head.Changes())
 	c.base = p.Head.base
 	s.move(p.Branch, c)
 }
 
-// Review reviews the last commit of a pull request. The event is APPROVED, REQUEST_CHANGES or COMMENT.
+// Review adds a user's review of the latest commit of a pull request. The event parameter is APPROVED, REQUEST_CHANGES
+// or COMMENT.
 func (s *Server) Review(_ context.Context, user, _ string, number int64, event string) error {
 	p := s.Pulls[number-1]
 	p.reviews = append(p.reviews, review{user, event, p.Head.SHA})
 	return nil
 }
 
-// Merge squashes a pull request into main. In a conflict, its files win.
+// Merge squash-merges a pull request into the main branch. If a file was changed on both sides, the version from the
+// pull request wins.
 func (s *Server) Merge(_ context.Context, user, _ string, number int64) error {
 	if number > int64(len(s.Pulls)) || s.Pulls[number-1].State != "open" {
 		return errors.New("no such open pull request")
@@ -162,14 +176,15 @@ func (s *Server) Merge(_ context.Context, user, _ string, number int64) error {
 	return nil
 }
 
-// MergeResolved squashes a pull request into main, with other content for the files that both have changed.
+// MergeResolved squash-merges a pull request into the main branch with manually resolved conflicts. The resolved
+// parameter contains the final content of the conflicting files.
 func (s *Server) MergeResolved(p *Pull, resolved map[string]string) {
 	changes := p.Head.Changes()
 	maps.Copy(changes, resolved)
 	s.mergeAs(p, "administrator", s.commit(s.Branches["main"], p.Body, changes))
 }
 
-// conflicts reports whether main and an open pull request have changed the same file in different ways.
+// conflicts reports whether an open pull request and the main branch have changed the same file in different ways.
 func (s *Server) conflicts(p *Pull) bool {
 	onMain := s.Branches["main"].changesSince(p.Head.base)
 	for name, content := range p.Head.Changes() {
@@ -180,7 +195,7 @@ func (s *Server) conflicts(p *Pull) bool {
 	return false
 }
 
-// FastForward merges a pull request by moving main to its head.
+// FastForward merges a pull request by moving the main branch to the pull request's head commit.
 func (s *Server) FastForward(p *Pull) { s.mergeAs(p, "administrator", p.Head) }
 
 func (s *Server) mergeAs(p *Pull, user string, merge *Commit) {
@@ -189,21 +204,22 @@ func (s *Server) mergeAs(p *Pull, user string, merge *Commit) {
 	p.State, p.MergedBy, p.endedAt, p.merge = "merged", user, new(time.Now()), merge
 }
 
-// Close closes a pull request that is open.
+// Close closes a pull request without merging it. It does nothing if the pull request is not open.
 func (p *Pull) Close() {
 	if p.State == "open" {
 		p.State, p.endedAt = "closed", new(time.Now())
 	}
 }
 
-// Reopen opens a closed pull request again, and restores its branch.
+// Reopen reopens a closed pull request and restores its branch.
 func (s *Server) Reopen(p *Pull) {
 	if p.State == "closed" {
 		p.State, p.endedAt, s.Branches[p.Branch] = "open", nil, p.Head
 	}
 }
 
-// replaced reports whether the author of a review has given another verdict since.
+// replaced reports whether the review at index i has been superseded, because the same user later approved the pull
+// request or requested changes.
 func (p *Pull) replaced(i int) bool {
 	return slices.ContainsFunc(p.reviews[i+1:], func(r review) bool { return r.user == p.reviews[i].user && r.event != "COMMENT" })
 }

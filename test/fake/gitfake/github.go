@@ -12,7 +12,8 @@ func (s *Server) serveGitHub(root string) {
 	s.serve(prefix, map[string]func(*request) any{
 		"GET pulls/{number}": func(r *request) any {
 			o := r.pull.pullRequest()
-			o["base"] = object{"sha": cmp.Or(r.pull.target, s.Branches["main"]).SHA} // a tip, and not the merge base
+			// GitHub reports the tip of the base branch here, not the merge base.
+			o["base"] = object{"sha": cmp.Or(r.pull.target, s.Branches["main"]).SHA}
 			if r.pull.State == "open" && !r.pull.Checking {
 				o["mergeable"] = !s.conflicts(r.pull)
 			}
@@ -27,7 +28,8 @@ func (s *Server) serveGitHub(root string) {
 		"DELETE git/refs/heads/{branch...}": s.deleteBranch,
 		"GET git/commits/{sha}": func(r *request) any {
 			c := s.commits[r.PathValue("sha")]
-			return object{"sha": c.SHA, "message": c.Message, "parents": c.parents(), "tree": object{"sha": c.SHA}} // a tree is stored as a commit
+			// The fake stores each tree as a commit, so a commit's SHA also identifies its tree.
+			return object{"sha": c.SHA, "message": c.Message, "parents": c.parents(), "tree": object{"sha": c.SHA}}
 		},
 		"POST git/trees": func(r *request) any {
 			body, files := decode[struct {

@@ -33,7 +33,8 @@ func (s *Server) serveGitLab() {
 		},
 		"GET merge_requests/{number}/diffs": func(r *request) any { return r.files(s.listedByGitLab(r.pull), "old_path", "new_path") },
 		"GET merge_requests": func(r *request) any {
-			requests := []object{{"iid": 99, "source_project_id": 2, "target_project_id": 1}} // from a fork
+			// Always include a merge request from a fork, which the client must ignore.
+			requests := []object{{"iid": 99, "source_project_id": 2, "target_project_id": 1}}
 			if p := s.find(r.FormValue("source_branch")); p != nil {
 				requests = append(requests, p.mergeRequest())
 			}
@@ -60,7 +61,8 @@ func (s *Server) serveGitLab() {
 		"GET merge_requests/{number}/approvals": func(r *request) any {
 			var approvals []object
 			for i, v := range r.pull.reviews {
-				if v.event == "APPROVED" && !r.pull.replaced(i) && v.commit == r.pull.Head.SHA { // as in a project where a push resets them
+				// Count only approvals of the latest commit, as in a GitLab project that resets approvals on each push.
+				if v.event == "APPROVED" && !r.pull.replaced(i) && v.commit == r.pull.Head.SHA {
 					approvals = append(approvals, object{"user": object{"username": v.user}})
 				}
 			}
@@ -69,7 +71,8 @@ func (s *Server) serveGitLab() {
 	})
 }
 
-// listedByGitLab returns the changes of a pull request that are within the diff limit.
+// listedByGitLab returns the changed files of a pull request that the GitLab API lists, which are at most DiffLimit
+// files.
 func (s *Server) listedByGitLab(p *Pull) map[string]string {
 	changes := p.Head.Changes()
 	for i, name := range slices.Sorted(maps.Keys(changes)) {

@@ -14,12 +14,14 @@ import (
 	"strings"
 )
 
-// pageSize is small, so that clients have to read several pages.
+// pageSize is the number of items per page in list responses. It is small in order to exercise the pagination of
+// clients.
 const pageSize = 2
 
 type object = map[string]any
 
-// request has what the wildcards {number}, {branch} and {file} of its pattern name.
+// request is an HTTP request together with the pull request, branch and file content that its path refers to through
+// the wildcards {number}, {branch} and {file}.
 type request struct {
 	*http.Request
 	answerHeader http.Header
@@ -40,7 +42,8 @@ func (s *Server) RoundTrip(r *http.Request) (*http.Response, error) {
 	return w.Result(), nil
 }
 
-// serve adds handlers below a prefix. Each returns its answer, or the status of a refusal.
+// serve registers handlers under a path prefix. Each handler returns either a value to encode as the JSON response, or
+// an int, which is sent as an HTTP status without a body.
 func (s *Server) serve(prefix string, handlers map[string]func(*request) any) {
 	for pattern, handle := range handlers {
 		s.mux.HandleFunc(strings.Replace(pattern, " ", " "+prefix, 1), func(w http.ResponseWriter, r *http.Request) {
@@ -49,12 +52,14 @@ func (s *Server) serve(prefix string, handlers map[string]func(*request) any) {
 				w.WriteHeader(code)
 				return
 			}
-			body, _ := json.Marshal(answer) // it has only plain values
+			// Marshalling cannot fail, because responses contain only plain values.
+			body, _ := json.Marshal(answer)
 			if w.Header().Set("ETag", hash(string(body), w.Header())); r.Header.Get("If-None-Match") == w.Header().Get("ETag") {
 				w.WriteHeader(http.StatusNotModified)
 				return
 			}
-			_, _ = w.Write(body) // a recorder does not fail
+			// Writing to an httptest.ResponseRecorder cannot fail.
+			_, _ = w.Write(body)
 		})
 	}
 }
@@ -86,7 +91,8 @@ func decode[T any](r *request) (body T) {
 	return body
 }
 
-// page returns the page that was asked for, and announces the next one.
+// page returns the items on the requested page. If more items follow, it sets the response headers that point to the
+// next page.
 func (r *request) page(items []object) []object {
 	number, _ := strconv.Atoi(r.URL.Query().Get("page"))
 	number = max(number, 1)
@@ -97,7 +103,8 @@ func (r *request) page(items []object) []object {
 	return append([]object{}, items[min((number-1)*pageSize, len(items)):min(number*pageSize, len(items))]...)
 }
 
-// files returns a page of the changed paths, each under all the keys.
+// files returns the requested page of a list of changed files. Each entry contains the file's path under every one of
+// the given JSON keys.
 func (r *request) files(changes map[string]string, keys ...string) []object {
 	var files []object
 	for i, name := range slices.Sorted(maps.Keys(changes)) {

@@ -1,5 +1,5 @@
-// Package localnode stands in for a kubelet and the cluster network: it runs each pod as a process of this machine, and
-// proxies requests for Services to these processes. It pulls no image and mounts no volume.
+// Package localnode is a fake kubelet and cluster network. It runs each pod as a process on the local machine, and
+// proxies requests for Services to these processes. It does not pull images or mount volumes.
 package localnode
 
 import (
@@ -26,25 +26,29 @@ import (
 )
 
 const (
-	// pollInterval is the time between two checks of the process of a pod.
+	// pollInterval is how often the node checks the process of each pod.
 	pollInterval = 200 * time.Millisecond
-	// podGrace is how long the process of a deleted pod may take to end.
+	// podGrace is how long the node waits for the process of a deleted pod to exit before killing it.
 	podGrace = 2 * time.Second
-	// processID begins the ID of a container. The address at which its process listens follows.
+	// processID is the prefix of the container IDs in a pod's status. The rest of the ID is the address on which the
+	// pod's process listens.
 	processID = "process://"
 )
 
-// Node runs pods. All exported fields but Backoff are required.
+// Node is a controller that runs pods as local processes. All exported fields except Backoff are required.
 type Node struct {
 	client.Client
-	// Command returns the process for a pod. The pod is ready while that listens on the address.
+	// Command returns the command to run for a pod. The pod is reported as ready while the process listens on the given
+	// address.
 	Command func(ctx context.Context, pod *corev1.Pod, address string) (*exec.Cmd, error)
-	// Logs is a directory that gets the output of each pod, as <pod>.log.
+	// Logs is the directory in which the output of each pod is written to the file <pod>.log.
 	Logs string
-	// Backoff is how long a pod stays in CrashLoopBackOff. As with a kubelet, its first restart does not wait.
+	// Backoff is how long a crashing pod stays in CrashLoopBackOff between restarts. As with a real kubelet, the first
+	// restart happens without a delay.
 	Backoff time.Duration
 
-	// processes have the names of their pods. Only Reconcile uses them, for one pod at a time.
+	// processes maps each pod to its process. It needs no lock, because Reconcile handles one pod at a time, and Stop
+	// runs only after the last reconcile.
 	processes map[client.ObjectKey]*podProcess
 }
 
@@ -55,13 +59,13 @@ type podProcess struct {
 	restarts int32
 }
 
-// SetupWithManager adds the node to a manager.
+// SetupWithManager registers the node as a pod controller with a manager.
 func (n *Node) SetupWithManager(mgr ctrl.Manager) error {
 	n.processes = map[client.ObjectKey]*podProcess{}
 	return ctrl.NewControllerManagedBy(mgr).For(&corev1.Pod{}).Complete(n)
 }
 
-// Reconcile keeps the process of a pod running, and reports in the status whether it listens.
+// Reconcile keeps the process of a pod running, and reports the pod as ready while the process accepts connections.
 func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
 	pod, running := &corev1.Pod{}, n.processes[request.NamespacedName]
 	err := n.Get(ctx, request.NamespacedName, pod)
@@ -81,7 +85,8 @@ func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result
 	return ctrl.Result{}, client.IgnoreNotFound(err)
 }
 
-// run starts or restarts the process of a pod, which may be nil, and writes the status.
+// run starts or restarts the process of a pod if necessary, and updates the pod's status. The running parameter is nil
+// if the process has not been started yet.
 func (n *Node) run(ctx context.Context, pod *corev1.Pod, running *podProcess) (ctrl.Result, error) {
 	restarts := pod.Spec.RestartPolicy != corev1.RestartPolicyNever
 	crashLoops := restarts && running != nil && running.ended() && running.restarts > 0 && time.Since(running.started) < n.Backoff
@@ -112,7 +117,7 @@ func (n *Node) run(ctx context.Context, pod *corev1.Pod, running *podProcess) (c
 	return ctrl.Result{RequeueAfter: pollInterval}, client.IgnoreNotFound(n.Status().Update(ctx, pod))
 }
 
-// Stop ends all processes. Reconcile must not be called any more.
+// Stop terminates the processes of all pods. Reconcile must not be called afterwards.
 func (n *Node) Stop() error {
 	for _, running := range n.processes {
 		running.Stop(podGrace)
@@ -123,7 +128,8 @@ func (n *Node) Stop() error {
 func (p *podProcess) listens() bool {
 	connection, err := net.Dial("tcp", p.address)
 	if err == nil {
-		_ = connection.Close() // nothing was written
+		// Nothing was written to the connection, so a close error does not matter.
+		_ = connection.Close()
 	}
 	return err == nil
 }
@@ -144,7 +150,8 @@ func (n *Node) start(ctx context.Context, pod *corev1.Pod) (*podProcess, error) 
 	if err != nil {
 		return nil, fmt.Errorf("open the log of a pod: %w", err)
 	}
-	defer func() { _ = log.Close() }() // the process has its own copy
+	// The child process has its own file descriptor for the log, so this one can be closed.
+	defer func() { _ = log.Close() }()
 	command, err := n.Command(ctx, pod, address)
 	if err != nil {
 		return nil, err
@@ -154,7 +161,8 @@ func (n *Node) start(ctx context.Context, pod *corev1.Pod) (*podProcess, error) 
 	return &podProcess{Process: started, address: address, started: time.Now()}, err
 }
 
-// ServeHTTP is a forward proxy: it leads http://<service>.<namespace>.svc to a pod of the Service.
+// ServeHTTP implements a forward proxy that routes requests for http://<service>.<namespace>.svc to a ready pod of that
+// Service.
 func (n *Node) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	address, err := n.address(r.Context(), r.URL.Hostname())
 	if err != nil {
@@ -170,7 +178,7 @@ func (n *Node) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	proxy.ServeHTTP(w, r)
 }
 
-// address returns where a pod of a Service listens.
+// address returns the local address of a ready pod of the Service with the given DNS name.
 func (n *Node) address(ctx context.Context, host string) (string, error) {
 	name, rest, _ := strings.Cut(host, ".")
 	namespace, _, _ := strings.Cut(rest, ".")
@@ -189,13 +197,15 @@ func (n *Node) address(ctx context.Context, host string) (string, error) {
 	return "", fmt.Errorf("no pod of Service %s/%s is ready", namespace, name)
 }
 
-// ReferenceServer returns the command that runs test/fake/refserver/cmd/refserver in place of the image of a pod, without a
-// database. It resolves no references in the variables, because the program reads none of those.
+// ReferenceServer returns the command that runs test/fake/refserver/cmd/refserver in place of a pod's image, without a
+// database. It passes on the pod's environment variables but does not resolve valueFrom references, because the
+// reference server does not read any variable that is set that way.
 func ReferenceServer(program string, pod *corev1.Pod, address string) *exec.Cmd {
 	command := exec.Command(program)
 	for _, variable := range pod.Spec.Containers[0].Env {
 		command.Env = append(command.Env, variable.Name+"="+variable.Value)
 	}
-	command.Env = append(command.Env, "REFSERVER_IGNORE_DATABASE=true", wire.EnvListenAddr+"="+address) // the last one counts
+	// These variables come last, so that they override the pod's variables of the same name.
+	command.Env = append(command.Env, "REFSERVER_IGNORE_DATABASE=true", wire.EnvListenAddr+"="+address)
 	return command
 }

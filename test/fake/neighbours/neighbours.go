@@ -1,5 +1,7 @@
-// Package neighbours drives the stand-ins of packages cnpg, rabbitmq and workload on a real API server, as controllers of a
-// manager. Everything succeeds at once, unless a test's hook says otherwise.
+// Package neighbours provides fake versions of the controllers that the operator depends on: CloudNativePG, the
+// RabbitMQ operator, and parts of Kubernetes such as the kubelet. They run in a controller-runtime manager against a
+// real API server, and use the cnpg, rabbitmq and workload packages to compute their results. Every operation succeeds
+// immediately, unless a test changes the outcome with a hook.
 package neighbours
 
 import (
@@ -18,7 +20,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/rabbitmq"
 )
 
-// CloudNativePG serves Clusters. A hook may change the status, or return false to leave the Cluster alone until it changes.
+// CloudNativePG registers a fake controller for CloudNativePG Clusters. Each hook may modify the status before it is
+// written. If a hook returns false, the controller skips the Cluster until the Cluster changes again.
 func CloudNativePG(mgr ctrl.Manager, hooks ...func(*cnpg.Cluster, *cnpg.Status) bool) error {
 	return Operate(mgr, cnpg.APIVersion, "Cluster", func(cluster *cnpg.Cluster) (any, []client.Object) {
 		status := cluster.Healthy()
@@ -33,14 +36,17 @@ func CloudNativePG(mgr ctrl.Manager, hooks ...func(*cnpg.Cluster, *cnpg.Status) 
 	})
 }
 
-// RabbitMQ serves RabbitmqClusters.
+// RabbitMQ registers a fake controller that creates the credentials Secret of each RabbitmqCluster and reports the
+// RabbitmqCluster as healthy.
 func RabbitMQ(mgr ctrl.Manager) error {
 	return Operate(mgr, "rabbitmq.com/v1beta1", "RabbitmqCluster", func(queue *metav1.PartialObjectMetadata) (any, []client.Object) {
 		return rabbitmq.Healthy(queue), []client.Object{rabbitmq.Secret(queue)}
 	})
 }
 
-// Operate serves a custom resource: it creates the missing children, and then writes the status. It does neither for a nil status.
+// Operate registers a fake controller for a custom resource. The serve function computes the status and the child
+// objects of a resource. The controller creates the children that are missing, and then writes the status. If the
+// status is nil, it does neither.
 func Operate[T any](mgr ctrl.Manager, apiVersion, kind string, serve func(*T) (status any, children []client.Object)) error {
 	sample := &unstructured.Unstructured{}
 	sample.SetAPIVersion(apiVersion)
@@ -65,7 +71,9 @@ func Operate[T any](mgr ctrl.Manager, apiVersion, kind string, serve func(*T) (s
 	}, &corev1.Secret{})
 }
 
-// watch calls play whenever an object of the sample's kind changes, or a child of one of the owned kinds.
+// watch registers a controller that calls the given function whenever an object of the same kind as the sample argument
+// changes. It also calls the function when a child of that object changes, if the child's kind is listed in the owned
+// argument.
 func watch[T client.Object](mgr ctrl.Manager, sample T, play func(context.Context, client.Client, T) error, owned ...client.Object) error {
 	builder := ctrl.NewControllerManagedBy(mgr).For(sample)
 	for _, kind := range owned {
@@ -77,7 +85,8 @@ func watch[T client.Object](mgr ctrl.Manager, sample T, play func(context.Contex
 		if err == nil {
 			err = play(ctx, mgr.GetClient(), o)
 		}
-		if apierrors.IsConflict(err) { // the event of the newer version follows
+		// A conflict needs no retry, because the watch event for the newer version triggers another reconcile.
+		if apierrors.IsConflict(err) {
 			return ctrl.Result{}, nil
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)

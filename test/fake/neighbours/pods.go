@@ -14,11 +14,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/workload"
 )
 
-// AnnotationBusy, with the value true, keeps a pod as it is, even if it is deleted.
+// AnnotationBusy is a pod annotation. While its value is "true", the fake kubelet does not touch the pod, so a deleted
+// pod remains in the Terminating state.
 const AnnotationBusy = "example.com/busy"
 
-// Pods is the scheduler and the kubelet. It starts each pod once, so a test may write the status afterwards. The hook gets the
-// pod as healthy and on its node. It may change the status, clear the node, or return false to leave the pod alone.
+// Pods registers a fake scheduler and kubelet. It writes the container statuses of each pod only once, so a test may
+// change the status afterwards.
+//
+// The hook receives a copy of the pod that is already assigned to the node and has a healthy status. The hook may
+// change the status, clear the node name to leave the pod unscheduled, or return false to skip the pod.
 func Pods(mgr ctrl.Manager, hook func(*corev1.Pod) bool) error {
 	return watch(mgr, &corev1.Pod{}, func(ctx context.Context, c client.Client, pod *corev1.Pod) error {
 		if pod.Annotations[AnnotationBusy] == "true" {
@@ -40,15 +44,18 @@ func Pods(mgr ctrl.Manager, hook func(*corev1.Pod) bool) error {
 	})
 }
 
-// Schedule binds a pod to the node. From then on it holds its claims, and its deletion waits for [Remove].
+// Schedule binds a pod to the fake node. From then on, the pod blocks the deletion of its PersistentVolumeClaims, and
+// its own deletion does not complete until [Remove] is called.
 func Schedule(ctx context.Context, c client.Client, pod *corev1.Pod) error {
 	binding := &corev1.Binding{ObjectMeta: metav1.ObjectMeta{Name: pod.Name}, Target: corev1.ObjectReference{Name: workload.Node}}
 	return c.SubResource("binding").Create(ctx, pod, binding)
 }
 
-// Remove ends the deletion of a pod of the node. It first reports a final phase, for which the controller of Jobs waits.
+// Remove completes the deletion of a pod on the fake node, as a kubelet does. It first sets the pod's phase to Failed
+// unless the pod has already finished, because the Job controller waits for a terminal phase.
 func Remove(ctx context.Context, c client.Client, pod *corev1.Pod) error {
-	const terminated = 143 // by SIGTERM
+	// This is the exit code of a process that was terminated by SIGTERM.
+	const terminated = 143
 	if pod.Spec.NodeName != workload.Node {
 		return nil
 	}
@@ -61,7 +68,8 @@ func Remove(ctx context.Context, c client.Client, pod *corev1.Pod) error {
 	return c.Delete(ctx, pod, client.GracePeriodSeconds(0), client.Preconditions{UID: &pod.UID})
 }
 
-// Storage binds each claim, and leaves its capacity to the test.
+// Storage registers a fake controller that marks each PersistentVolumeClaim as Bound. It does not set the capacity in
+// the status, which is left to the test.
 func Storage(mgr ctrl.Manager) error {
 	bind := func(ctx context.Context, c client.Client, claim *corev1.PersistentVolumeClaim) error {
 		claim.Status.Phase = corev1.ClaimBound
@@ -70,8 +78,9 @@ func Storage(mgr ctrl.Manager) error {
 	return watch(mgr, &corev1.PersistentVolumeClaim{}, bind)
 }
 
-// Rollouts rolls out each Deployment without pods, for a control plane that has no controller manager. The rollout of an
-// image with the tag times-out fails at once.
+// Rollouts registers a fake Deployment controller for a control plane that has no kube-controller-manager. It reports
+// each Deployment as rolled out without creating any pods. If the image has the tag "times-out", it immediately reports
+// that the progress deadline was exceeded.
 func Rollouts(mgr ctrl.Manager) error {
 	return watch(mgr, &appsv1.Deployment{}, func(ctx context.Context, c client.Client, d *appsv1.Deployment) error {
 		status := workload.RolledOut(d)

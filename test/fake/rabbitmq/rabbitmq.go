@@ -1,4 +1,5 @@
-// Package rabbitmq stands in for the RabbitMQ cluster operator: pure functions from a RabbitmqCluster to its Secret and status.
+// Package rabbitmq is a fake of the RabbitMQ cluster operator. Its pure functions return the Secret and the status that
+// the real operator produces for a RabbitmqCluster.
 package rabbitmq
 
 import (
@@ -8,13 +9,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// Status is the status of a RabbitmqCluster.
+// Status is a subset of the status of a RabbitmqCluster.
 type Status struct {
 	ObservedGeneration int64              `json:"observedGeneration"`
 	Conditions         []metav1.Condition `json:"conditions"`
 }
 
-// Healthy returns the status of a queue that has reached its spec.
+// Healthy returns the status of a RabbitmqCluster that is reconciled and has all replicas ready.
 func Healthy(queue metav1.Object) *Status {
 	since := queue.GetCreationTimestamp()
 	return &Status{ObservedGeneration: queue.GetGeneration(), Conditions: []metav1.Condition{
@@ -23,7 +24,7 @@ func Healthy(queue metav1.Object) *Status {
 	}}
 }
 
-// Secret returns the credentials of the default user.
+// Secret returns the Secret with the credentials of a RabbitmqCluster's default user.
 func Secret(queue metav1.Object) *corev1.Secret {
 	host := queue.GetName() + "." + queue.GetNamespace() + ".svc"
 	password := "canary-" + string(queue.GetUID())

@@ -12,15 +12,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Transport returns a transport that calls the server without a network, whatever the host of the request.
+// Transport returns an HTTP transport that passes every request directly to the server, without using the network. It
+// ignores the host in the request URL.
 func (s *Server) Transport() http.RoundTripper { return inProcess{s} }
 
-// Admin returns a client that changes the server behind the operator's back: its requests have no faults and are not in Calls.
+// Admin returns an API client with which a test can change the server's state without involving the operator. Its
+// requests bypass injected faults, and are not recorded in [Server.Calls].
 func (s *Server) Admin() *terdutapi.Client {
 	direct := &http.Client{Transport: inProcess{s.mux}}
 	api, err := terdutapi.New("http://refserver", terdutapi.WithAPIKey(s.adminKey), terdutapi.WithHTTPClient(direct))
 	if err != nil {
-		panic(err) // the arguments are right
+		// This cannot happen, because the arguments are always valid.
+		panic(err)
 	}
 	return api
 }
@@ -36,7 +39,8 @@ func (t inProcess) RoundTrip(req *http.Request) (*http.Response, error) {
 	answers := make(chan *http.Response, 1)
 	go func() {
 		defer close(answers)
-		defer func() { _ = in.Body.Close() }() // nothing is written to it
+		// The request body is only read, so a close error does not matter.
+		defer func() { _ = in.Body.Close() }()
 		defer func() {
 			if reason := recover(); reason != nil && reason != any(http.ErrAbortHandler) {
 				panic(reason)
@@ -58,7 +62,8 @@ func (t inProcess) RoundTrip(req *http.Request) (*http.Response, error) {
 	}
 }
 
-// AddUser creates a user with a key. A server with a user cannot be bootstrapped.
+// AddUser creates a user and returns it together with a new API key. Once a user exists, the server rejects bootstrap
+// requests.
 func (s *Server) AddUser(name string) (*terdutapi.User, string, error) {
 	user, err := s.Admin().CreateUser(context.Background(), name, name+"@example.com")
 	if err != nil {
@@ -71,16 +76,17 @@ func (s *Server) AddUser(name string) (*terdutapi.User, string, error) {
 	return user, key.Key, nil
 }
 
-// The methods below return what the server knows, if its state is in memory.
+// The methods below let tests inspect the server's state. They work only if the state is kept in memory, and not if
+// Options.Database is set.
 
-// look returns a part of the state.
+// look calls a function with the in-memory state while holding the server's lock, and returns the function's result.
 func look[T any](s *Server, part func(*state) T) T {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return part(&s.state)
 }
 
-// Users returns all users.
+// Users returns all users, excluding service accounts.
 func (s *Server) Users() []terdutapi.User {
 	return look(s, func(d *state) []terdutapi.User { return d.people() })
 }
@@ -95,7 +101,7 @@ func (s *Server) Teams() []terdutapi.Team {
 	return look(s, func(d *state) []terdutapi.Team { return d.Teams.list(nil) })
 }
 
-// Escalation returns the policy of a team, which has no levels if none is set.
+// Escalation returns the escalation policy of a team. If none is set, it returns a policy without levels.
 func (s *Server) Escalation(team int64) terdutapi.EscalationPolicy {
 	return look(s, func(d *state) terdutapi.EscalationPolicy { return d.policy(team) })
 }
@@ -110,12 +116,12 @@ func (s *Server) Integrations(team int64) []terdutapi.Integration {
 	return look(s, func(d *state) []terdutapi.Integration { return d.integrations(team) })
 }
 
-// LiveKeys returns all API keys that exist.
+// LiveKeys returns all API keys that have not been revoked.
 func (s *Server) LiveKeys() []terdutapi.CreatedAPIKey {
 	return look(s, func(d *state) []terdutapi.CreatedAPIKey { return d.Keys.list(nil) })
 }
 
-// KeyID returns the id of an API key, 0 if it does not exist.
+// KeyID returns the ID of an API key. It returns 0 if the key does not exist.
 func (s *Server) KeyID(key string) int64 {
 	return look(s, func(d *state) int64 {
 		if found := d.Keys.find(func(k *terdutapi.CreatedAPIKey) bool { return k.Key == key }); found != nil {
@@ -125,7 +131,7 @@ func (s *Server) KeyID(key string) int64 {
 	})
 }
 
-// IntegrationID returns the integration of a key, 0 if there is none.
+// IntegrationID returns the ID of the integration that has the given key. It returns 0 if there is none.
 func (s *Server) IntegrationID(key string) int64 {
 	return look(s, func(d *state) int64 {
 		if found := d.Integrations.find(func(i *terdutapi.CreatedIntegration) bool { return i.Key == key }); found != nil {
@@ -135,20 +141,20 @@ func (s *Server) IntegrationID(key string) int64 {
 	})
 }
 
-// Issued returns every key that the server has issued, including revoked keys and those of integrations. Tests search for
-// them in logs and objects.
+// Issued returns every key that the server has issued, including revoked keys and integration keys. Tests search logs
+// and Kubernetes objects for these values to detect leaked secrets.
 func (s *Server) Issued() []string {
 	return look(s, func(*state) []string { return slices.Clone(s.issued) })
 }
 
-// Backup returns the state for Restore.
+// Backup returns a serialized copy of the server's state, which can be passed to [Server.Restore].
 func (s *Server) Backup() ([]byte, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return json.Marshal(&s.state)
 }
 
-// Restore replaces the state.
+// Restore replaces the server's state with a copy that [Server.Backup] returned.
 func (s *Server) Restore(backup []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,8 +9,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// receiveAlertmanager opens an incident for each group of alerts, and pages the first level of the team's policy. The
-// incident is resolved when its whole group is.
+// receiveAlertmanager handles an Alertmanager webhook. It opens one incident per alert group, and pages the first level
+// of the team's escalation policy. The incident is resolved when Alertmanager reports the whole group as resolved.
 func receiveAlertmanager(c *call, r terdutapi.AlertmanagerWebhook) (any, error) {
 	key := c.request.PathValue("integrationKey")
 	source := c.Integrations.find(func(i *terdutapi.CreatedIntegration) bool { return i.Key == key })
@@ -29,7 +29,8 @@ func receiveAlertmanager(c *call, r terdutapi.AlertmanagerWebhook) (any, error) 
 	return nil, nil
 }
 
-// receive records an alert of a group. An alert that goes on firing stays with its incident, also after a person has resolved that.
+// receive processes one alert of an Alertmanager notification. An alert that keeps firing remains attached to its
+// original incident, even if a user has resolved that incident, so it does not open a new one.
 func (c *call) receive(team int64, group *terdutapi.AlertmanagerWebhook, alert *terdutapi.AlertmanagerAlert) {
 	occurrence := fmt.Sprint(alert.Labels, alert.StartsAt.UTC())
 	incident := c.Incidents.find(func(i *terdutapi.Incident) bool {
@@ -51,7 +52,7 @@ func (c *call) receive(team int64, group *terdutapi.AlertmanagerWebhook, alert *
 	c.Expiries.put(incident.ID, now().Add(cmp.Or(c.server.options.StaleAfter, defaultStaleAfter)))
 }
 
-// firing returns the alerts of an incident that still fire.
+// firing returns the alerts of an incident that are still firing.
 func (d *state) firing(incident int64) []string {
 	if occurrences := d.Firing.Rows[incident]; occurrences != nil {
 		return *occurrences
@@ -59,7 +60,7 @@ func (d *state) firing(incident int64) []string {
 	return nil
 }
 
-// endAlerts forgets the alerts of an incident, and resolves it unless a person has.
+// endAlerts clears the firing alerts of an incident, and resolves the incident unless a user has already resolved it.
 func (d *state) endAlerts(incident *terdutapi.Incident) {
 	delete(d.Firing.Rows, incident.ID)
 	delete(d.Expiries.Rows, incident.ID)

@@ -7,14 +7,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// openIncident returns the unresolved incident of a group of alerts, or nil.
+// openIncident returns a team's unresolved incident for an alert group. It returns nil if there is none.
 func (d *state) openIncident(team int64, group string) *terdutapi.Incident {
 	return d.Incidents.find(func(i *terdutapi.Incident) bool {
 		return *i.TeamID == team && i.GroupKey == group && i.Status != terdutapi.IncidentResolved
 	})
 }
 
-// trigger opens an incident and pages, unless its group has an open incident. It returns the group's incident.
+// trigger opens a new incident, sends its pages and returns it. If the alert group already has an unresolved incident,
+// it returns that incident instead and does not page anyone.
 func (c *call) trigger(incident terdutapi.Incident) *terdutapi.Incident {
 	if open := c.openIncident(*incident.TeamID, incident.GroupKey); open != nil {
 		return open
@@ -26,7 +27,8 @@ func (c *call) trigger(incident terdutapi.Incident) *terdutapi.Incident {
 	return c.Incidents.put(incident.ID, incident)
 }
 
-// record adds an event to the timeline of an incident. Without a user, the server has acted.
+// record adds an event to the timeline of an incident. The user parameter is nil if the event does not involve a user,
+// such as an automatic resolution.
 func (d *state) record(incident *terdutapi.Incident, kind terdutapi.EventType, user *terdutapi.User, detail string) {
 	event := terdutapi.TimelineEvent{ID: d.Events.next(), IncidentID: incident.ID, Type: kind, Detail: detail, CreatedAt: now()}
 	if user != nil {
@@ -42,7 +44,8 @@ func (d *state) resolve(incident *terdutapi.Incident, source string, user *terdu
 	d.record(incident, terdutapi.EventResolved, user, "")
 }
 
-// onOpenIncident returns an operation that changes the incident in its path. It refuses an incident that is resolved.
+// onOpenIncident returns an operation that applies a change to the incident in the request path. The operation responds
+// with 409 if the incident is already resolved.
 func onOpenIncident(change func(*call, *terdutapi.Incident)) func(*call) (any, error) {
 	return func(c *call) (any, error) {
 		incident := c.Incidents.Rows[c.id("incidentID")]
@@ -74,7 +77,8 @@ func unacknowledge(c *call, incident *terdutapi.Incident) {
 
 func resolveByHand(c *call, incident *terdutapi.Incident) { c.resolve(incident, "manual", c.caller) }
 
-// listIncidents returns the incidents of a status, or else the open ones.
+// listIncidents returns the incidents that match the status query parameter. Without that parameter, it returns all
+// unresolved incidents.
 func listIncidents(c *call) (any, error) {
 	status := terdutapi.IncidentStatus(c.request.URL.Query().Get("status"))
 	return c.Incidents.list(func(i *terdutapi.Incident) bool {
@@ -82,7 +86,8 @@ func listIncidents(c *call) (any, error) {
 	}), nil
 }
 
-// getIncident returns an incident without its alerts, which the server does not keep.
+// getIncident returns an incident. The response omits the incident's alerts, because the reference server does not
+// store their details.
 func getIncident(c *call) (any, error) { return c.Incidents.Rows[c.id("incidentID")], nil }
 
 func getIncidentTimeline(c *call) (any, error) {

@@ -11,18 +11,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// operations are those that the server implements, by their operationId. Each returns the body of its answer. The objects in
-// the path exist. An operation that returns an error must not have changed anything.
+// operations maps the operationId of each implemented API operation to its handler, which returns the response body. A
+// handler can assume that all objects referenced in the request path exist. If it returns an error, it must not have
+// changed the state.
 var operations = map[string]func(*call) (any, error){
 	"GetHealth": func(*call) (any, error) { return terdutapi.Health{Status: "ok"}, nil },
 
-	"Bootstrap":               with(bootstrap),
-	"GetMe":                   getMe,
-	"ListUsers":               func(c *call) (any, error) { return c.people(), nil },
-	"CreateUser":              with(createUser),
-	"DeleteUser":              deleteUser,
-	"SetUserNotify":           with(setUserNotify),
-	"SetUserPassword":         func(*call) (any, error) { return nil, nil }, // nobody signs in
+	"Bootstrap":     with(bootstrap),
+	"GetMe":         getMe,
+	"ListUsers":     func(c *call) (any, error) { return c.people(), nil },
+	"CreateUser":    with(createUser),
+	"DeleteUser":    deleteUser,
+	"SetUserNotify": with(setUserNotify),
+	// The password is discarded, because the reference server does not implement sign-in.
+	"SetUserPassword":         func(*call) (any, error) { return nil, nil },
 	"CreateAPIKey":            with(createAPIKey),
 	"DeleteAPIKey":            deleteKey,
 	"ListServiceAccounts":     listServiceAccounts,
@@ -60,7 +62,8 @@ var operations = map[string]func(*call) (any, error){
 	"DeleteSchedule":   deleteSchedule,
 }
 
-// with returns an operation that reads the body of its request.
+// with adapts a handler that takes a typed request body. The returned operation decodes the JSON body, and responds
+// with 400 if decoding fails.
 func with[T any](run func(*call, T) (any, error)) func(*call) (any, error) {
 	return func(c *call) (any, error) {
 		var body T
@@ -72,15 +75,17 @@ func with[T any](run func(*call, T) (any, error)) func(*call) (any, error) {
 	}
 }
 
-// call is a request in its transaction.
+// call is the context in which one API request is handled. It embeds the server state of the request's transaction.
 type call struct {
 	*state
 	server  *Server
 	request *http.Request
-	caller  *terdutapi.User // nil without a key
+	// caller is the user who owns the request's API key. It is nil if the operation requires no key, or if the request
+	// comes from [Server.Admin].
+	caller *terdutapi.User
 }
 
-// id returns an id in the path, or 0.
+// id returns the numeric value of a path variable. It returns 0 if the variable is missing or not a number.
 func (c *call) id(variable string) int64 {
 	id, err := strconv.ParseInt(c.request.PathValue(variable), 10, 64)
 	if err != nil {
@@ -89,7 +94,7 @@ func (c *call) id(variable string) int64 {
 	return id
 }
 
-// refusal is the error of a request that breaks a rule.
+// refusal is an error that rejects a request with a specific HTTP status and message.
 type refusal struct {
 	status  int
 	message string

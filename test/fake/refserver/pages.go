@@ -12,8 +12,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// page notifies each person of the first level. The fallback topic gets one page in place of those without a topic, or if the
-// level has nobody. The server does not escalate to further levels.
+// page notifies each user in the first level of the team's escalation policy. If the level contains no users, or if any
+// of them has no ntfy topic, it sends one page to the fallback topic. The reference server never escalates to later
+// levels.
 func (c *call) page(incident *terdutapi.Incident) {
 	policy := c.policy(*incident.TeamID)
 	if len(policy.Levels) == 0 {
@@ -34,7 +35,8 @@ func (c *call) page(incident *terdutapi.Incident) {
 	}
 }
 
-// peopleOf returns the users that a level names today, each once.
+// peopleOf returns the users that an escalation level targets, without duplicates. An on-call target resolves to the
+// user who is on call today.
 func (d *state) peopleOf(level terdutapi.EscalationLevel) (people []*terdutapi.User) {
 	for _, target := range level.Targets {
 		id := target.UserID
@@ -48,7 +50,8 @@ func (d *state) peopleOf(level terdutapi.EscalationLevel) (people []*terdutapi.U
 	return people
 }
 
-// deliver sends a page, and records the result. The user is nil for the fallback topic.
+// deliver sends a page to an ntfy topic, and records the result in the incident's timeline. The user parameter is nil
+// for a page to the fallback topic.
 func (c *call) deliver(incident *terdutapi.Incident, user *terdutapi.User, topic string) {
 	if err := c.server.notify(topic, fmt.Sprintf("[%s] %s", incident.Severity, incident.Title)); err != nil {
 		c.record(incident, terdutapi.EventNotifyFailed, user, err.Error())

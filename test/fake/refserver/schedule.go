@@ -9,7 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// today returns the date in UTC.
+// today returns the current date in UTC.
 func today() string { return now().Format(time.DateOnly) }
 
 func checkDate(date string) error {
@@ -19,7 +19,8 @@ func checkDate(date string) error {
 	return nil
 }
 
-// shift returns the entry of a date, or nil. All teams share one schedule, with one person for each date.
+// shift returns the on-call schedule entry for a date. It returns nil if nobody is on call on that date. All teams
+// share one schedule, which has at most one user per date.
 func (d *state) shift(date string) *terdutapi.ScheduleEntry {
 	return d.Schedule.find(func(e *terdutapi.ScheduleEntry) bool { return e.Date == date })
 }
@@ -43,7 +44,7 @@ func getCurrentOnCall(c *call) (any, error) {
 	return shift, nil
 }
 
-// assignSchedule puts a user on call on all dates of the request, or on none.
+// assignSchedule puts a user on call for all dates in the request. If any date is rejected, it assigns none of them.
 func assignSchedule(c *call, r terdutapi.AssignScheduleRequest) (any, error) {
 	user := c.Users.Rows[r.UserID]
 	if user == nil {

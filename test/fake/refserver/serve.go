@@ -38,14 +38,15 @@ var loadDocument = sync.OnceValues(func() (*openapi3.T, error) {
 	return document, nil
 })
 
-// serve answers a request for an operation of the document.
+// serve handles a request for one of the operations in the OpenAPI document.
 func (s *Server) serve(w http.ResponseWriter, r *http.Request, route *routers.Route) {
 	s.mu.Lock()
 	offered := s.capabilities
 	s.mu.Unlock()
 	isOff := slices.Contains(route.Operation.Tags, "service-accounts") && !offered.ServiceAccounts || r.Pattern == wire.GetMe && !offered.Me
 	if isOff || operations[route.Operation.OperationID] == nil {
-		http.NotFound(w, r) // as a server without this route
+		// Respond like a server that does not have this route at all.
+		http.NotFound(w, r)
 		return
 	}
 	status, body, err := s.checked(r, route)
@@ -69,24 +70,30 @@ func write(w http.ResponseWriter, status int, body []byte) {
 		w.Header().Set("Content-Type", "application/json")
 	}
 	w.WriteHeader(status)
-	_, _ = w.Write(body) // the caller may be gone
+	// A write error only means that the client has disconnected.
+	_, _ = w.Write(body)
 }
 
 func writeError(w http.ResponseWriter, status int, message string) {
-	body, _ := json.Marshal(terdutapi.ErrorBody{Error: message}) // never fails
+	// Marshalling a struct with one string cannot fail.
+	body, _ := json.Marshal(terdutapi.ErrorBody{Error: message})
 	write(w, status, body)
 }
 
-// checked refuses a request that breaks the document, and answers 500 instead of an answer that does.
+// checked runs an operation and validates both the request and the response against the OpenAPI document, unless
+// Options.SkipValidation is set. An invalid request results in a 400 error, and an invalid response is replaced with a
+// 500 error.
 func (s *Server) checked(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
 	if s.options.SkipValidation {
 		return s.answer(r, route)
 	}
-	if r.Header.Get("Content-Type") == "" { // kubectl create --raw sends none
+	// Assume JSON by default, because kubectl create --raw does not send a Content-Type header.
+	if r.Header.Get("Content-Type") == "" {
 		r.Header.Set("Content-Type", "application/json")
 	}
 	options := &openapi3filter.Options{AuthenticationFunc: openapi3filter.NoopAuthenticationFunc}
-	options.WithCustomSchemaErrorFunc(func(e *openapi3.SchemaError) string { // without the value, which may be a key
+	// Leave the invalid value out of validation errors, because it may be a secret key.
+	options.WithCustomSchemaErrorFunc(func(e *openapi3.SchemaError) string {
 		return "/" + strings.Join(e.JSONPointer(), "/") + ": " + e.Reason
 	})
 	request := &openapi3filter.RequestValidationInput{Request: r, PathParams: map[string]string{}, Route: route, Options: options}
@@ -109,10 +116,11 @@ func (s *Server) checked(r *http.Request, route *routers.Route) (status int, bod
 	return status, body, nil
 }
 
-// answer runs the operation of a request, and returns its answer.
+// answer authorizes a request, runs its operation in a transaction, and returns the response status and body.
 func (s *Server) answer(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
 	run := operations[route.Operation.OperationID]
-	success := slices.Min(slices.Collect(maps.Keys(route.Operation.Responses.Map()))) // digits come before "default"
+	// The success status is the smallest response key of the operation, because digits sort before "default".
+	success := slices.Min(slices.Collect(maps.Keys(route.Operation.Responses.Map())))
 	status, _ = strconv.Atoi(success)
 	err = s.transaction(r.Context(), func(d *state) (failure error) {
 		c := &call{state: d, server: s, request: r}
@@ -135,12 +143,14 @@ func encode(answer any, err error) ([]byte, error) {
 	return json.Marshal(answer)
 }
 
-// createdAt is followed by another field: they are in the order of the alphabet.
+// createdAt matches a creation timestamp in a JSON response, including the comma after it. The comma is always present,
+// because properties are in alphabetical order and another one always follows.
 var createdAt = regexp.MustCompile(`"(` + strings.Join([]string{
 	"created_at", wire.TeamCreatedAt, wire.DeadmanSwitchCreatedAt, wire.IntegrationCreatedAt, wire.CreatedIntegrationCreatedAt,
 }, "|") + `)":"([^"]+)",`)
 
-// precise returns created_at as it was before PostgreSQL rounded it.
+// precise adds nanoseconds to a JSON creation timestamp. This imitates the response to a create request, in which a
+// real server returns the time as it was before PostgreSQL rounded it to microseconds.
 func precise(field []byte) []byte {
 	parts := createdAt.FindSubmatch(field)
 	at, err := time.Parse(time.RFC3339Nano, string(parts[2]))
@@ -150,10 +160,13 @@ func precise(field []byte) []byte {
 	return fmt.Appendf(nil, "%q:%q,", parts[1], at.Add(-211*time.Nanosecond).Format(time.RFC3339Nano))
 }
 
-// authorize refuses a request without a valid key, and one with the key of a team's service account for anything else.
+// authorize rejects a request that requires an API key but does not have a valid one. If the key belongs to a team's
+// service account, it also rejects every request that is not about that team.
 func (c *call) authorize(route *routers.Route) error {
 	given := strings.TrimPrefix(c.request.Header.Get("Authorization"), "Bearer ")
-	if route.Operation.Security != nil || given == c.server.adminKey { // the operation needs no key
+	// An operation overrides the document's security requirement only if it does not need a key. The key of
+	// Server.Admin is allowed to do everything.
+	if route.Operation.Security != nil || given == c.server.adminKey {
 		return nil
 	}
 	key := c.Keys.find(func(k *terdutapi.CreatedAPIKey) bool { return k.Key == given })
@@ -167,7 +180,7 @@ func (c *call) authorize(route *routers.Route) error {
 	return nil
 }
 
-// find refuses a request unless all objects in its path exist.
+// find returns a 404 error if the request path refers to an object that does not exist.
 func (c *call) find(route *routers.Route) error {
 	for _, p := range route.PathItem.Parameters {
 		if !c.exists(p.Value.Name) {

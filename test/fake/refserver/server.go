@@ -1,9 +1,20 @@
-// Package refserver is a reference server in place of terdut-server, whose source is not available. It implements the
-// operations of openapi/terdut.yaml that the operator calls, the schedule, and acknowledging and resolving. It answers
-// the others as a server without their route. All traffic is checked against that document.
+// Package refserver implements the reference server, which replaces terdut-server in tests because the source of the
+// real server is not available.
 //
-// It answers like a Go server with PostgreSQL: created_at has nanoseconds in the answer to a create call and is rounded to
-// microseconds afterwards, no id is used twice, lists are newest first, and durations are written as Go prints them.
+// It implements the operations in openapi/terdut.yaml that the operator calls, as well as the on-call schedule and the
+// acknowledgement and resolution of incidents. For all other operations, it responds as if the route did not exist.
+// Requests and responses are validated against the OpenAPI document. Because the operator's client follows the same
+// document, tests with this server cannot show that the document matches the real server.
+//
+// Start reading at [Server], and at the table of handlers in operations.go. Tests inject failures with
+// [Server.SetFault].
+//
+// The server imitates the details of a Go server that is backed by PostgreSQL:
+//   - created_at has nanosecond precision in the response to a create request, and is rounded to microseconds in later
+//     responses.
+//   - IDs are never reused.
+//   - Lists are sorted newest first.
+//   - Durations are formatted as by time.Duration.String.
 package refserver
 
 import (
@@ -17,47 +28,58 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-// Options configure a server. The zero value has all capabilities and keeps its state in memory.
+// Options configures a reference server. With the zero value, the server supports all optional features and keeps its
+// state in memory.
 type Options struct {
-	// Capabilities are the optional parts of the API; nil is all.
+	// Capabilities selects the optional API features that the server supports. If it is nil, all are enabled.
 	Capabilities *Capabilities
-	// Database is the URL of a PostgreSQL database for the state, which several servers may share. The password is in
-	// PGPASSWORD.
+	// Database is the URL of a PostgreSQL database in which the server stores its state. Several servers may share one
+	// database. The password is read from the PGPASSWORD environment variable.
 	Database string
-	// NtfyURL is the server for pages.
+	// NtfyURL is the URL of the ntfy server through which pages are sent.
 	NtfyURL string
-	// NtfyTransport replaces the network towards that server. It may be nil.
+	// NtfyTransport is an optional HTTP transport for requests to the ntfy server, so that a test can intercept them.
 	NtfyTransport http.RoundTripper
-	// FallbackTopic is paged in place of a person without a topic, unless the team's policy has its own.
+	// FallbackTopic is the ntfy topic that is paged in place of a user who has no topic. A fallback topic in the team's
+	// escalation policy takes precedence.
 	FallbackTopic string
-	// StaleAfter is the time after which an alert that was not repeated expires; 0 is six hours.
+	// StaleAfter is the time after which a firing alert expires if Alertmanager does not send it again. It defaults to
+	// six hours.
 	StaleAfter time.Duration
-	// FoldNames trims the names of teams, switches and integrations and makes them lower case.
+	// FoldNames makes the server normalize the names of teams, dead man's switches and integrations, by trimming spaces
+	// and converting to lower case.
 	FoldNames bool
-	// Latency delays every request.
+	// Latency is an artificial delay that is added to every request.
 	Latency time.Duration
-	// SkipValidation turns off the validation against the OpenAPI document, which takes most of the time of a request.
+	// SkipValidation turns off the validation of requests and responses against the OpenAPI document. That validation
+	// accounts for most of the time that a request takes.
 	SkipValidation bool
 }
 
-// Capabilities are the parts of the API that not every terdut-server has.
+// Capabilities lists the optional API features, which not every version of terdut-server supports.
 type Capabilities struct {
-	ServiceAccounts bool // /api/service-accounts
-	Me              bool // /api/me
-	CreatedAt       bool // created_at of teams, switches and integrations
+	// ServiceAccounts enables the routes under /api/service-accounts.
+	ServiceAccounts bool
+	// Me enables the /api/me route.
+	Me bool
+	// CreatedAt includes the created_at property in responses about teams, dead man's switches and integrations.
+	CreatedAt bool
 }
 
-// AllCapabilities returns all capabilities.
+// AllCapabilities returns a Capabilities value with every optional feature enabled.
 func AllCapabilities() Capabilities {
 	return Capabilities{ServiceAccounts: true, Me: true, CreatedAt: true}
 }
 
-// Server is the reference server. It is an http.Handler and safe for concurrent use.
+// Server is a fake terdut-server that follows openapi/terdut.yaml. It implements http.Handler and is safe for
+// concurrent use.
 type Server struct {
-	options  Options
-	mux      *http.ServeMux
-	database *pgxpool.Pool // nil if the state is in memory
-	adminKey string        // of Admin
+	options Options
+	mux     *http.ServeMux
+	// database is nil if the state is kept in memory.
+	database *pgxpool.Pool
+	// adminKey is the API key of the client that [Server.Admin] returns.
+	adminKey string
 
 	mu           sync.Mutex
 	state        state
@@ -67,7 +89,7 @@ type Server struct {
 	calls        []string
 }
 
-// New returns a server.
+// New returns a reference server with the given options.
 func New(options Options) (*Server, error) {
 	s := &Server{options: options, mux: http.NewServeMux(), adminKey: newKey(), capabilities: AllCapabilities()}
 	if options.Capabilities != nil {
@@ -89,7 +111,7 @@ func New(options Options) (*Server, error) {
 	return s, err
 }
 
-// ServeHTTP answers a request, or lets a fault do it.
+// ServeHTTP records a request and handles it. If a fault is configured for the request, the fault handles it instead.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_, route := s.mux.Handler(r)
 	s.mu.Lock()
@@ -108,14 +130,15 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.mux.ServeHTTP(w, r)
 }
 
-// SetCapabilities changes the capabilities, as an upgrade or a downgrade does.
+// SetCapabilities changes the optional features that the server supports, to simulate an upgrade or a downgrade.
 func (s *Server) SetCapabilities(c Capabilities) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.capabilities = c
 }
 
-// Calls returns the requests with one of the methods since the last ResetRequests, as "METHOD path template".
+// Calls returns the routes of the requests that used one of the given HTTP methods since the last call of
+// ResetRequests. Each entry consists of the method and the path template, such as "POST /api/teams".
 func (s *Server) Calls(methods ...string) []string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -128,10 +151,10 @@ func (s *Server) Calls(methods ...string) []string {
 	return out
 }
 
-// Writes returns the requests since the last ResetRequests that can change something.
+// Writes returns the routes of the POST, PUT, PATCH and DELETE requests since the last call of ResetRequests.
 func (s *Server) Writes() []string { return s.Calls("POST", "PUT", "PATCH", "DELETE") }
 
-// ResetRequests forgets all requests.
+// ResetRequests clears the recorded requests that Calls and Writes return.
 func (s *Server) ResetRequests() {
 	s.mu.Lock()
 	defer s.mu.Unlock()

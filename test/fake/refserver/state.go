@@ -15,30 +15,38 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// state is everything that the server knows. A service account has a row among the users, too.
+// state contains all data of the reference server. Each service account also has a row with the same ID in the Users
+// table.
 type state struct {
-	Users        table[terdutapi.User]
-	Accounts     table[terdutapi.ServiceAccount]
-	Keys         table[terdutapi.CreatedAPIKey]
-	Teams        table[terdutapi.Team]
-	Policies     table[terdutapi.EscalationPolicy] // by team
+	Users    table[terdutapi.User]
+	Accounts table[terdutapi.ServiceAccount]
+	Keys     table[terdutapi.CreatedAPIKey]
+	Teams    table[terdutapi.Team]
+	// Policies contains the escalation policies, keyed by team ID.
+	Policies     table[terdutapi.EscalationPolicy]
 	Switches     table[terdutapi.DeadmanSwitch]
 	Integrations table[terdutapi.CreatedIntegration]
 	Incidents    table[terdutapi.Incident]
 	Events       table[terdutapi.TimelineEvent]
-	Expiries     table[time.Time]               `json:",omitzero"` // by incident whose alerts fire
-	Firing       table[[]string]                `json:",omitzero"` // by incident: the labels and the start of each alert that fires
-	Schedule     table[terdutapi.ScheduleEntry] `json:",omitzero"`
-	Deadlines    table[time.Time]               `json:",omitzero"` // by switch, from its first heartbeat on
+	// Expiries contains the time at which the firing alerts of an incident expire, keyed by incident ID.
+	Expiries table[time.Time] `json:",omitzero"`
+	// Firing lists the firing alerts of each incident, keyed by incident ID. An alert is identified by its labels and
+	// its start time.
+	Firing   table[[]string]                `json:",omitzero"`
+	Schedule table[terdutapi.ScheduleEntry] `json:",omitzero"`
+	// Deadlines contains the time by which a dead man's switch must receive its next heartbeat, keyed by switch ID. A
+	// switch has no deadline until its first heartbeat.
+	Deadlines table[time.Time] `json:",omitzero"`
 }
 
-// table is a table with its sequence.
+// table imitates a database table with an auto-incrementing ID.
 type table[T any] struct {
+	// Last is the most recently allocated ID.
 	Last int64
 	Rows map[int64]*T
 }
 
-// next returns an id that was never used.
+// next allocates and returns a new ID.
 func (t *table[T]) next() int64 {
 	t.Last++
 	return t.Last
@@ -53,7 +61,7 @@ func (t *table[T]) put(id int64, row T) *T {
 	return &row
 }
 
-// find returns a row that matches, or nil.
+// find returns an arbitrary row that matches. It returns nil if no row matches.
 func (t *table[T]) find(match func(*T) bool) *T {
 	for _, row := range t.Rows {
 		if match(row) {
@@ -68,7 +76,7 @@ func (t *table[T]) drop(match func(*T) bool) {
 	maps.DeleteFunc(t.Rows, func(_ int64, row *T) bool { return match(row) })
 }
 
-// list returns the rows that match, or all, the newest first.
+// list returns the rows that match, newest first. If the match function is nil, it returns all rows.
 func (t *table[T]) list(match func(*T) bool) []T {
 	out := []T{}
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(t.Rows))) {
@@ -79,10 +87,11 @@ func (t *table[T]) list(match func(*T) bool) []T {
 	return out
 }
 
-// now returns the time as PostgreSQL keeps it.
+// now returns the current time in UTC, rounded to microseconds like a PostgreSQL timestamp.
 func now() time.Time { return time.Now().UTC().Round(time.Microsecond) }
 
-// transaction runs do on the newest state. With a database, nothing is kept if do returns an error.
+// transaction calls a function with exclusive access to the current state. If the state is stored in a database, an
+// error from the function rolls back its changes. In-memory state is not rolled back.
 func (s *Server) transaction(ctx context.Context, do func(*state) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -109,7 +118,8 @@ func (s *Server) transaction(ctx context.Context, do func(*state) error) error {
 	})
 }
 
-// openDatabase creates the table with the state, which is one JSON document, if it is missing.
+// openDatabase connects to PostgreSQL and creates the refserver table if it does not exist. That table stores the whole
+// state as a single JSON document.
 func openDatabase(url string) (*pgxpool.Pool, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()

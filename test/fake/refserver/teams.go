@@ -9,7 +9,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// fold returns a name as the server keeps it.
+// fold returns a name in the form in which the server stores it. The name is trimmed and converted to lower case if
+// Options.FoldNames is set.
 func (c *call) fold(name string) string {
 	if c.server.options.FoldNames {
 		return strings.ToLower(strings.TrimSpace(name))
@@ -17,7 +18,7 @@ func (c *call) fold(name string) string {
 	return name
 }
 
-// duration returns a duration as Go prints it.
+// duration validates a timeout and returns it in Go's canonical format, such as "5m0s".
 func duration(text string) (string, error) {
 	d, err := time.ParseDuration(text)
 	if err != nil || d <= 0 {
@@ -26,7 +27,7 @@ func duration(text string) (string, error) {
 	return d.String(), nil
 }
 
-// freeTeamName refuses a name that another team has.
+// freeTeamName returns a 409 error if another team already has the given name.
 func (c *call) freeTeamName(name string) error {
 	if c.Teams.find(func(t *terdutapi.Team) bool { return t.Name == name && t.ID != c.id("teamID") }) != nil {
 		return refuse(http.StatusConflict, "a team of that name exists")
@@ -59,7 +60,8 @@ func setTeamOIDCGroups(c *call, r terdutapi.OIDCGroups) (any, error) {
 	return team, nil
 }
 
-// deleteTeam deletes a team and everything on it.
+// deleteTeam deletes a team together with its escalation policy, dead man's switches, integrations and service
+// accounts.
 func deleteTeam(c *call) (any, error) {
 	team := c.id("teamID")
 	delete(c.Teams.Rows, team)
@@ -72,7 +74,7 @@ func deleteTeam(c *call) (any, error) {
 	return nil, nil
 }
 
-// policy returns the policy of a team, which has no levels if none is set.
+// policy returns the escalation policy of a team. If none is set, it returns a policy without levels.
 func (d *state) policy(team int64) terdutapi.EscalationPolicy {
 	if policy := d.Policies.Rows[team]; policy != nil {
 		return *policy
@@ -80,7 +82,7 @@ func (d *state) policy(team int64) terdutapi.EscalationPolicy {
 	return terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{}}
 }
 
-// putEscalation replaces the policy of a team; one without levels clears it.
+// putEscalation replaces the escalation policy of a team. A request without levels deletes the policy.
 func putEscalation(c *call, r terdutapi.EscalationPolicy) (any, error) {
 	for i := range r.Levels {
 		var err error
@@ -125,7 +127,8 @@ func deleteDeadmanSwitch(c *call) (any, error) {
 	return nil, nil
 }
 
-// shown returns an integration without what only the answer to its creation has.
+// shown returns an integration without its key and URL, which the server reveals only in the response to the create
+// request.
 func shown(i *terdutapi.CreatedIntegration) terdutapi.Integration {
 	return terdutapi.Integration{ID: i.ID, TeamID: i.TeamID, Kind: i.Kind, Name: i.Name, CreatedAt: i.CreatedAt}
 }
@@ -138,7 +141,7 @@ func (d *state) integrations(team int64) []terdutapi.Integration {
 	return out
 }
 
-// freeIntegrationName refuses a name that another integration of the team has.
+// freeIntegrationName returns a 409 error if another integration of the same team already has the given name.
 func (c *call) freeIntegrationName(name string) error {
 	taken := func(i *terdutapi.CreatedIntegration) bool {
 		return i.TeamID == c.id("teamID") && i.Name == name && i.ID != c.id("integrationID")

@@ -10,8 +10,9 @@ import (
 
 const defaultStaleAfter = 6 * time.Hour
 
-// sweep resolves the incidents whose alerts were not repeated, and opens an incident for each switch that has missed its
-// heartbeat. It runs before each request, so the server needs no goroutine.
+// sweep processes expired timers. It resolves the incidents whose alerts Alertmanager has stopped sending, and opens an
+// incident for each dead man's switch that has missed its heartbeat. It runs before each request, so the server does
+// not need a background goroutine.
 func (c *call) sweep() {
 	for id, expiry := range c.Expiries.Rows {
 		if now().After(*expiry) {
@@ -29,13 +30,14 @@ func (c *call) sweep() {
 	}
 }
 
-// heartbeat reports whether an alert matches a switch of the team. A firing alert starts the switch's timer anew, and resolves
-// its incident.
+// heartbeat reports whether an alert is a heartbeat, which means that it matches one of the team's dead man's switches.
+// If the alert is firing, it restarts the timer of each matching switch and resolves that switch's open incident.
 func (d *state) heartbeat(team int64, alert *terdutapi.AlertmanagerAlert) bool {
 	switches := d.Switches.list(func(s *terdutapi.DeadmanSwitch) bool { return s.TeamID == team && matches(s.Matcher, alert.Labels) })
 	if alert.Status == terdutapi.AlertFiring {
 		for _, s := range switches {
-			timeout, _ := time.ParseDuration(s.Timeout) // checked when the switch was created
+			// The timeout was validated when the switch was created.
+			timeout, _ := time.ParseDuration(s.Timeout)
 			d.Deadlines.put(s.ID, now().Add(timeout))
 			if open := d.openIncident(team, switchGroup(s.ID)); open != nil {
 				d.endAlerts(open)
@@ -47,7 +49,7 @@ func (d *state) heartbeat(team int64, alert *terdutapi.AlertmanagerAlert) bool {
 
 func switchGroup(id int64) string { return fmt.Sprint("deadman-switch-", id) }
 
-// matches reports whether labels have all pairs of a matcher such as a=1,b=2.
+// matches reports whether the labels contain every name=value pair of a matcher such as "a=1,b=2".
 func matches(matcher string, labels map[string]string) bool {
 	for pair := range strings.SplitSeq(matcher, ",") {
 		name, value, _ := strings.Cut(strings.TrimSpace(pair), "=")

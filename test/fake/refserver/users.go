@@ -10,18 +10,19 @@ import (
 
 func newKey() string {
 	key := make([]byte, 32)
-	_, _ = rand.Read(key) // never fails
+	// crypto/rand.Read never returns an error.
+	_, _ = rand.Read(key)
 	return hex.EncodeToString(key)
 }
 
-// issue returns a new key, and keeps it for Issued.
+// issue generates a secret key and records it, so that [Server.Issued] can return it.
 func (c *call) issue() string {
 	key := newKey()
 	c.server.issued = append(c.server.issued, key)
 	return key
 }
 
-// newKey creates a key of a user or a service account.
+// newKey creates an API key for a user or a service account.
 func (c *call) newKey(owner int64, name string) *terdutapi.CreatedAPIKey {
 	id := c.Keys.next()
 	return c.Keys.put(id, terdutapi.CreatedAPIKey{ID: id, UserID: owner, Name: name, Key: c.issue(), CreatedAt: now()})
@@ -54,12 +55,12 @@ func getMe(c *call) (any, error) {
 	return terdutapi.Me{User: *c.caller}, nil
 }
 
-// people returns the users that are no service accounts.
+// people returns all users except service accounts.
 func (d *state) people() []terdutapi.User {
 	return d.Users.list(func(u *terdutapi.User) bool { return d.Accounts.Rows[u.ID] == nil })
 }
 
-// remove deletes a user or a service account with its keys and its dates on call.
+// remove deletes a user or a service account, together with its API keys and its entries in the on-call schedule.
 func (d *state) remove(id int64) {
 	delete(d.Users.Rows, id)
 	delete(d.Accounts.Rows, id)
@@ -82,7 +83,7 @@ func createAPIKey(c *call, r terdutapi.CreateKeyRequest) (any, error) {
 	return c.newKey(c.id("userID"), r.Name), nil
 }
 
-// deleteKey revokes a key of a user or a service account.
+// deleteKey revokes an API key of a user or a service account.
 func deleteKey(c *call) (any, error) {
 	delete(c.Keys.Rows, c.id("keyID"))
 	return nil, nil

@@ -7,21 +7,24 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// An image whose tag ends in one of these words has that flaw, such as shop:crashes or shop:2-crashes.
+// These image tag suffixes make a simulated pod fail in a specific way. For example, the pods of the images
+// shop:crashes and shop:2-crashes go into CrashLoopBackOff.
 const (
-	// Unpullable images are in no registry.
+	// Unpullable simulates an image that cannot be pulled.
 	Unpullable = "unpullable"
-	// Crashes ends soon after each start.
+	// Crashes simulates a container that exits shortly after every start.
 	Crashes = "crashes"
-	// Fails exits with an error. In a Deployment, the kubelet restarts it.
+	// Fails simulates a container that exits with an error. In a Deployment, the kubelet restarts it, so the pod goes
+	// into CrashLoopBackOff.
 	Fails = "fails"
-	// Hangs runs until the test ends it, also in a Job.
+	// Hangs simulates a container that keeps running until the test stops it, even if it belongs to a Job.
 	Hangs = "hangs"
-	// Huge fits on no node.
+	// Huge simulates a pod that cannot be scheduled because no node has enough memory.
 	Huge = "huge"
 )
 
-// PlayFlaw gives a pod the status that the flaw of its first image causes, if it has one.
+// PlayFlaw sets a pod's status to simulate the failure that the image tag of its first container selects, such as
+// [Crashes]. It leaves the pod unchanged if the tag does not end in one of the failure suffixes.
 func PlayFlaw(pod *corev1.Pod) {
 	image := pod.Spec.Containers[0].Image
 	failed := Exited(1)

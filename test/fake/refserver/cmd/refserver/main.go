@@ -1,6 +1,9 @@
-// Command refserver runs the reference server with some of the environment variables that the operator sets for terdut-server:
-// the address, the database with PGPASSWORD, the URL and fallback topic of ntfy, and the time after which alerts expire.
-// REFSERVER_IGNORE_DATABASE keeps the state in memory. make trial-image packs it.
+// Command refserver runs the reference server, a fake terdut-server for tests and trials. `make trial-image` packages
+// it as a container image.
+//
+// It reads a subset of the environment variables that the operator sets for terdut-server: the listen address, the
+// database URL and PGPASSWORD, the ntfy URL and fallback topic, and the time after which alerts expire. If
+// REFSERVER_IGNORE_DATABASE is set, it ignores the database and keeps its state in memory.
 package main
 
 import (
