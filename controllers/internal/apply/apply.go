@@ -71,8 +71,8 @@ type Applier struct {
 	fights map[types.UID]*fight
 }
 
-// named wraps err with the kind and name of the object being applied. It returns nil if err is nil.
-func named(want *unstructured.Unstructured, err error) error {
+// wrapApplyError wraps err with the kind and name of the object being applied. It returns nil if err is nil.
+func wrapApplyError(want *unstructured.Unstructured, err error) error {
 	if err != nil {
 		return fmt.Errorf("apply %s %s: %w", want.GetKind(), want.GetName(), err)
 	}
@@ -117,23 +117,23 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 	if err := a.claimRestored(ctx, want, live); err != nil {
 		return err
 	}
-	if entries := disowned(live.ManagedFields); entries != nil {
+	if entries := withoutSharedFields(live.ManagedFields); entries != nil {
 		if err := a.setManagedFields(ctx, live, entries); err != nil {
 			return err
 		}
 	}
-	refusal := a.sendTo(ctx, want, live)
+	applyErr := a.sendTo(ctx, want, live)
 	// Never remove other managers' fields from an object that stores data, such as a database. Those fields are volume
 	// bindings or manual repairs, and must be preserved.
-	if refusal == nil || isData(want) {
-		return refusal
+	if applyErr == nil || isData(want) {
+		return applyErr
 	}
-	taken, err := a.takeObstacles(ctx, refusal, want, live)
+	taken, err := a.takeObstacles(ctx, applyErr, want, live)
 	if err != nil {
 		return err
 	}
 	if !taken {
-		return refusal
+		return applyErr
 	}
 	return a.sendTo(ctx, want, live)
 }
@@ -151,7 +151,9 @@ func (a *Applier) sendTo(ctx context.Context, want *unstructured.Unstructured, l
 // setManagedFields replaces the managedFields of an object, and fails with a conflict if the object has changed since
 // it was read. The same patch removes the hash annotation. Otherwise the object could appear to be up to date if the
 // operator crashed before applying the configuration.
-func (a *Applier) setManagedFields(ctx context.Context, live *metav1.PartialObjectMetadata, entries []metav1.ManagedFieldsEntry) error {
+func (a *Applier) setManagedFields(
+	ctx context.Context, live *metav1.PartialObjectMetadata, entries []metav1.ManagedFieldsEntry,
+) error {
 	return Patch(ctx, a.Client, live, func(o *metav1.PartialObjectMetadata) {
 		o.ManagedFields = entries
 		delete(o.Annotations, HashAnnotation)
@@ -174,9 +176,9 @@ func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructur
 	if err != nil {
 		return err
 	}
-	answer := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: want.GetNamespace(), Name: want.GetName()}}
-	answer.SetGroupVersionKind(want.GroupVersionKind())
-	return c.Patch(ctx, answer, client.RawPatch(types.ApplyPatchType, body),
+	response := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: want.GetNamespace(), Name: want.GetName()}}
+	response.SetGroupVersionKind(want.GroupVersionKind())
+	return c.Patch(ctx, response, client.RawPatch(types.ApplyPatchType, body),
 		client.FieldOwner(FieldManager), client.ForceOwnership, client.FieldValidation(metav1.FieldValidationIgnore))
 }
 
@@ -195,9 +197,9 @@ func (a *Applier) cached(ctx context.Context, want *unstructured.Unstructured) (
 	return child, nil
 }
 
-// stays reads the owner from the API server, and reports whether it still exists with the same UID and is not being
-// deleted.
-func (a *Applier) stays(ctx context.Context, owner client.Object) (bool, error) {
+// isOwnerAlive reads the owner from the API server, and reports whether it still exists with the same UID and is not
+// being deleted.
+func (a *Applier) isOwnerAlive(ctx context.Context, owner client.Object) (bool, error) {
 	gvk, err := a.kindOf(owner)
 	if err != nil {
 		return false, err

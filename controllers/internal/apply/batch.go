@@ -43,7 +43,7 @@ func (b *Batch) Cached(ctx context.Context, config runtime.ApplyConfiguration) (
 		return nil, err
 	}
 	child, err := b.applier.cached(ctx, want)
-	return child, named(want, err)
+	return child, wrapApplyError(want, err)
 }
 
 // Apply creates or updates an object so that it matches config. It returns the change that it made, or nil if there was
@@ -66,7 +66,7 @@ func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, se
 		want.SetResourceVersion("")
 	}
 	change, err := b.write(ctx, want)
-	return change, named(want, err)
+	return change, wrapApplyError(want, err)
 }
 
 // ApplyExact is like [Batch.Apply], but for a configuration that was computed from seen, the existing object as the
@@ -78,7 +78,7 @@ func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguratio
 		return nil, err
 	}
 	change, err := b.exact(ctx, want, seen)
-	return change, named(want, err)
+	return change, wrapApplyError(want, err)
 }
 
 // exact creates the object if seen is nil. Otherwise it updates the object with optimistic locking, and overwrites seen
@@ -144,7 +144,9 @@ func (b *Batch) create(ctx context.Context, want *unstructured.Unstructured) (*C
 
 // update updates an existing object, unless it is already up to date or it or its owner is being deleted. It returns
 // ErrNotOwned if the object does not belong to the owner. Drift corrections are rate limited.
-func (b *Batch) update(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) (change *Change, err error) {
+func (b *Batch) update(
+	ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata,
+) (change *Change, err error) {
 	if change = compare(want, live); change == nil || live.DeletionTimestamp != nil {
 		return nil, nil
 	}
@@ -173,7 +175,7 @@ func (b *Batch) update(ctx context.Context, want *unstructured.Unstructured, liv
 // API requests.
 func (b *Batch) checkOwner(ctx context.Context) (exists bool, err error) {
 	if !b.ownerExists {
-		b.ownerExists, err = b.applier.stays(ctx, b.owner)
+		b.ownerExists, err = b.applier.isOwnerAlive(ctx, b.owner)
 	}
 	return b.ownerExists, err
 }

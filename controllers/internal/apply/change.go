@@ -63,9 +63,9 @@ func newChange(want *unstructured.Unstructured, action Action) *Change {
 	return &Change{Kind: want.GetKind(), Name: want.GetName(), Action: action}
 }
 
-// shownDrift is the maximum number of drifted fields listed in an Event message. The API server rejects an Event whose
-// note is longer than 1,024 characters.
-const shownDrift = 4
+// maxDriftInMessage is the maximum number of drifted fields listed in an Event message. The API server rejects an Event
+// whose note is longer than 1,024 characters.
+const maxDriftInMessage = 4
 
 // Message describes the change for use in an Event. It includes the names of drifted fields, but never their values.
 func (c *Change) Message() string {
@@ -78,7 +78,7 @@ func (c *Change) Message() string {
 	}
 	separator := ": "
 	for i, drift := range c.Drift {
-		if i == shownDrift {
+		if i == maxDriftInMessage {
 			return fmt.Sprintf("%s and %d more", text, len(c.Drift)-i)
 		}
 		text += separator + drift.Path
@@ -121,9 +121,9 @@ func (c *Change) Tell(w *status.Writer) {
 	}
 }
 
-// freeCorrections is the number of drift corrections that an object can receive in quick succession before they are
+// correctionBurst is the number of drift corrections that an object can receive in quick succession before they are
 // rate limited.
-const freeCorrections = 5
+const correctionBurst = 5
 
 // fight rate limits the drift corrections of one object, so that the operator does not fight endlessly with another
 // field manager that keeps changing the object.
@@ -134,7 +134,9 @@ type fight struct {
 
 // correct reverts drift in an object, unless the object has exceeded its rate limit for corrections. The first skipped
 // correction is returned as a Contested change. Later skipped corrections return nil.
-func (a *Applier) correct(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata, change *Change) (*Change, error) {
+func (a *Applier) correct(
+	ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata, change *Change,
+) (*Change, error) {
 	now := a.Now()
 	fight := a.fightOver(live.UID, now)
 	correction := fight.pace.ReserveN(now, 1)
@@ -158,12 +160,12 @@ func (a *Applier) correct(ctx context.Context, want *unstructured.Unstructured, 
 func (a *Applier) fightOver(child types.UID, now time.Time) *fight {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	maps.DeleteFunc(a.fights, func(_ types.UID, f *fight) bool { return f.pace.TokensAt(now) >= freeCorrections })
+	maps.DeleteFunc(a.fights, func(_ types.UID, f *fight) bool { return f.pace.TokensAt(now) >= correctionBurst })
 	if a.fights == nil {
 		a.fights = map[types.UID]*fight{}
 	}
 	if a.fights[child] == nil {
-		a.fights[child] = &fight{pace: rate.NewLimiter(rate.Every(a.Resync), freeCorrections)}
+		a.fights[child] = &fight{pace: rate.NewLimiter(rate.Every(a.Resync), correctionBurst)}
 	}
 	return a.fights[child]
 }

@@ -44,7 +44,8 @@ func (*custom) IsApplyConfiguration() {}
 // result to 63 characters, and trims punctuation from both ends.
 func LabelValue(text string) string {
 	safe := strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '-' || r == '.' {
+		isAlphanumeric := (r >= 'a' && r <= 'z') || (r >= 'A' && r <= 'Z') || (r >= '0' && r <= '9')
+		if isAlphanumeric || r == '-' || r == '.' {
 			return r
 		}
 		return '_'

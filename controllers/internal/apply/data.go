@@ -43,7 +43,7 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 	repairable := map[string]any{"spec": want.Object["spec"], "metadata": map[string]any{"annotations": annotations}}
 	record, err := json.Marshal(repairable)
 	if err != nil {
-		return nil, named(want, err)
+		return nil, wrapApplyError(want, err)
 	}
 	var repairs []Drift
 	if live, ok := seen.(*unstructured.Unstructured); ok {
@@ -60,8 +60,10 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 		return nil, nil
 	}
 	change, err := b.exact(ctx, want, seen)
+	if change == nil {
+		return nil, wrapApplyError(want, err)
+	}
 	switch {
-	case change == nil:
 	case len(repairs) > 0:
 		change.Action, change.Drift = Drifted, repairs
 	// This is not drift: the values that other managers had set were either replaced by new desired values, or have
@@ -69,7 +71,7 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 	case change.Action == Updated:
 		change.Drift = nil
 	}
-	return change, named(want, err)
+	return change, wrapApplyError(want, err)
 }
 
 // dropRepaired removes manually repaired fields from desired, so that the apply does not overwrite them, and returns
@@ -98,8 +100,8 @@ func dropRepaired(live client.Object, at path, desired, previous, actual map[str
 		if reflect.DeepEqual(desired[name], actual[name]) || Owns(live, field...) {
 			continue
 		}
-		drift := attribute(live, field)[0]
-		if reflect.DeepEqual(desired[name], previous[name]) || previous[name] == nil && drift.Manager != "" {
+		drift := findManagers(live, field)[0]
+		if reflect.DeepEqual(desired[name], previous[name]) || (previous[name] == nil && drift.Manager != "") {
 			repairs = append(repairs, drift)
 			delete(desired, name)
 		}

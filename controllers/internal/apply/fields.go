@@ -21,8 +21,13 @@ type path []any
 
 // identity contains the fields that identify an object and its version. The API server never lists them in
 // managedFields.
-var identity = fieldpath.NewSet(fieldpath.MakePathOrDie("apiVersion"), fieldpath.MakePathOrDie("kind"),
-	fieldpath.MakePathOrDie("metadata", "name"), fieldpath.MakePathOrDie("metadata", "namespace"), fieldpath.MakePathOrDie("metadata", "resourceVersion"))
+var identity = fieldpath.NewSet(
+	fieldpath.MakePathOrDie("apiVersion"),
+	fieldpath.MakePathOrDie("kind"),
+	fieldpath.MakePathOrDie("metadata", "name"),
+	fieldpath.MakePathOrDie("metadata", "namespace"),
+	fieldpath.MakePathOrDie("metadata", "resourceVersion"),
+)
 
 // Owns reports whether the operator owns the field at path, such as "spec", "replicas", according to the object's
 // managedFields. Both server-side applies and patches by the operator count.
@@ -79,13 +84,13 @@ func compare(want *unstructured.Unstructured, live client.Object) *Change {
 	// A desired field without any manager is normally reported as removed. That conclusion does not hold if the
 	// configuration has changed, because the field may be new, or if the operator's managedFields entry is gone.
 	removals := change.Action == Corrected && !ours.Empty()
-	change.Drift = slices.DeleteFunc(attribute(live, lost...), func(d Drift) bool { return d.Manager == "" && !removals })
+	change.Drift = slices.DeleteFunc(findManagers(live, lost...), func(d Drift) bool { return d.Manager == "" && !removals })
 	return change
 }
 
-// attribute returns one Drift for each path in lost, naming the field manager that now owns that field. The manager is
-// empty if the field has no owner apart from the operator's own apply.
-func attribute(live client.Object, lost ...path) []Drift {
+// findManagers returns one Drift for each path in lost, naming the field manager that now owns that field. The manager
+// is empty if the field has no owner apart from the operator's own apply.
+func findManagers(live client.Object, lost ...path) []Drift {
 	drift := make([]Drift, len(lost))
 	for i := range lost {
 		drift[i].Path = lost[i].String()
@@ -104,12 +109,12 @@ func attribute(live client.Object, lost ...path) []Drift {
 	return drift
 }
 
-// disowned returns a copy of managedFields in which the fields that the operator has applied are removed from all
-// Update entries. It returns nil if no Update entry shares a field with the operator's apply.
+// withoutSharedFields returns a copy of managedFields in which the fields that the operator has applied are removed
+// from all Update entries. It returns nil if no Update entry shares a field with the operator's apply.
 //
 // Fields become shared in this way after the object is replaced or its managedFields are cleared. Server-side apply
 // does not delete a shared field, so the field would remain after the operator stops setting it.
-func disowned(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
+func withoutSharedFields(entries []metav1.ManagedFieldsEntry) []metav1.ManagedFieldsEntry {
 	ours, changed := ourFields(entries), false
 	var kept []metav1.ManagedFieldsEntry
 	for _, entry := range entries {
@@ -184,11 +189,11 @@ func missingAt(set *fieldpath.Set, step, content any, at path) []path {
 	items, isList := content.([]any)
 	_, isItem := step.(map[string]any)
 	switch {
-	case content == nil || isList && len(items) == 0, found && below.Empty():
+	case content == nil, isList && len(items) == 0, found && below.Empty():
 		// Nothing is missing. Null values and empty lists never appear in managedFields. An owned field without nested
 		// entries is either a scalar or is owned as a whole.
 		return nil
-	case found || isMap && !isItem && len(fields) > 0:
+	case found, isMap && !isItem && len(fields) > 0:
 		return missing(below, content, at)
 	}
 	return []path{slices.Clone(at)}

@@ -71,7 +71,7 @@ func TestOwner(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			live := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{ManagedFields: test.entries}}
-			got := attribute(live, test.path)[0].Manager
+			got := findManagers(live, test.path)[0].Manager
 			if Owns(live, test.path...) {
 				got = FieldManager
 			}
@@ -86,13 +86,13 @@ func TestDisowned(t *testing.T) {
 	ours := entry(FieldManager, "Apply", `{"f:spec":{"f:ports":{"k:{\"port\":80}":{".":{},"f:port":{}}}}}`)
 	foreign := entry("kubectl-edit", "Update", `{"f:spec":{"f:ports":{"k:{\"port\":80}":{"f:nodePort":{}}}}}`)
 	replaced := entry("kubectl-replace", "Update", `{"f:spec":{"f:ports":{"k:{\"port\":80}":{".":{},"f:port":{},"f:protocol":{}}},"f:type":{}}}`)
-	if got := disowned([]metav1.ManagedFieldsEntry{ours, foreign}); got != nil {
+	if got := withoutSharedFields([]metav1.ManagedFieldsEntry{ours, foreign}); got != nil {
 		t.Errorf("changed entries that have no field of ours: %v", got)
 	}
-	if got := disowned([]metav1.ManagedFieldsEntry{replaced}); got != nil {
+	if got := withoutSharedFields([]metav1.ManagedFieldsEntry{replaced}); got != nil {
 		t.Errorf("changed entries although we own nothing: %v", got)
 	}
-	got := disowned([]metav1.ManagedFieldsEntry{ours, foreign, replaced})
+	got := withoutSharedFields([]metav1.ManagedFieldsEntry{ours, foreign, replaced})
 	if len(got) != 3 || got[2].FieldsV1.GetRawString() != `{"f:spec":{"f:type":{}}}` {
 		t.Errorf("entries are %v", got)
 	}

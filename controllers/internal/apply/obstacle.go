@@ -43,21 +43,25 @@ var listIndex = regexp.MustCompile(`\[\d+\]`)
 // obstaclesIn returns the validation errors in err that another manager's fields may have caused. It returns nil if err
 // is nil or is not an API status error.
 func obstaclesIn(err error) (obstacles []obstacle) {
-	var refusal apierrors.APIStatus
-	if !errors.As(err, &refusal) || refusal.Status().Details == nil {
+	var rejection apierrors.APIStatus
+	if !errors.As(err, &rejection) || rejection.Status().Details == nil {
 		return nil
 	}
-	for _, cause := range refusal.Status().Details.Causes {
+	for _, cause := range rejection.Status().Details.Causes {
 		steps := strings.Split(listIndex.ReplaceAllString(cause.Field, "."+anyItem), ".")
 		last := len(steps) - 1
+		if last == 0 {
+			// The error is about a top-level field, such as an immutable spec, so there is no single field to remove.
+			continue
+		}
 		switch {
-		// The error is about a top-level field, such as an immutable spec, so there is no single field to remove.
-		case last == 0:
 		case cause.Type == metav1.CauseTypeFieldValueDuplicate && steps[last-1] == anyItem:
 			obstacles = append(obstacles, obstacle{parent: steps[:last-1], name: steps[last], duplicate: true})
 		// An environment variable can have either value or valueFrom, so either field may be the one to remove.
 		case cause.Type == metav1.CauseTypeFieldValueInvalid && steps[last] == "valueFrom":
-			obstacles = append(obstacles, obstacle{parent: steps[:last], name: "value"}, obstacle{parent: steps[:last], name: "valueFrom"})
+			obstacles = append(obstacles,
+				obstacle{parent: steps[:last], name: "value"},
+				obstacle{parent: steps[:last], name: "valueFrom"})
 		case cause.Type == metav1.CauseTypeForbidden:
 			alternative := strings.Contains(cause.Message, "may not specify more than 1")
 			obstacles = append(obstacles, obstacle{parent: steps[:last], name: steps[last], alternative: alternative})
@@ -136,9 +140,9 @@ func fieldsInTheWay(obstacles []obstacle, want, live *unstructured.Unstructured)
 // ownership of those fields to the operator, so that the next apply removes them. It reports whether it found any such
 // fields.
 func (a *Applier) takeObstacles(
-	ctx context.Context, refusal error, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata,
+	ctx context.Context, rejection error, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata,
 ) (bool, error) {
-	obstacles := obstaclesIn(refusal)
+	obstacles := obstaclesIn(rejection)
 	if len(obstacles) == 0 {
 		return false, nil
 	}

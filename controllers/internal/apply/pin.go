@@ -21,7 +21,9 @@ func Pin(config runtime.ApplyConfiguration, namespace metav1.Object) (runtime.Ap
 	if err != nil {
 		return nil, err
 	}
-	pinned.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: "v1", Kind: "Namespace", Name: namespace.GetName(), UID: namespace.GetUID()}})
+	pinned.SetOwnerReferences([]metav1.OwnerReference{
+		{APIVersion: "v1", Kind: "Namespace", Name: namespace.GetName(), UID: namespace.GetUID()},
+	})
 	return client.ApplyConfigurationFromUnstructured(pinned), nil
 }
 

@@ -71,5 +71,6 @@ func (b *Batch) Delete(ctx context.Context, kind string, child client.Object) (*
 // NotServed reports whether err means that the API server does not serve the requested kind, for example because its
 // CRD is not installed.
 func NotServed(err error) bool {
-	return meta.IsNoMatchError(err) || apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse)
+	return meta.IsNoMatchError(err) ||
+		(apierrors.IsNotFound(err) && apierrors.HasStatusCause(err, metav1.CauseTypeUnexpectedServerResponse))
 }

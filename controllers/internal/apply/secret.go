@@ -30,7 +30,9 @@ const ownPrefix = "terdut.ryuvia.com/"
 //
 // Unlike other objects, a Secret is compared by its values and has no hash annotation, because the hash could be used
 // to guess a password.
-func Secret(ctx context.Context, c client.Client, live *corev1.Secret, config *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
+func Secret(
+	ctx context.Context, c client.Client, live *corev1.Secret, config *corev1ac.SecretApplyConfiguration,
+) (*corev1.Secret, error) {
 	if live != nil && SecretSettled(live, config) {
 		return live, nil
 	}
@@ -129,7 +131,9 @@ func obsolete(live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) *fie
 // takeOverSecret transfers the ownership of some fields of a Secret to the operator's server-side apply, because an
 // apply only removes fields that no other manager owns. It transfers the fields that the operator wrote with an update
 // or patch. It also transfers the operator's obsolete metadata from any manager, such as a restore tool.
-func takeOverSecret(ctx context.Context, c client.Client, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
+func takeOverSecret(
+	ctx context.Context, c client.Client, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration,
+) (*corev1.Secret, error) {
 	fields := fieldsOfManagers(live.ManagedFields, func(manager string) bool { return manager == FieldManager })
 	entries, err := claim(live.ManagedFields, fields.Union(obsolete(live, want)), "v1")
 	if entries == nil {

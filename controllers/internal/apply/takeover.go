@@ -22,7 +22,8 @@ const (
 // HelmRelease returns the Helm release that an object belongs to, in the form namespace/name. It returns an empty
 // string if Helm does not manage the object, or if the object has a controller reference.
 func HelmRelease(o client.Object) string {
-	if o.GetLabels()["app.kubernetes.io/managed-by"] != "Helm" || o.GetAnnotations()[helmRelease] == "" || metav1.GetControllerOf(o) != nil {
+	if o.GetLabels()["app.kubernetes.io/managed-by"] != "Helm" || o.GetAnnotations()[helmRelease] == "" ||
+		metav1.GetControllerOf(o) != nil {
 		return ""
 	}
 	return o.GetAnnotations()[helmNamespace] + "/" + o.GetAnnotations()[helmRelease]
@@ -42,7 +43,7 @@ func isHelm(manager string) bool {
 func (b *Batch) TakeOver(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (string, error) {
 	a := b.applier
 	want, err := a.render(b.owner, config)
-	if err != nil || seen != nil && compare(want, seen) == nil {
+	if err != nil || (seen != nil && compare(want, seen) == nil) {
 		return "", err
 	}
 	live, err := a.read(ctx, want.GroupVersionKind(), client.ObjectKeyFromObject(want))

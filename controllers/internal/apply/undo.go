@@ -34,14 +34,14 @@ func (b *Batch) ClaimUndone(ctx context.Context, config runtime.ApplyConfigurati
 	}
 	live, err := b.applier.readUnchanged(ctx, want, seen)
 	if err != nil {
-		return named(want, err)
+		return wrapApplyError(want, err)
 	}
 	entries, err := claim(live.ManagedFields, fields, want.GetAPIVersion())
 	if entries == nil {
-		return named(want, err)
+		return wrapApplyError(want, err)
 	}
 	if err = b.applier.setManagedFields(ctx, live, entries); err != nil {
-		return named(want, err)
+		return wrapApplyError(want, err)
 	}
 	seen.SetResourceVersion(live.ResourceVersion)
 	return nil

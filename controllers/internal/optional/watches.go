@@ -15,8 +15,8 @@ import (
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 )
 
-// refusalInterval is how long to wait before trying again to watch a kind after a Forbidden error.
-const refusalInterval = 30 * time.Second
+// forbiddenRetryInterval is how long to wait before trying again to watch a kind after a Forbidden error.
+const forbiddenRetryInterval = 30 * time.Second
 
 // Kind identifies a kind of Kubernetes object. It is satisfied by schema.GroupVersionKind and by types that embed it.
 type Kind interface {
@@ -33,14 +33,14 @@ type Watches[K Kind] struct {
 
 	starting sync.Mutex
 	started  sync.Map
-	// refusals contains the kinds whose watch recently failed to start with a Forbidden error.
-	refusals *utilcache.Expiring
+	// forbidden contains the kinds whose watch recently failed to start with a Forbidden error.
+	forbidden *utilcache.Expiring
 }
 
 // NewWatches returns a Watches that calls start to begin watching a kind. start may return a Forbidden error if the
 // operator is not yet permitted to watch the kind.
 func NewWatches[K Kind](mapper meta.RESTMapper, start func(context.Context, K) error) *Watches[K] {
-	return &Watches[K]{mapper: mapper, start: start, refusals: utilcache.NewExpiring()}
+	return &Watches[K]{mapper: mapper, start: start, forbidden: utilcache.NewExpiring()}
 }
 
 // Has reports whether the watch for a kind has been started.
@@ -51,7 +51,7 @@ func (w *Watches[K]) Has(kind K) bool {
 
 // IsRefused reports whether a recent attempt to watch the kind failed with a Forbidden error.
 func (w *Watches[K]) IsRefused(kind K) bool {
-	_, found := w.refusals.Get(kind)
+	_, found := w.forbidden.Get(kind)
 	return found
 }
 
@@ -93,7 +93,7 @@ func (w *Watches[K]) startOnce(ctx context.Context, kind K) error {
 	case err == nil:
 		w.started.Store(kind, true)
 	case apierrors.IsForbidden(err):
-		w.refusals.Set(kind, true, refusalInterval)
+		w.forbidden.Set(kind, true, forbiddenRetryInterval)
 	}
 	return err
 }

@@ -19,26 +19,26 @@ func TestWatchStartsOnceInstalledAndPermitted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		mapper := meta.NewDefaultRESTMapper(nil)
-		var answer error
+		var startErr error
 		attempts := 0
 		w := NewWatches(mapper, func(context.Context, schema.GroupVersionKind) error {
 			attempts++
-			return answer
+			return startErr
 		})
 		g.Expect(w.Ensure(t.Context(), probe)).To(BeFalse())
 		g.Expect(attempts).To(BeZero(), "the kind is not installed")
 
 		mapper.Add(probe, meta.RESTScopeNamespace)
-		answer = errors.New("connection refused")
+		startErr = errors.New("connection refused")
 		g.Expect(w.EnsureAll(t.Context(), probe)).To(MatchError("watch Probe: connection refused"))
 
-		answer = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
+		startErr = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
 		g.Expect(w.EnsureAll(t.Context(), probe, probe)).To(Succeed())
 		g.Expect(w.IsRefused(probe)).To(BeTrue())
 		g.Expect(attempts).To(Equal(2), "an error is retried at once, and a refusal is not")
 
-		answer = nil
-		<-time.After(refusalInterval + time.Second)
+		startErr = nil
+		<-time.After(forbiddenRetryInterval + time.Second)
 		g.Expect(w.Ensure(t.Context(), probe)).To(BeTrue())
 		g.Expect(w.Ensure(t.Context(), probe)).To(BeTrue())
 		g.Expect(attempts).To(Equal(3))

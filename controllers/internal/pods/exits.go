@@ -86,7 +86,7 @@ func exitProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 // ranOutOfMemory reports whether the kernel's OOM killer terminated a container. With a very low memory limit, this can
 // happen while runc is still starting the container, and is then reported as a start error.
 func ranOutOfMemory(ended *corev1.ContainerStateTerminated) bool {
-	return ended.Reason == "OOMKilled" || couldNotStart(ended) && strings.Contains(ended.Message, "OOM-killed")
+	return ended.Reason == "OOMKilled" || (couldNotStart(ended) && strings.Contains(ended.Message, "OOM-killed"))
 }
 
 // couldNotStart reports whether the container runtime failed to start a container's command. Such a container has no

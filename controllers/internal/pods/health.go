@@ -57,7 +57,7 @@ func firstUnready(pod *corev1.Pod) *Unready {
 			probe = cmp.Or(container.StartupProbe, probe)
 		}
 		isSidecar := container.RestartPolicy != nil
-		if s.Ready || s.State.Running == nil || probe == nil && !isSidecar {
+		if s.Ready || s.State.Running == nil || (probe == nil && !isSidecar) {
 			continue
 		}
 		noun := "container"

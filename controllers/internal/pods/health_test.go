@@ -25,7 +25,7 @@ func TestSlowStartNamesItsCheckAndIsNoFailure(t *testing.T) {
 		{"readinessProbe: {exec: {command: [check, canary]}}", "true", "a command"},
 	} {
 		pod := shopPod(t, c.probes, runningSince("10:00")+", started: "+c.started)
-		got := unavailable(deployment2(2, down), []corev1.Pod{pod})
+		got := unavailable(readyDeployment(2, down), []corev1.Pod{pod})
 		g.Expect(got.Reason).To(Equal(Starting))
 		g.Expect(got.Stalled).To(BeFalse())
 		g.Expect(got.Message).To(HavePrefix("0 of 2 pods are ready, and container shop has not passed its health check, %s: ", c.want))
@@ -33,7 +33,7 @@ func TestSlowStartNamesItsCheckAndIsNoFailure(t *testing.T) {
 }
 
 func TestCheckThatFailsLaterIsNamed(t *testing.T) {
-	got := unavailable(deployment2(1, settled), []corev1.Pod{shopPod(t, healthz, runningSince("09:00"))})
+	got := unavailable(readyDeployment(1, settled), []corev1.Pod{shopPod(t, healthz, runningSince("09:00"))})
 	NewWithT(t).Expect(got.Reason + ": " + got.Message).To(HavePrefix(
 		"PodNotReady: 0 of 1 pods are ready, and container shop fails its health check, GET /healthz on port 8080: "))
 }

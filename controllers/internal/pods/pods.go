@@ -51,12 +51,12 @@ const (
 )
 
 const (
-	// pause is the polling interval while the pods of a Deployment are not ready. The operator polls instead of
+	// pollInterval is the polling interval while the pods of a Deployment are not ready. The operator polls instead of
 	// watching pods, because a cluster has far more pods than the operator has Deployments.
-	pause = 15 * time.Second
-	// most is the maximum number of pods that are listed for one Deployment. It is generous because evicted pods remain
-	// in the list.
-	most = 500
+	pollInterval = 15 * time.Second
+	// maxListedPods is the maximum number of pods that are listed for one Deployment. It is generous because evicted
+	// pods remain in the list.
+	maxListedPods = 500
 )
 
 // Unavailable explains why a Deployment is not fully rolled out, as a status.Error for the given condition. It returns
@@ -70,11 +70,11 @@ func Unavailable(ctx context.Context, live client.Reader, d *appsv1.Deployment, 
 	if d.Status.ObservedGeneration >= d.Generation && (problem.Reason == rolloutInProgress || problem.Reason == notReady) {
 		pods := &corev1.PodList{}
 		selector := client.MatchingLabels(d.Spec.Selector.MatchLabels)
-		if err := live.List(ctx, pods, client.InNamespace(d.Namespace), selector, client.Limit(most)); err != nil {
+		if err := live.List(ctx, pods, client.InNamespace(d.Namespace), selector, client.Limit(maxListedPods)); err != nil {
 			return nil, fmt.Errorf("list the pods of Deployment %s: %w", client.ObjectKeyFromObject(d), err)
 		}
 		problem = unavailable(d, pods.Items)
-		problem.After = pause
+		problem.After = pollInterval
 	}
 	if TimedOut(d) {
 		Fail(d, problem)
@@ -181,7 +181,7 @@ func readiness(d *appsv1.Deployment) string {
 // HasSettled reports whether the last rollout of a Deployment has completed. If such a Deployment is short of ready
 // pods, those pods were lost or added after the rollout.
 func HasSettled(d *appsv1.Deployment) bool {
-	return isTakenForComplete(d) && d.Status.UpdatedReplicas == d.Status.Replicas
+	return isReportedComplete(d) && d.Status.UpdatedReplicas == d.Status.Replicas
 }
 
 // LacksDeadline reports whether Kubernetes considers a rollout complete although the Deployment still has old pods or
@@ -189,10 +189,10 @@ func HasSettled(d *appsv1.Deployment) bool {
 // Deployment is scaled up again, and when a Deployment returns to an existing ReplicaSet.
 func LacksDeadline(d *appsv1.Deployment) bool {
 	isDown := d.Status.AvailableReplicas == 0 && ptr.Deref(d.Spec.Replicas, 1) > 0
-	return isTakenForComplete(d) && (isDown || d.Status.UpdatedReplicas < d.Status.Replicas)
+	return isReportedComplete(d) && (isDown || d.Status.UpdatedReplicas < d.Status.Replicas)
 }
 
-func isTakenForComplete(d *appsv1.Deployment) bool {
+func isReportedComplete(d *appsv1.Deployment) bool {
 	completed := slices.ContainsFunc(d.Status.Conditions, func(c appsv1.DeploymentCondition) bool {
 		return c.Type == appsv1.DeploymentProgressing && c.Reason == rolloutComplete
 	})
@@ -203,17 +203,17 @@ func isTakenForComplete(d *appsv1.Deployment) bool {
 // if the rollout is complete and all pods are available.
 func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	want := ptr.Deref(d.Spec.Replicas, 1)
-	refusal := message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue)
-	is := func(reason, format string, args ...any) *status.Error {
+	rejection := message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue)
+	waiting := func(reason, format string, args ...any) *status.Error {
 		return status.Waiting("", reason, format, args...)
 	}
 	switch {
 	case d.Status.ObservedGeneration < d.Generation:
 		return Changed()
-	case refusal != "" && status.IsQuota(refusal):
-		return is(quotaExceeded, "the pods exceed a quota of the namespace: raise it, or lower the resources of the pods: %s", refusal)
-	case refusal != "":
-		return is(applyFailed, "the cluster rejects the pods: %s", refusal)
+	case rejection != "" && status.IsQuota(rejection):
+		return waiting(quotaExceeded, "the pods exceed a quota of the namespace: raise it, or lower the resources of the pods: %s", rejection)
+	case rejection != "":
+		return waiting(applyFailed, "the cluster rejects the pods: %s", rejection)
 	case d.Status.AvailableReplicas >= want && RolledOut(d):
 		return nil
 	}
@@ -223,7 +223,7 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 		return found
 	}
 	if old := LastToEnd(pods); old != nil && AwaitsOldPods(d) {
-		return is(rolloutInProgress, "new pods start when pod %s has terminated; its grace period lasts until %s",
+		return waiting(rolloutInProgress, "new pods start when pod %s has terminated; its grace period lasts until %s",
 			old.Name, old.DeletionTimestamp.UTC().Format(time.RFC3339))
 	}
 	return awaitedReadiness(d, relevant, lastEviction(pods, hash))
@@ -313,7 +313,7 @@ func podProblem(pods []corev1.Pod) *problem {
 		if isOnLostNode(pod) {
 			found = append(found, lostNode(pod.Spec.NodeName))
 		}
-		if pod.DeletionTimestamp != nil || HasEnded(pod) && pod.Spec.RestartPolicy == corev1.RestartPolicyAlways {
+		if pod.DeletionTimestamp != nil || (HasEnded(pod) && pod.Spec.RestartPolicy == corev1.RestartPolicyAlways) {
 			continue
 		}
 		for _, s := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
@@ -330,7 +330,9 @@ func podProblem(pods []corev1.Pod) *problem {
 	if len(found) == 0 {
 		return nil
 	}
-	return slices.MinFunc(found, func(a, b *problem) int { return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.message, b.message)) })
+	return slices.MinFunc(found, func(a, b *problem) int {
+		return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.message, b.message))
+	})
 }
 
 // containerProblem returns the problem shown by the kubelet's status for a container, and nil if there is none. For an
@@ -346,7 +348,8 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 				return exit
 			}
 			return &problem{0, configInvalid, fmt.Sprintf("container %s cannot start: %s", s.Name, status.Shorten(waiting.Message))}
-		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull", "ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed":
+		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull",
+			"ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed":
 			return &problem{1, imagePullFailed, fmt.Sprintf(
 				"the image of container %s cannot be pulled: check its name and the pull secrets, "+
 					"and see kubectl -n %s events --types=Warning", s.Name, pod.Namespace)}

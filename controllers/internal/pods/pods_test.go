@@ -13,8 +13,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// deployment2 is a Deployment of generation 2 whose pods are all ready, but for the change.
-func deployment2(want int32, change func(*appsv1.Deployment)) *appsv1.Deployment {
+// readyDeployment is a Deployment of generation 2 whose pods are all ready, but for the change.
+func readyDeployment(want int32, change func(*appsv1.Deployment)) *appsv1.Deployment {
 	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: "oncall", Name: "terdut", Generation: 2}}
 	d.Spec.Replicas = ptr.To(want)
 	d.Status = appsv1.DeploymentStatus{ObservedGeneration: 2, Replicas: want, UpdatedReplicas: want, ReadyReplicas: want, AvailableReplicas: want}
@@ -63,25 +63,25 @@ func TestAvailable(t *testing.T) {
 		// want is the reason, "" if it is available, and says a part of the message.
 		want, says string
 	}{
-		"all ready":    {deployment2(2, nil), nil, "", ""},
-		"not observed": {deployment2(1, func(d *appsv1.Deployment) { d.Generation = 3 }), nil, rolloutInProgress, "start the rollout"},
-		"an old pod":   {deployment2(1, func(d *appsv1.Deployment) { d.Status.Replicas = 2 }), nil, rolloutInProgress, ""},
-		"starting":     {deployment2(1, down), nil, rolloutInProgress, "0 of 1"},
-		"too long":     {deployment2(1, condition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "x")), nil, notReady, "kubectl"},
-		"quota": {deployment2(1, condition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue,
+		"all ready":    {readyDeployment(2, nil), nil, "", ""},
+		"not observed": {readyDeployment(1, func(d *appsv1.Deployment) { d.Generation = 3 }), nil, rolloutInProgress, "start the rollout"},
+		"an old pod":   {readyDeployment(1, func(d *appsv1.Deployment) { d.Status.Replicas = 2 }), nil, rolloutInProgress, ""},
+		"starting":     {readyDeployment(1, down), nil, rolloutInProgress, "0 of 1"},
+		"too long":     {readyDeployment(1, condition(appsv1.DeploymentProgressing, corev1.ConditionFalse, "x")), nil, notReady, "kubectl"},
+		"quota": {readyDeployment(1, condition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue,
 			`pods "terdut-x7" is forbidden: exceeded quota: pods`)), nil, quotaExceeded, "exceeded quota"},
-		"admission": {deployment2(1, condition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue,
+		"admission": {readyDeployment(1, condition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue,
 			`pods "terdut-x7" is forbidden: violates PodSecurity`)), nil, applyFailed, "rejects the pods"},
-		"ends without an error": {deployment2(1, down), []string{strings.Replace(crashed, "exitCode: 2", "exitCode: 0", 1)},
+		"ends without an error": {readyDeployment(1, down), []string{strings.Replace(crashed, "exitCode: 2", "exitCode: 0", 1)},
 			crashLooping, "exits with code 0"},
-		"crashes": {deployment2(1, down), []string{crashed}, crashLooping, "exits with code 2"},
-		"no image": {deployment2(1, down), []string{"{containerStatuses: [{name: s, state: {waiting: {reason: ErrImagePull, message: signed-address}}}]}"},
+		"crashes": {readyDeployment(1, down), []string{crashed}, crashLooping, "exits with code 2"},
+		"no image": {readyDeployment(1, down), []string{"{containerStatuses: [{name: s, state: {waiting: {reason: ErrImagePull, message: signed-address}}}]}"},
 			imagePullFailed, "cannot be pulled"},
-		"no configuration": {deployment2(1, down), []string{crashed, `{containerStatuses: [{name: s, state: {waiting: {reason: CreateContainerConfigError, message: 'secret "x" not found'}}}]}`},
+		"no configuration": {readyDeployment(1, down), []string{crashed, `{containerStatuses: [{name: s, state: {waiting: {reason: CreateContainerConfigError, message: 'secret "x" not found'}}}]}`},
 			configInvalid, `secret "x" not found`},
-		"fails its health check": {deployment2(1, settled), []string{unready("10:30:00")}, notReady, "fail their health check"},
-		"starts after a rollout": {deployment2(1, settled), []string{unready("10:00:00")}, rolloutInProgress, "0 of 1"},
-		"no node": {deployment2(1, down), []string{"{conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: no cpu}]}"},
+		"fails its health check": {readyDeployment(1, settled), []string{unready("10:30:00")}, notReady, "fail their health check"},
+		"starts after a rollout": {readyDeployment(1, settled), []string{unready("10:00:00")}, rolloutInProgress, "0 of 1"},
+		"no node": {readyDeployment(1, down), []string{"{conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: no cpu}]}"},
 			unschedulable, "no cpu"},
 	} {
 		pods := []corev1.Pod{evictedPod(t, "old", -9), podOf(t, "old", -9, killedForMemory)}
@@ -122,7 +122,7 @@ func TestMessageIsThatOfAllPods(t *testing.T) {
 
 // The old pod serves, and the new one has a sidecar in some state.
 func TestSidecarIsNamed(t *testing.T) {
-	rollout := deployment2(1, func(d *appsv1.Deployment) {
+	rollout := readyDeployment(1, func(d *appsv1.Deployment) {
 		d.Status.Replicas = 2
 		d.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"app": "terdut"}}
 	})

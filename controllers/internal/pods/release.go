@@ -93,7 +93,7 @@ func isActive(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && !Ha
 // affectsRelease reports whether a pod is relevant to the diagnosis of a rollout. That is true for a pod with the given
 // template hash that is neither terminating nor finished, and for any pod on a lost node.
 func affectsRelease(pod *corev1.Pod, hash string) bool {
-	return isActive(pod) && pod.Labels[hashLabel] == hash || isOnLostNode(pod)
+	return (isActive(pod) && pod.Labels[hashLabel] == hash) || isOnLostNode(pod)
 }
 
 // lastEviction returns the most recently evicted pod with the given template hash whose replacement has not become

@@ -59,7 +59,7 @@ func TestReleaseIsJudgedByItsOwnPods(t *testing.T) {
 		"a new pod without memory":      {starting, podOf(t, "new", -1, killedForMemory), crashLooping, outOfMemory},
 		"an old pod on a lost node":     {starting, lost, NodeLost, "node gone"},
 	} {
-		d := deployment2(2, down)
+		d := readyDeployment(2, down)
 		d.Spec.Template.Spec = starting.Spec
 		if got := unavailable(d, []corev1.Pod{c.other, c.own}); got.Reason != c.reason || !strings.Contains(got.Message, c.says) {
 			t.Errorf("%s: got %v, want %s with %q", name, got, c.reason, c.says)
@@ -99,7 +99,7 @@ func TestReleaseHash(t *testing.T) {
 		"paused, without admission":    {conditions: paused, oldPods: 1, image: "new"},
 		"without a progress deadline":  {oldPods: 2},
 	} {
-		d := deployment2(1, down)
+		d := readyDeployment(1, down)
 		d.Status.Conditions = c.conditions
 		d.ManagedFields = []metav1.ManagedFieldsEntry{
 			{Time: &applied},
@@ -121,7 +121,7 @@ func TestReleaseHash(t *testing.T) {
 }
 
 func TestRecreateNamesTheOldPodThatTerminates(t *testing.T) {
-	d := deployment2(1, down)
+	d := readyDeployment(1, down)
 	d.Spec.Strategy.Type = appsv1.RecreateDeploymentStrategyType
 	d.Status.UpdatedReplicas = 0
 	ending := podOf(t, "old", 0, killedForMemory)

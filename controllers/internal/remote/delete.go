@@ -22,7 +22,11 @@ func Delete(ctx context.Context, w *status.Writer, self client.Object, k Kind) e
 		return err
 	}
 	for _, o := range []*Object{r.unfinished, r.retiring, r.current} {
-		if o == nil || r.desired.Keep && (o == r.current || o.Name != r.desired.Provisional && o != r.retiring) {
+		if o == nil {
+			continue
+		}
+		isLeftover := o != r.current && (o == r.retiring || o.Name == r.desired.Provisional)
+		if r.desired.Keep && !isLeftover {
 			continue
 		}
 		holders, err := r.Holders(ctx, *o)
@@ -33,7 +37,8 @@ func Delete(ctx context.Context, w *status.Writer, self client.Object, k Kind) e
 			continue
 		}
 		if o == r.current && r.isAdoptionIncomplete() {
-			w.Warning("Orphaned", "%s %q (ID %d) stays on the server: this resource was never applied to it", r.desired.Noun, o.Name, o.ID)
+			w.Warning("Orphaned", "%s %q (ID %d) stays on the server: this resource was never applied to it",
+				r.desired.Noun, o.Name, o.ID)
 			continue
 		}
 		if err := r.Kind.Delete(ctx, *o); err != nil {

@@ -118,7 +118,7 @@ const (
 	crashBefore
 	crashAfter
 	answerLost
-	refused
+	rejected
 )
 
 var errCrashed = errors.New("the operator has ended")
@@ -177,7 +177,7 @@ func newWorld(t *testing.T, s style) *world {
 }
 
 // call runs one call of the operator, or what the fault makes of it.
-func (w *world) call(refusal error, do func() error) error {
+func (w *world) call(rejection error, do func() error) error {
 	if w.crashed {
 		return errCrashed
 	}
@@ -189,16 +189,16 @@ func (w *world) call(refusal error, do func() error) error {
 	switch w.fault {
 	case crashAfter, answerLost:
 		_ = do() // nobody hears of it
-	case refused:
-		return refusal
+	case rejected:
+		return rejection
 	}
 	w.crashed = w.fault != answerLost
 	return unavailable()
 }
 
-func (w *world) change(refusal error, do func() error) error {
+func (w *world) change(rejection error, do func() error) error {
 	w.writes = append(w.writes, w.calls+1)
-	return w.call(refusal, func() error { w.changes++; return do() })
+	return w.call(rejection, func() error { w.changes++; return do() })
 }
 
 func unavailable() error {

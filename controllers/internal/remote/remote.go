@@ -191,7 +191,7 @@ func (r *reconciler) concerns(o *Object) bool {
 // madeForUs reports whether an object on terdut-server was created for this custom resource, regardless of whether the
 // status refers to it.
 func (r *reconciler) madeForUs(o *Object) bool {
-	return o.Ours || r.desired.Provisional != "" && o.Name == r.desired.Provisional
+	return o.Ours || (r.desired.Provisional != "" && o.Name == r.desired.Provisional)
 }
 
 // olderHolder returns another custom resource whose claim to the object takes precedence, and nil if there is none. If
@@ -215,28 +215,28 @@ func (r *reconciler) olderHolder(ctx context.Context, o *Object) (client.Object,
 // ignored if the server merely normalized the desired name when it stored it, for example by trimming spaces or
 // changing case.
 func (r *reconciler) renamed() bool {
-	as := r.current.Name
-	folded := (r.named || r.w.IsApplied()) && as == r.state.Current.Name && SameName(as, r.desired.Name)
-	return as != r.desired.Name && !folded
+	actual := r.current.Name
+	folded := (r.named || r.w.IsApplied()) && actual == r.state.Current.Name && SameName(actual, r.desired.Name)
+	return actual != r.desired.Name && !folded
 }
 
 // taken reports whether the desired name is unavailable, because an object that does not belong to this resource has it
 // or because it is reserved for another resource.
 func (r *reconciler) taken() bool {
-	return r.holder != nil || r.sameName != nil && r.sameName != r.retiring
+	return r.holder != nil || (r.sameName != nil && r.sameName != r.retiring)
 }
 
 // next returns the next step towards the desired state. It returns nil if the object is up to date, or if progress is
 // blocked by a name conflict or by a request that the server recently rejected.
 func (r *reconciler) next() func(context.Context) error {
 	switch {
-	case r.unfinished != nil && (r.unfinished.KeyLost || r.current != nil && !r.current.KeyLost):
+	case r.unfinished != nil && (r.unfinished.KeyLost || (r.current != nil && !r.current.KeyLost)):
 		return r.deleteUnfinished
 	case r.unfinished != nil:
 		return r.recordUnfinished
 	case r.current != nil:
 		return r.nextForCurrent()
-	case r.createsBeside():
+	case r.mayRecreateDespiteConflict():
 		return r.create
 	case r.taken() && r.holder != nil:
 		return nil
@@ -293,7 +293,7 @@ func (r *reconciler) result(ctx context.Context) error {
 	if r.state.Retiring != nil {
 		r.w.RequeueAfter(r.state.DeleteAfter.Sub(r.w.Now()))
 	}
-	if r.taken() && (r.current == nil || r.renamed()) && !r.staysBeside() {
+	if r.taken() && (r.current == nil || r.renamed()) && !r.mayKeepProvisionalName() {
 		return r.conflict()
 	}
 	if r.current != nil && r.state.Current.Name != r.current.Name {
@@ -323,7 +323,9 @@ func (r *reconciler) conflict() error {
 	} else if r.holder != nil {
 		who = "it belongs to a resource in another namespace"
 	}
-	return status.Stalled(synced, nameConflict, "the server has another %s with the name %q, and %s: choose another name. To swap two names, give one of the resources a temporary name first",
+	return status.Stalled(synced, nameConflict,
+		"the server has another %s with the name %q, and %s: choose another name. "+
+			"To swap two names, give one of the resources a temporary name first",
 		r.desired.Noun, r.desired.Name, who)
 }
 
@@ -400,13 +402,15 @@ func (r *reconciler) create(ctx context.Context) error {
 		return err
 	}
 	r.objects, r.named = append(r.objects, o), name == r.desired.Name
-	switch {
-	case err != nil:
-	case r.state.Current != nil && r.w.IsApplied():
-		r.w.Warning("DriftCorrected", "%s %q (ID %d) was missing on the server: created it again (ID %d)", r.desired.Noun, r.desired.Name, r.state.Current.ID, o.ID)
-	default:
-		r.w.Event("Created", "created %s %q (ID %d)", r.desired.Noun, r.desired.Name, o.ID)
+	if err == nil {
+		if r.state.Current != nil && r.w.IsApplied() {
+			r.w.Warning("DriftCorrected", "%s %q (ID %d) was missing on the server: created it again (ID %d)",
+				r.desired.Noun, r.desired.Name, r.state.Current.ID, o.ID)
+		} else {
+			r.w.Event("Created", "created %s %q (ID %d)", r.desired.Noun, r.desired.Name, o.ID)
+		}
 	}
+	// The object exists even if Create also returned an error, so record it in either case.
 	return errors.Join(err, r.record(ctx, o))
 }
 
@@ -428,7 +432,8 @@ func (r *reconciler) deleteRetired(ctx context.Context) error {
 // The key of the old object keeps working until the grace period is over.
 func (r *reconciler) retire(ctx context.Context) error {
 	until := r.w.Now().Add(r.desired.Grace)
-	r.w.Event("Rotated", "replaces %s %q (ID %d), whose key works until %s", r.desired.Noun, r.desired.Name, r.current.ID, until.UTC().Format(time.RFC3339))
+	r.w.Event("Rotated", "replaces %s %q (ID %d), whose key works until %s",
+		r.desired.Noun, r.desired.Name, r.current.ID, until.UTC().Format(time.RFC3339))
 	r.state.Retiring, r.state.DeleteAfter, r.state.Current = r.state.Current, until, nil
 	r.Store(r.state)
 	return r.w.Save(ctx)
@@ -464,10 +469,14 @@ func (r *reconciler) update(ctx context.Context) error {
 		return err
 	}
 	r.named = name == r.desired.Name
+	if before.Name == r.desired.Provisional {
+		// Giving a new object its final name is part of creating it, so no Event is recorded.
+		return nil
+	}
 	switch {
-	case before.Name == r.desired.Provisional:
 	case r.w.IsApplied() && !before.Respelled:
-		r.w.Warning("DriftCorrected", "somebody changed %s %q on the server: restored %s", r.desired.Noun, r.desired.Name, strings.Join(fields, ", "))
+		r.w.Warning("DriftCorrected", "somebody changed %s %q on the server: restored %s",
+			r.desired.Noun, r.desired.Name, strings.Join(fields, ", "))
 	case r.current.ID != before.ID:
 		r.w.Event("Updated", "updated %s of %s %q by replacing it (ID %d, before %d)",
 			strings.Join(fields, ", "), r.desired.Noun, r.desired.Name, r.current.ID, before.ID)
@@ -488,7 +497,7 @@ func (r *reconciler) change(ctx context.Context, o *Object, name string) error {
 	}
 	*o = now
 	if now.ID == id {
-		if o == r.current || r.state.Current != nil && r.state.Current.ID == id {
+		if o == r.current || (r.state.Current != nil && r.state.Current.ID == id) {
 			r.state.Current.Name = now.Name
 			r.Store(r.state)
 		}

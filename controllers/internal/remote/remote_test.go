@@ -279,11 +279,11 @@ func TestReconcile(t *testing.T) {
 				s.run(t, on, 0, none, true)
 				calls, writes := s.run(t, on, 0, none, false)
 				for at := 1; at <= calls && !s.calm && on != old; at++ {
-					for f := range refused + 1 {
+					for f := range rejected + 1 {
 						if t.Failed() {
 							t.Fatalf("with fault %d at call %d", f-1, at)
 						}
-						if f == refused || f != none && slices.Contains(writes, at) {
+						if f == rejected || f != none && slices.Contains(writes, at) {
 							s.run(t, on, at, f, at%2 == 0)
 						}
 					}

@@ -17,7 +17,8 @@ func RenderIngress(r *Route, class string) *networkingv1ac.IngressApplyConfigura
 		service := networkingv1ac.IngressServiceBackend().WithName(p.Service).
 			WithPort(networkingv1ac.ServiceBackendPort().WithNumber(p.Port))
 		paths.WithPaths(networkingv1ac.HTTPIngressPath().
-			WithPath(p.Prefix).WithPathType(networkingv1.PathTypePrefix).WithBackend(networkingv1ac.IngressBackend().WithService(service)))
+			WithPath(p.Prefix).WithPathType(networkingv1.PathTypePrefix).
+			WithBackend(networkingv1ac.IngressBackend().WithService(service)))
 	}
 	ingress := networkingv1ac.IngressSpec().WithIngressClassName(class)
 	for _, hostname := range r.Hostnames {

@@ -40,7 +40,7 @@ func (p Proxy) HasAddressOf(other Proxy) bool {
 // assumed to overlap, because a single controller can serve both.
 func (p Proxy) MayOverlap(other Proxy) bool {
 	sharesListener := p.Listener == other.Listener || p.Listener == "" || other.Listener == ""
-	return p.IsIngress() != other.IsIngress() || p.HasAddressOf(other) && sharesListener
+	return p.IsIngress() != other.IsIngress() || (p.HasAddressOf(other) && sharesListener)
 }
 
 // ProxiesOf returns the IngressClass of a typed Ingress, or the Gateways that an unstructured HTTPRoute is attached to.

@@ -125,9 +125,11 @@ func Render(r *Route) runtime.ApplyConfiguration {
 		rules = append(rules, rule{Matches: []match{m}, Filters: filters, BackendRefs: []reference{backend}, Timeouts: limits})
 	}
 	return apply.Custom(Kind, metav1.ObjectMeta{Namespace: r.Namespace, Name: r.Name, Labels: r.Labels}, spec{
-		ParentRefs: []reference{{Group: Kind.Group, Kind: "Gateway", Namespace: r.Gateway.Namespace, Name: r.Gateway.Name, SectionName: r.Section}},
-		Hostnames:  r.Hostnames,
-		Rules:      rules,
+		ParentRefs: []reference{{
+			Group: Kind.Group, Kind: "Gateway", Namespace: r.Gateway.Namespace, Name: r.Gateway.Name, SectionName: r.Section,
+		}},
+		Hostnames: r.Hostnames,
+		Rules:     rules,
 	})
 }
 

@@ -11,10 +11,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// setParts sets the conditions in good, except for those whose type also has an error in known. It then handles the
-// conditions that could not be checked because a prerequisite failed (see [Writer.Requires]). Those that are already in
-// the status become Unknown.
-func (w *Writer) setParts(known []*Error, good []metav1.Condition) {
+// setObservedConditions sets the conditions in good, except for those whose type also has an error in known. It then
+// handles the conditions that could not be checked because a prerequisite failed (see [Writer.Requires]). Those that
+// are already in the status become Unknown.
+func (w *Writer) setObservedConditions(known []*Error, good []metav1.Condition) {
 	// Skip the conditions that have an error, because summarize sets them later. Setting a condition to two different
 	// statuses would update its lastTransitionTime on every reconcile.
 	fails := func(t string) bool {
@@ -29,7 +29,9 @@ func (w *Writer) setParts(known []*Error, good []metav1.Condition) {
 	for _, e := range known {
 		for _, t := range w.dependents[e.Condition] {
 			if !fails(t) && meta.FindStatusCondition(good, t) == nil && meta.FindStatusCondition(*conditions, t) != nil {
-				w.set(metav1.Condition{Type: t, Status: metav1.ConditionUnknown, Reason: e.Reason, Message: "see the condition " + e.Condition})
+				w.set(metav1.Condition{
+					Type: t, Status: metav1.ConditionUnknown, Reason: e.Reason, Message: "see the condition " + e.Condition,
+				})
 			}
 		}
 	}
@@ -49,8 +51,8 @@ func (w *Writer) summarize(known []*Error) {
 	}
 	conditions, _, _ := w.obj.StatusFields()
 	summary, isPaused := w.summary(known), w.PauseRequested() && !w.Deleting()
-	if w.reduced != nil {
-		summary = append(summary, *w.reduced)
+	if w.degradedCondition != nil {
+		summary = append(summary, *w.degradedCondition)
 	}
 	for _, t := range []string{reconciling, stalled, paused, degraded} {
 		isOver := meta.FindStatusCondition(*conditions, t) != nil && meta.FindStatusCondition(summary, t) == nil

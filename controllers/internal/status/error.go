@@ -105,22 +105,22 @@ func Refused(err error, condition, what string) error {
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err),
 		// Server-side apply reports two list items with the same key as an internal error (HTTP 500) with this text.
 		strings.Contains(err.Error(), "failed to create typed patch object"):
-		refusal := Waiting(condition, "ApplyFailed", "the API server refuses %s: %s", what, Shorten(err.Error())).Because(err)
+		rejection := Waiting(condition, "ApplyFailed", "the API server refuses %s: %s", what, Shorten(err.Error())).Because(err)
 		if IsQuota(err.Error()) {
-			refusal.Reason = "QuotaExceeded"
+			rejection.Reason = "QuotaExceeded"
 		}
-		return refusal
+		return rejection
 	}
 	return err
 }
 
-// found splits err, which may be wrapped or joined, into the errors of type [Error] and the remaining errors.
-func found(err error) (known []*Error, other error) {
+// splitErrors splits err, which may be wrapped or joined, into the errors of type [Error] and the remaining errors.
+func splitErrors(err error) (known []*Error, other error) {
 	var one *Error
 	// If err was created by errors.Join, examine each of the joined errors.
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, inner := range joined.Unwrap() {
-			more, rest := found(inner)
+			more, rest := splitErrors(inner)
 			known, other = append(known, more...), errors.Join(other, rest)
 		}
 		return known, other
@@ -133,13 +133,13 @@ func found(err error) (known []*Error, other error) {
 
 // IsStalled reports whether err contains an [Error] that needs manual intervention.
 func IsStalled(err error) bool {
-	known, _ := found(err)
+	known, _ := splitErrors(err)
 	return slices.ContainsFunc(known, func(e *Error) bool { return e.Stalled })
 }
 
 // HasReason reports whether err contains an [Error] with one of the given reasons.
 func HasReason(err error, reasons ...string) bool {
-	known, _ := found(err)
+	known, _ := splitErrors(err)
 	return slices.ContainsFunc(known, func(e *Error) bool { return slices.Contains(reasons, e.Reason) })
 }
 

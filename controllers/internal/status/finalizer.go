@@ -22,7 +22,8 @@ func (w *Writer) HasFinalizer() bool { return HasFinalizer(w.obj, w.Domain) }
 // HasFinalizer reports whether an object has the operator's finalizer for the given API domain, under either its
 // current or its legacy name.
 func HasFinalizer(obj client.Object, domain string) bool {
-	return controllerutil.ContainsFinalizer(obj, domain+finalizerSuffix) || controllerutil.ContainsFinalizer(obj, domain+originalSuffix)
+	return controllerutil.ContainsFinalizer(obj, domain+finalizerSuffix) ||
+		controllerutil.ContainsFinalizer(obj, domain+originalSuffix)
 }
 
 // RemoveFinalizers removes the operator's finalizers for the given API domain from an object, and reports whether it
@@ -40,7 +41,7 @@ func addFinalizer(obj client.Object, domain string) bool {
 // must be cleaned up when the resource is deleted.
 func (w *Writer) AddFinalizer(ctx context.Context) error {
 	wasMissing := !w.HasFinalizer()
-	if err := w.finalizer(ctx, addFinalizer); err != nil {
+	if err := w.patchFinalizers(ctx, addFinalizer); err != nil {
 		return err
 	}
 	w.addedFinalizer = w.addedFinalizer || wasMissing
@@ -52,12 +53,12 @@ func (w *Writer) AddedFinalizer() bool { return w.addedFinalizer }
 
 // RemoveFinalizer removes the operator's finalizer from the resource. Call it when the cleanup is complete.
 func (w *Writer) RemoveFinalizer(ctx context.Context) error {
-	return w.finalizer(ctx, RemoveFinalizers)
+	return w.patchFinalizers(ctx, RemoveFinalizers)
 }
 
-// finalizer patches the finalizers of the resource with optimistic locking, if change modifies them. Unsaved changes to
-// the status are kept in memory. It returns ErrStale if the resource no longer exists.
-func (w *Writer) finalizer(ctx context.Context, change func(client.Object, string) bool) error {
+// patchFinalizers patches the finalizers of the resource with optimistic locking, if change modifies them. Unsaved
+// changes to the status are kept in memory. It returns ErrStale if the resource no longer exists.
+func (w *Writer) patchFinalizers(ctx context.Context, change func(client.Object, string) bool) error {
 	after := clone(w.saved)
 	if !change(after, w.Domain) {
 		return nil

@@ -42,7 +42,8 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 			if object, ok := item.(Object); ok {
 				conditions, _, _ := object.StatusFields()
 				for _, c := range *conditions {
-					metrics <- prometheus.MustNewConstMetric(conditionGauge, prometheus.GaugeValue, float64(c.LastTransitionTime.Unix()),
+					metrics <- prometheus.MustNewConstMetric(conditionGauge, prometheus.GaugeValue,
+						float64(c.LastTransitionTime.Unix()),
 						kind, object.GetNamespace(), object.GetName(), c.Type, string(c.Status), c.Reason)
 				}
 			}

@@ -101,9 +101,9 @@ type Reporter struct {
 	// failures tracks the resources whose last reconcile failed with an unexpected error. It maps the UID of a resource
 	// to a failure value.
 	failures sync.Map
-	// refusals stores the requests that a terdut-server has recently rejected. It maps the UID of a resource to a
-	// refusal value.
-	refusals sync.Map
+	// rejections stores the requests that a terdut-server has recently rejected. It maps the UID of a resource to a
+	// rejection value.
+	rejections sync.Map
 }
 
 // Writer updates the status and the finalizer of one custom resource during one reconcile, and records Events for it.
@@ -127,8 +127,8 @@ type Writer struct {
 	dependents map[string][]string
 	// success is the Ready condition to set if the reconcile finishes without errors.
 	success metav1.Condition
-	// reduced is the Degraded condition to set. It is nil if the resource is not degraded.
-	reduced *metav1.Condition
+	// degradedCondition is the Degraded condition to set. It is nil if the resource is not degraded.
+	degradedCondition *metav1.Condition
 	// warnings maps a condition type to the warnings that are appended to its message.
 	warnings map[string][]warning.Warning
 }
@@ -314,7 +314,9 @@ func (w *Writer) Stopped(reason, message string) { w.success = True(ready, reaso
 
 // Degraded sets the Degraded condition, to report that the resource is working with reduced capacity or functionality.
 // It does not affect the Ready condition.
-func (w *Writer) Degraded(reason, message string) { w.reduced = new(True(degraded, reason, message)) }
+func (w *Writer) Degraded(reason, message string) {
+	w.degradedCondition = new(True(degraded, reason, message))
+}
 
 // Pause ends the reconcile of a paused resource. It reports in the status why no changes are made: either the `paused`
 // annotation is set, or the resource contains a value that could not be decoded.
@@ -352,15 +354,15 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 	// The cleanup is complete. The resource is either gone or waiting for another controller's finalizer, so there is
 	// no status to report.
 	if err == nil && w.Deleting() {
-		w.refusals.Delete(w.obj.GetUID())
+		w.rejections.Delete(w.obj.GetUID())
 		return ctrl.Result{}, nil
 	}
-	if other == nil && w.outlasts(known) {
+	if other == nil && w.staysReadyInOutage(known) {
 		logging.SetOutcome(ctx, known[0].Reason)
 		w.RequeueAfter(jitter(outageRetry))
 		return ctrl.Result{RequeueAfter: w.next}, nil
 	}
-	w.setParts(known, good)
+	w.setObservedConditions(known, good)
 	if err == nil {
 		w.Applied()
 	}
@@ -381,7 +383,7 @@ func (w *Writer) Finish(ctx context.Context, err error, good ...metav1.Condition
 // it is often the cause of the others. During a deletion, any unexpected error except a conflict is converted
 // immediately, so that the status always shows why the deletion is blocked.
 func (w *Writer) explain(err error) (known []*Error, other error) {
-	known, other = found(err)
+	known, other = splitErrors(err)
 	lasting := w.lastingFailure(w.obj.GetUID(), other)
 	switch {
 	case w.Deleting() && other != nil && !apierrors.IsConflict(other):
@@ -394,12 +396,13 @@ func (w *Writer) explain(err error) (known []*Error, other error) {
 	return known, other
 }
 
-// outlasts reports whether the resource should stay Ready despite the errors. That is the case if the first error is a
-// terdut-server outage and the resource is Ready at its current generation. It does not apply if the resource is being
-// deleted or is known to be out of sync.
-func (w *Writer) outlasts(known []*Error) bool {
+// staysReadyInOutage reports whether the resource should stay Ready despite the errors. That is the case if the first
+// error is a terdut-server outage and the resource is Ready at its current generation. It does not apply if the
+// resource is being deleted or is known to be out of sync.
+func (w *Writer) staysReadyInOutage(known []*Error) bool {
 	conditions, _, _ := w.obj.StatusFields()
-	return len(known) > 0 && known[0].Outage && !w.outOfSync && !w.Deleting() && w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
+	return len(known) > 0 && known[0].Outage && !w.outOfSync && !w.Deleting() &&
+		w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
 }
 
 // end writes the status, records Events for the conditions that have changed, and returns the result that schedules the

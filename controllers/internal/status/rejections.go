@@ -2,9 +2,9 @@ package status
 
 import "time"
 
-// refusal records that a terdut-server rejected a request that the operator made for a resource, so that the request is
-// not repeated immediately.
-type refusal struct {
+// rejection records that a terdut-server rejected a request that the operator made for a resource, so that the request
+// is not repeated immediately.
+type rejection struct {
 	err        error
 	condition  string
 	generation int64
@@ -15,23 +15,23 @@ type refusal struct {
 // the error in the status triggers another reconcile, which must not repeat the request. The error is only kept in
 // memory, because a restarted operator may send a different request.
 func (w *Writer) RememberRefusal(condition string, err error) {
-	w.refusals.Store(w.obj.GetUID(), refusal{err, condition, w.obj.GetGeneration(), w.Now().Add(w.Resync)})
+	w.rejections.Store(w.obj.GetUID(), rejection{err, condition, w.obj.GetGeneration(), w.Now().Add(w.Resync)})
 }
 
 // Refusal returns the error that [Writer.RememberRefusal] stored for the given condition, and schedules a reconcile for
 // when that error expires. It returns nil if the request may be sent again. That is the case after one resync interval,
 // after an operator restart, and when the spec or the `reconcile` annotation changes.
 func (w *Writer) Refusal(condition string) error {
-	stored, _ := w.refusals.Load(w.obj.GetUID())
-	refused, found := stored.(refusal)
-	if !found || refused.condition != condition {
+	stored, _ := w.rejections.Load(w.obj.GetUID())
+	rejected, found := stored.(rejection)
+	if !found || rejected.condition != condition {
 		return nil
 	}
-	wait := refused.until.Sub(w.Now())
-	if wait <= 0 || refused.generation != w.obj.GetGeneration() || w.Forced() {
-		w.refusals.Delete(w.obj.GetUID())
+	wait := rejected.until.Sub(w.Now())
+	if wait <= 0 || rejected.generation != w.obj.GetGeneration() || w.Forced() {
+		w.rejections.Delete(w.obj.GetUID())
 		return nil
 	}
 	w.RequeueAfter(wait)
-	return refused.err
+	return rejected.err
 }

@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-var definitionKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
+var crdKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
 
 // DefinitionDeleted reports whether the resource is being deleted while its CRD is being deleted. In that case the user
 // has not asked to delete this particular resource, so its data must be kept.
@@ -27,28 +27,28 @@ func (w *Writer) DefinitionDeleted(ctx context.Context) (bool, error) {
 		return false, err
 	}
 	if w.Namespaced {
-		return w.refusesCreate(ctx, kind)
+		return w.lacksCreateVerb(ctx, kind)
 	}
 	mapping, err := w.Client.RESTMapper().RESTMapping(kind.GroupKind(), kind.Version)
 	if err != nil {
 		return false, fmt.Errorf("find the CRD of %s: %w", kind.Kind, err)
 	}
-	definition := &metav1.PartialObjectMetadata{}
-	definition.SetGroupVersionKind(definitionKind)
-	switch err = w.Live.Get(ctx, client.ObjectKey{Name: mapping.Resource.GroupResource().String()}, definition); {
+	crd := &metav1.PartialObjectMetadata{}
+	crd.SetGroupVersionKind(crdKind)
+	switch err = w.Live.Get(ctx, client.ObjectKey{Name: mapping.Resource.GroupResource().String()}, crd); {
 	// The operator may still have the ClusterRole of an earlier version, which does not allow it to read CRDs.
 	case apierrors.IsForbidden(err):
-		return w.refusesCreate(ctx, kind)
+		return w.lacksCreateVerb(ctx, kind)
 	case client.IgnoreNotFound(err) != nil:
 		return false, fmt.Errorf("read the CRD of %s: %w", kind.Kind, err)
 	}
-	return definition.DeletionTimestamp != nil, nil
+	return crd.DeletionTimestamp != nil, nil
 }
 
-// refusesCreate reports whether API discovery no longer lists the create verb for a kind, which is the case while its
+// lacksCreateVerb reports whether API discovery no longer lists the create verb for a kind, which is the case while its
 // CRD is being deleted. Discovery needs no RBAC permissions, but can briefly lag behind the CRD. It is therefore only
 // used if the operator cannot read the CRD.
-func (w *Writer) refusesCreate(ctx context.Context, kind schema.GroupVersionKind) (bool, error) {
+func (w *Writer) lacksCreateVerb(ctx context.Context, kind schema.GroupVersionKind) (bool, error) {
 	served := &metav1.APIResourceList{}
 	err := w.Discovery.Get().AbsPath("/apis", kind.Group, kind.Version).Do(ctx).Into(served)
 	if client.IgnoreNotFound(err) != nil {
