@@ -139,8 +139,8 @@ func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, l
 }
 
 // sendTo applies the configuration to an existing object. If the configuration requires a specific resourceVersion,
-// sendTo first updates it to that of live, so that the operator's own preceding patch of managedFields does not cause a
-// conflict.
+// sendTo first updates it to the live object's version, so that the operator's own preceding patch of managedFields
+// does not cause a conflict.
 func (a *Applier) sendTo(ctx context.Context, want *unstructured.Unstructured, live client.Object) error {
 	if want.GetResourceVersion() != "" {
 		want.SetResourceVersion(live.GetResourceVersion())
@@ -160,7 +160,8 @@ func (a *Applier) setManagedFields(
 	})
 }
 
-// send writes want with a forced server-side apply, and overwrites want with the API server's response.
+// send writes the given object with a forced server-side apply, and overwrites that object with the API server's
+// response.
 func send(ctx context.Context, c client.Client, want *unstructured.Unstructured) error {
 	return c.Apply(ctx, client.ApplyConfigurationFromUnstructured(want), client.FieldOwner(FieldManager), client.ForceOwnership)
 }
@@ -182,7 +183,8 @@ func sendNew(ctx context.Context, c client.Client, want *unstructured.Unstructur
 		client.FieldOwner(FieldManager), client.ForceOwnership, client.FieldValidation(metav1.FieldValidationIgnore))
 }
 
-// cached returns the cached object that has the kind, namespace and name of want. It returns nil if there is none.
+// cached returns the cached object that has the kind, namespace and name of the desired object. It returns nil if there
+// is none.
 func (a *Applier) cached(ctx context.Context, want *unstructured.Unstructured) (client.Object, error) {
 	var child client.Object = &unstructured.Unstructured{}
 	child.GetObjectKind().SetGroupVersionKind(want.GroupVersionKind())

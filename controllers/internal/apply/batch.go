@@ -69,9 +69,9 @@ func (b *Batch) Apply(ctx context.Context, config runtime.ApplyConfiguration, se
 	return change, wrapApplyError(want, err)
 }
 
-// ApplyExact is like [Batch.Apply], but for a configuration that was computed from seen, the existing object as the
-// caller read it. It returns a conflict error if the object has changed since that read. After an update, it overwrites
-// seen with the updated object.
+// ApplyExact is like [Batch.Apply], but for a configuration that was computed from the existing object. The seen
+// parameter is that object as the caller read it. ApplyExact returns a conflict error if the object has changed since
+// that read. After an update, it stores the updated object in the seen parameter.
 func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
 	want, err := b.pending(config, seen)
 	if err != nil || want == nil {
@@ -81,8 +81,8 @@ func (b *Batch) ApplyExact(ctx context.Context, config runtime.ApplyConfiguratio
 	return change, wrapApplyError(want, err)
 }
 
-// exact creates the object if seen is nil. Otherwise it updates the object with optimistic locking, and overwrites seen
-// with the result. It returns a conflict error if the object has changed since the caller read it.
+// exact creates the object if the seen parameter is nil. Otherwise it updates the object with optimistic locking, and
+// stores the result in that parameter. It returns a conflict error if the object has changed since the caller read it.
 func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen client.Object) (*Change, error) {
 	if seen == nil {
 		return b.create(ctx, want)
@@ -105,7 +105,7 @@ func (b *Batch) exact(ctx context.Context, want *unstructured.Unstructured, seen
 }
 
 // readUnchanged reads the metadata of an object from the API server. It returns a conflict error if the object was
-// deleted or has changed since the caller read it as seen. A change in the pod counts of a Deployment's status is not a
+// deleted or has changed since the caller read it. A change in the pod counts of a Deployment's status is not a
 // conflict.
 func (a *Applier) readUnchanged(ctx context.Context, want, seen client.Object) (*metav1.PartialObjectMetadata, error) {
 	kind := want.GetObjectKind().GroupVersionKind()

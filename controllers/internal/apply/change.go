@@ -102,7 +102,7 @@ var DriftCorrected = prometheus.NewCounterVec(prometheus.CounterOpts{
 }, []string{"kind", "manager"})
 
 // Tell records the change as an Event on the owning custom resource. If the change corrected drift, Tell also
-// increments the [DriftCorrected] metric once for each field manager involved.
+// increments the [DriftCorrected] metric once for each field manager that caused the drift.
 func (c *Change) Tell(w *status.Writer) {
 	switch {
 	case c.Action == Contested:

@@ -14,8 +14,8 @@ import (
 // extracted spec contains only the fields that the operator still owns, so it lacks any field that another manager has
 // changed or removed.
 //
-// Complete returns the completed spec and the paths of all missing fields. A field for which skip returns true is
-// listed in lost, but is not added to the spec.
+// Complete returns the completed spec and the paths of all missing fields. If the skip function returns true for a
+// missing field, that field is reported but not added to the spec.
 func Complete[Spec any](live metav1.Object, extracted, recorded *Spec, skip func(field string) bool) (_ *Spec, lost []string) {
 	c := &completion{skip: skip}
 	ours, _ := enter(ourFields(live.GetManagedFields()), "spec")
@@ -37,8 +37,8 @@ type completion struct {
 }
 
 // value returns the extracted value at a path, with its missing parts filled in from the recorded value. It returns nil
-// if the field should be left out. ours contains the fields below the path that the operator owns. extracted is nil if
-// the field is missing.
+// if the field should be left out. The ours parameter contains the operator's fields below the path. The extracted
+// parameter is nil if the field is missing.
 func (c *completion) value(ours *fieldpath.Set, extracted, recorded any, at path) any {
 	fields, isMap := recorded.(map[string]any)
 	items, _ := recorded.([]any)
@@ -110,7 +110,7 @@ func (c *completion) items(ours *fieldpath.Set, extracted any, recorded []any, a
 	return out
 }
 
-// indexOf returns the index of the element of items that has the same list key as other. The keys are taken from ours,
+// indexOf returns the index of the list item that has the same merge key as another item. The merge keys are taken from
 // the set of fields that the operator owns. It returns -1 if no element matches.
 func indexOf(ours *fieldpath.Set, items []any, other any) int {
 	index := -1
@@ -130,8 +130,8 @@ func hasName(item any) bool {
 }
 
 // withoutAppended returns the recorded list if the extracted list equals it except for extra items at the end.
-// Otherwise it returns extracted. Such items were appended by an admission policy, but managedFields attributes them to
-// the operator. If the operator applied them, the policy could append them again on every write.
+// Otherwise it returns the extracted value. The extra items were appended by an admission policy, but managedFields
+// attributes them to the operator. If the operator applied them, the policy could append them again on every write.
 func withoutAppended(extracted any, recorded []any) any {
 	items, _ := extracted.([]any)
 	if len(items) > len(recorded) && reflect.DeepEqual(items[:len(recorded)], recorded) {

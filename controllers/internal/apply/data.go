@@ -32,7 +32,7 @@ const RenderedAnnotation = "terdut.ryuvia.com/rendered"
 //   - If another manager has changed a field of the spec or an annotation, that change is preserved until the desired
 //     value of the field changes. Every write reports the preserved fields in a Drifted change.
 //
-// seen must be nil or an *unstructured.Unstructured.
+// The seen parameter must be nil or an *unstructured.Unstructured.
 func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object) (*Change, error) {
 	want, err := toUnstructured(config)
 	if err != nil {
@@ -48,7 +48,8 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 	var repairs []Drift
 	if live, ok := seen.(*unstructured.Unstructured); ok {
 		var previous map[string]any
-		// If the annotation is missing or invalid, previous stays nil and all desired fields are treated as new.
+		// If the annotation is missing or invalid, there is no previous configuration, and all desired fields are
+		// treated as new.
 		_ = utiljson.Unmarshal([]byte(live.GetAnnotations()[RenderedAnnotation]), &previous)
 		repairs = dropRepaired(live, nil, repairable, previous, live.Object)
 	}
@@ -74,15 +75,15 @@ func (b *Batch) ApplyData(ctx context.Context, config runtime.ApplyConfiguration
 	return change, wrapApplyError(want, err)
 }
 
-// dropRepaired removes manually repaired fields from desired, so that the apply does not overwrite them, and returns
-// those fields. A field counts as repaired if its actual value differs from the desired value, the operator does not
-// own it, and one of the following is true:
+// dropRepaired removes manually repaired fields from the desired configuration, so that the apply does not overwrite
+// them, and returns those fields. A field counts as repaired if its actual value differs from the desired value, the
+// operator does not own it, and one of the following is true:
 //
 //   - The desired value has not changed since the previous apply.
 //   - The previous apply did not include the field, and another manager owns it.
 //
-// desired, previous and actual are the same subtree of the object, located at the given path. A list is treated as a
-// single field.
+// The desired, previous and actual parameters are the same subtree of the object, located at the given path. A list is
+// treated as a single field.
 func dropRepaired(live client.Object, at path, desired, previous, actual map[string]any) (repairs []Drift) {
 	for _, name := range slices.Sorted(maps.Keys(desired)) {
 		field := append(slices.Clone(at), name)

@@ -87,8 +87,8 @@ func changesTemplate(want *unstructured.Unstructured, live *appsv1.Deployment) b
 	return !equality.Semantic.DeepEqual(before, after)
 }
 
-// mayCorrectTemplate reports whether applying want might revert a manual edit of a Deployment's pod template. That is
-// possible in two cases:
+// mayCorrectTemplate reports whether applying the desired configuration might revert a manual edit of a Deployment's
+// pod template. That is possible in two cases:
 //
 //   - The desired template has a field that the operator does not own. The field may be new or a user may have removed
 //     it, and the two cannot be told apart.
@@ -116,8 +116,8 @@ func mayBeStoppingPods(d *appsv1.Deployment) bool {
 	return d.Status.ObservedGeneration < d.Generation || d.Status.UpdatedReplicas == 0
 }
 
-// hasOnlyNewerCounts reports whether seen is a Deployment that is still current except for the pod counts in its
-// status. It requires that the generation of seen was already observed, and that live has the same UID, generation and
+// hasOnlyNewerCounts reports whether a cached Deployment is still current except for the pod counts in its status. It
+// requires that the cached generation was already observed, and that the live object has the same UID, generation and
 // annotations.
 //
 // Crash-looping pods change the counts faster than the cache can follow. Treating those changes as conflicts would

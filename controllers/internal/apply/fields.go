@@ -88,8 +88,8 @@ func compare(want *unstructured.Unstructured, live client.Object) *Change {
 	return change
 }
 
-// findManagers returns one Drift for each path in lost, naming the field manager that now owns that field. The manager
-// is empty if the field has no owner apart from the operator's own apply.
+// findManagers returns one Drift for each of the given paths, naming the field manager that now owns that field. The
+// manager is empty if the field has no owner apart from the operator's own apply.
 func findManagers(live client.Object, lost ...path) []Drift {
 	drift := make([]Drift, len(lost))
 	for i := range lost {
@@ -161,8 +161,8 @@ func fieldsOf(entry metav1.ManagedFieldsEntry) *fieldpath.Set {
 	return fields
 }
 
-// missing returns the paths of all fields in content that are not in the given set of owned fields. at is the path of
-// content within the object.
+// missing returns the paths of all fields in content that are not in the given set of owned fields. The at parameter is
+// the path of the content within the object.
 func missing(set *fieldpath.Set, content any, at path) []path {
 	var lost []path
 	switch content := content.(type) {
@@ -181,7 +181,7 @@ func missing(set *fieldpath.Set, content any, at path) []path {
 }
 
 // missingAt returns the paths of the fields that are not in the set of owned fields, for one field or list item and
-// everything nested in it. step identifies that field or item, and content is its value.
+// everything nested in it. The step parameter identifies that field or item, and the content parameter is its value.
 func missingAt(set *fieldpath.Set, step, content any, at path) []path {
 	below, found := enter(set, step)
 	at = append(at, step)

@@ -45,9 +45,9 @@ func (b *Batch) DeletePinned(ctx context.Context, kinds ...schema.GroupVersionKi
 	})
 }
 
-// eachPinned calls do for each object of the given kinds that has the owner's name, belongs to the owner, and was
-// protected with [Pin]. The object need not have a controller reference, because the garbage collector may already have
-// removed it.
+// eachPinned calls a function for each object of the given kinds that has the owner's name, belongs to the owner, and
+// was protected with [Pin]. The object need not have a controller reference, because the garbage collector may already
+// have removed it.
 //
 // The objects are read from the API server. An object that a stale cache missed would never be cleaned up, because no
 // reconcile follows the removal of the finalizer.

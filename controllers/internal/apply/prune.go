@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Prune deletes the objects that the owner controls and that are not among the desired configurations in rendered.
-// lists contains an empty list for each kind to check. Prune only searches the owner's namespace, and skips kinds that
-// the cluster does not serve.
+// Prune deletes the objects that the owner controls and that are not among the given desired configurations. The lists
+// parameter contains an empty list for each kind to check. Prune only searches the owner's namespace, and skips kinds
+// that the cluster does not serve.
 func (b *Batch) Prune(ctx context.Context, rendered []runtime.ApplyConfiguration, lists ...client.ObjectList) ([]Change, error) {
 	keep := map[string]bool{}
 	for _, config := range rendered {

@@ -21,9 +21,9 @@ import (
 // prefix of the apiVersion in owner references to the operator's terdut resources.
 const ownPrefix = "terdut.ryuvia.com/"
 
-// Secret creates or updates a Secret and returns the result. live is the Secret as the caller read it, or nil to create
-// it. The caller must have checked that the Secret belongs to the operator. No request is sent if the Secret is already
-// up to date.
+// Secret creates or updates a Secret and returns the result. The live parameter is the Secret as the caller read it, or
+// nil to create it. The caller must have checked that the Secret belongs to the operator. No request is sent if the
+// Secret is already up to date.
 //
 // If the Secret was changed or created after the caller's read, the write fails with a conflict. This ensures that the
 // operator never overwrites a key that the caller has not seen.
@@ -107,7 +107,7 @@ func contains[V string | []byte](all, some map[string]V) bool {
 }
 
 // obsolete returns the paths of the operator's metadata that should be removed from a Secret. These are all of the
-// operator's finalizers, and its annotations and controller reference if want no longer contains them.
+// operator's finalizers, and its annotations and controller reference if the desired Secret no longer contains them.
 func obsolete(live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) *fieldpath.Set {
 	fields := fieldpath.NewSet()
 	for key := range live.Annotations {

@@ -31,7 +31,7 @@ func (s *settledChildren) cache() *utilcache.Expiring {
 }
 
 // pending returns the desired object, including its owner reference and hash, if it needs to be applied. It returns nil
-// if the existing object, seen, is already up to date. seen is nil if the caller found no existing object.
+// if the existing object is already up to date. The seen parameter is nil if the caller found no existing object.
 func (b *Batch) pending(config runtime.ApplyConfiguration, seen client.Object) (*unstructured.Unstructured, error) {
 	if seen == nil {
 		return b.applier.render(b.owner, config)

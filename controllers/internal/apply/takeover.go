@@ -81,7 +81,7 @@ func fieldsOfHelm(live *metav1.PartialObjectMetadata) *fieldpath.Set {
 	return fields.Difference(fieldpath.NewSet(fieldpath.MakePathOrDie("metadata", "annotations", helmPolicy)))
 }
 
-// fieldsOfManagers returns the fields owned by the field managers for which chosen returns true. It ignores the
+// fieldsOfManagers returns the fields owned by the field managers that the given function selects. It ignores the
 // managedFields entries for subresources and for the operator's own server-side apply.
 func fieldsOfManagers(entries []metav1.ManagedFieldsEntry, chosen func(manager string) bool) *fieldpath.Set {
 	fields := fieldpath.NewSet()

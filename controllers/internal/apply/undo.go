@@ -20,9 +20,9 @@ var undoable = fieldpath.NewIncludeMatcherFilter(
 // ClaimUndone takes ownership of the fields that `kubectl rollout undo` has restored in a Deployment and that config
 // does not contain. The next call to [Batch.ApplyExact] then removes those fields.
 //
-// mark is the name of an annotation in config that the undo has changed, and is used to find the undo's field manager.
-// That manager keeps owning the annotation until the apply, so the undo can still be detected if the operator crashes
-// in between.
+// The mark parameter names an annotation that the operator sets and that the undo has changed. It is used to find the
+// undo's field manager. That manager keeps owning the annotation until the apply, so the undo can still be detected if
+// the operator crashes in between.
 func (b *Batch) ClaimUndone(ctx context.Context, config runtime.ApplyConfiguration, seen client.Object, mark string) error {
 	want, err := toUnstructured(config)
 	if err != nil {
@@ -49,9 +49,9 @@ func (b *Batch) ClaimUndone(ctx context.Context, config runtime.ApplyConfigurati
 
 // undoneFields returns the fields that `kubectl rollout undo` has set and that are not in the desired configuration.
 //
-// The undo's managedFields entry is the one that owns the annotation named by mark. Managers with names such as
-// kubectl-edit are excluded, because those are other kubectl commands. Only an undo uses the plain program name as its
-// field manager.
+// The undo's managedFields entry is the one that owns the annotation named by the mark parameter. Managers with names
+// such as kubectl-edit are excluded, because those are other kubectl commands. Only an undo uses the plain program name
+// as its field manager.
 func undoneFields(entries []metav1.ManagedFieldsEntry, want map[string]any, mark string) *fieldpath.Set {
 	found := fieldpath.NewSet()
 	i := slices.IndexFunc(entries, func(entry metav1.ManagedFieldsEntry) bool {

@@ -21,9 +21,9 @@ const (
 	Foreground = client.PropagationPolicy(metav1.DeletePropagationForeground)
 )
 
-// Patch calls change to modify the object in place, and sends the difference as a merge patch with optimistic locking.
-// It sends no request if nothing changed. It returns a conflict error if the object has changed since it was read. If
-// the object no longer exists, the error matches both NotFound and [status.ErrStale].
+// Patch calls the given function to modify the object in place, and sends the difference as a merge patch with
+// optimistic locking. It sends no request if nothing changed. It returns a conflict error if the object has changed
+// since it was read. If the object no longer exists, the error matches both NotFound and [status.ErrStale].
 func Patch[T client.Object](ctx context.Context, c client.Client, object T, change func(T)) error {
 	before := object.DeepCopyObject().(T)
 	change(object)
@@ -31,7 +31,7 @@ func Patch[T client.Object](ctx context.Context, c client.Client, object T, chan
 }
 
 // PatchFrom is like [Patch], but for a caller that has already modified a copy of the object. It sends the difference
-// between before and changed.
+// between the original and the modified copy.
 func PatchFrom(ctx context.Context, c client.Client, before, changed client.Object) error {
 	return lockedPatch(c, before, changed, func(patch client.Patch) error { return c.Patch(ctx, changed, patch) })
 }
@@ -41,8 +41,8 @@ func PatchStatusFrom(ctx context.Context, c client.Client, before, changed clien
 	return lockedPatch(c, before, changed, func(patch client.Patch) error { return c.Status().Patch(ctx, changed, patch) })
 }
 
-// lockedPatch calls write with a merge patch that uses optimistic locking. It does nothing if before and changed are
-// equal.
+// lockedPatch passes a merge patch with optimistic locking to the write function. It does nothing if the two versions
+// of the object are equal.
 func lockedPatch(c client.Client, before, changed client.Object, write func(client.Patch) error) error {
 	if equality.Semantic.DeepEqual(before, changed) {
 		return nil

@@ -48,7 +48,7 @@ type lines struct {
 	edited *cache.Expiring
 }
 
-// line holds the queued items of one namespace. The items in edited are served before those in others.
+// line holds the queued items of one namespace. Recently edited objects are served before all others.
 type line struct{ edited, others fifo[reconcile.Request] }
 
 func newLines() *lines { return &lines{waiting: map[string]*line{}, edited: cache.NewExpiring()} }

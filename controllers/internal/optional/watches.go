@@ -37,8 +37,8 @@ type Watches[K Kind] struct {
 	forbidden *utilcache.Expiring
 }
 
-// NewWatches returns a Watches that calls start to begin watching a kind. start may return a Forbidden error if the
-// operator is not yet permitted to watch the kind.
+// NewWatches returns a Watches that calls the start function to begin watching a kind. That function may return a
+// Forbidden error if the operator is not yet permitted to watch the kind.
 func NewWatches[K Kind](mapper meta.RESTMapper, start func(context.Context, K) error) *Watches[K] {
 	return &Watches[K]{mapper: mapper, start: start, forbidden: utilcache.NewExpiring()}
 }

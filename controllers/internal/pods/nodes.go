@@ -13,7 +13,8 @@ import (
 const lostNodeSeconds = 30
 
 // LeaveLostNode returns tolerations that make Kubernetes replace a pod soon after its node becomes unreachable or not
-// ready. own contains the pod's existing tolerations. No toleration is returned for a taint that they already cover.
+// ready. The parameter contains the pod's existing tolerations. No toleration is returned for a taint that they already
+// cover.
 func LeaveLostNode(own []corev1.Toleration) (tolerations []*corev1ac.TolerationApplyConfiguration) {
 	for _, taint := range []string{corev1.TaintNodeNotReady, corev1.TaintNodeUnreachable} {
 		covered := slices.ContainsFunc(own, func(t corev1.Toleration) bool {

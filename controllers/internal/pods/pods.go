@@ -96,8 +96,8 @@ func RolledOut(d *appsv1.Deployment) bool {
 		d.Status.UpdatedReplicas == d.Status.Replicas && d.Status.UpdatedReplicas >= ptr.Deref(d.Spec.Replicas, 1)
 }
 
-// Fail modifies problem to report that the rollout of the Deployment has failed and needs manual intervention. It
-// leaves problem unchanged if the cause is a lost node, or if problem already reports a failed rollout.
+// Fail modifies the given error to report that the rollout of the Deployment has failed and needs manual intervention.
+// It leaves the error unchanged if the cause is a lost node, or if the error already reports a failed rollout.
 func Fail(d *appsv1.Deployment, problem *status.Error) {
 	if problem.Reason == NodeLost || problem.Reason == RolloutFailed {
 		return
@@ -229,8 +229,8 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	return awaitedReadiness(d, relevant, lastEviction(pods, hash))
 }
 
-// awaitedReadiness returns the error to report for a Deployment whose new pods are able to run but are not ready.
-// evicted is the evicted pod to mention in the message, and may be nil.
+// awaitedReadiness returns the error to report for a Deployment whose new pods are able to run but are not ready. The
+// last parameter is an evicted pod to mention in the message, and may be nil.
 func awaitedReadiness(d *appsv1.Deployment, pods []corev1.Pod, evicted *corev1.Pod) *status.Error {
 	problem := status.Waiting("", rolloutInProgress, "%s", readiness(d))
 	failsCheck := HasSettled(d) && slices.ContainsFunc(pods, wasReady)

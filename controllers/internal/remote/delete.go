@@ -57,9 +57,9 @@ func (r *reconciler) isAdoptionIncomplete() bool {
 	return mayBeOlder && len(r.current.Differs) > 0 && !r.w.WasEverApplied()
 }
 
-// DeleteRecorded deletes the object on terdut-server that record identifies. It is used to clean up after a resource
-// has moved to another team. It does nothing if the object no longer exists, or if the status of another custom
-// resource refers to it.
+// DeleteRecorded deletes the object on terdut-server that the given Record identifies. It is used to clean up after a
+// resource has moved to another team. It does nothing if the object no longer exists, or if the status of another
+// custom resource refers to it.
 func DeleteRecorded(ctx context.Context, w *status.Writer, k Kind, record Record) error {
 	objects, err := k.List(ctx, true)
 	i := slices.IndexFunc(objects, func(o Object) bool { return record.is(&o, record.Name) })

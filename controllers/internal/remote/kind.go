@@ -83,7 +83,7 @@ type Kind interface {
 	Load() State
 	Store(s State)
 	// List returns the objects on terdut-server. It may omit objects that match neither an ID nor a name used by this
-	// resource. If fresh is false, the result may come from a cache and be as old as the last resync.
+	// resource. If the fresh parameter is false, the result may come from a cache and be as old as the last resync.
 	List(ctx context.Context, fresh bool) ([]Object, error)
 	// Create creates an object on terdut-server, and stores its key if it has one. It may return both an object and an
 	// error, which means that the object was created but is not in the desired state.

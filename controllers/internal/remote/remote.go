@@ -45,8 +45,8 @@ const (
 	maxSteps = 12
 )
 
-// Reconcile brings the object on terdut-server to the state that the custom resource self describes. It sends no
-// requests if the cached list of the server's objects shows that there is nothing to do.
+// Reconcile brings the object on terdut-server to the state that the custom resource describes. It sends no requests if
+// the cached list of the server's objects shows that there is nothing to do.
 func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind) error {
 	r := &reconciler{Kind: k, w: w, self: self}
 	if err := r.look(ctx, w.Forced()); err != nil {
@@ -124,17 +124,17 @@ type reconciler struct {
 	// unfinished is an object that was created for the custom resource, but is not recorded in its status.
 	unfinished *Object
 	retiring   *Object
-	// sameName is an object other than current that has the desired name. holder is the other custom resource whose
-	// status refers to that object. If holder is set but sameName is nil, the name is reserved for holder, which is
-	// about to recreate its object.
+	// sameName is an object, other than the recorded one, that has the desired name. holder is the other custom
+	// resource whose status refers to that object. If holder is set but sameName is nil, the name is reserved for
+	// holder, which is about to recreate its object.
 	sameName *Object
 	holder   client.Object
 	// named is true if the last create or update in this reconcile requested the desired name from terdut-server.
 	named bool
 }
 
-// look lists the objects on terdut-server and identifies those that are relevant to the custom resource. If fresh is
-// false, the list may come from a cache.
+// look lists the objects on terdut-server and identifies those that belong to the custom resource or have its desired
+// name. If the fresh parameter is false, the list may come from a cache.
 func (r *reconciler) look(ctx context.Context, fresh bool) (err error) {
 	if r.objects, err = r.List(ctx, fresh); err != nil {
 		return err
@@ -301,7 +301,7 @@ func (r *reconciler) result(ctx context.Context) error {
 		r.Store(r.state)
 	}
 	if r.current == nil || r.outdated() {
-		// A recently rejected request is blocking progress. If that rejection has expired since next checked it, return
+		// A recently rejected request is blocking progress. If that rejection has expired in the meantime, return
 		// ErrStale to retry.
 		return cmp.Or(r.w.Refusal(synced), error(status.ErrStale))
 	}

@@ -47,8 +47,8 @@ func (s Namespaces) Cached() map[string]cache.Config {
 	return out
 }
 
-// Reader wraps live so that a cluster-wide List is performed as one request per watched namespace. It returns live
-// unchanged if all namespaces are watched.
+// Reader wraps a client.Reader so that a cluster-wide List is performed as one request per watched namespace. It
+// returns the reader unchanged if all namespaces are watched.
 func (s Namespaces) Reader(live client.Reader) client.Reader {
 	if len(s) == 0 {
 		return live

@@ -11,9 +11,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// setObservedConditions sets the conditions in good, except for those whose type also has an error in known. It then
-// handles the conditions that could not be checked because a prerequisite failed (see [Writer.Requires]). Those that
-// are already in the status become Unknown.
+// setObservedConditions sets the conditions that the reconcile reported, except for those whose type also has an error.
+// It then handles the conditions that could not be checked because a prerequisite failed (see [Writer.Requires]). Those
+// that are already in the status become Unknown.
 func (w *Writer) setObservedConditions(known []*Error, good []metav1.Condition) {
 	// Skip the conditions that have an error, because summarize sets them later. Setting a condition to two different
 	// statuses would update its lastTransitionTime on every reconcile.
@@ -37,8 +37,8 @@ func (w *Writer) setObservedConditions(known []*Error, good []metav1.Condition) 
 	}
 }
 
-// summarize sets the condition of each error in known, and the Ready condition. It also adds or removes the
-// Reconciling, Stalled, Paused and Degraded conditions, which are only present while they are True.
+// summarize sets the condition of each given error, and the Ready condition. It also adds or removes the Reconciling,
+// Stalled, Paused and Degraded conditions, which are only present while they are True.
 func (w *Writer) summarize(known []*Error) {
 	// Use only the last error for each condition type. Setting a condition to two different statuses would update its
 	// lastTransitionTime on every reconcile.

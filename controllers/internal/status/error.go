@@ -85,8 +85,8 @@ func Unknown(condition, reason, format string, args ...any) *Error {
 	return &Error{Condition: condition, Reason: reason, Message: fmt.Sprintf(format, args...), Unknown: true}
 }
 
-// Unreadable returns a stalled Error if the resource contains a value that could not be decoded, and nil otherwise.
-// effect describes the consequence for the user, and becomes the beginning of the message.
+// Unreadable returns a stalled Error if the resource contains a value that could not be decoded, and nil otherwise. The
+// effect parameter describes the consequence for the user, and becomes the beginning of the message.
 func Unreadable(o metav1.Object, effect string) error {
 	if err := decode.Check(o); err != nil {
 		return Stalled(ready, "Invalid", "%s, because %v", effect, err)
@@ -96,7 +96,7 @@ func Unreadable(o metav1.Object, effect string) error {
 
 // Refused converts an error with which the API server rejected an object into an Error for the given condition. Such
 // rejections come from quotas, admission control or validation, and the message includes the API server's explanation.
-// what names the rejected object. Any other error is returned unchanged.
+// The last parameter is a description of the rejected object. Any other error is returned unchanged.
 func Refused(err error, condition, what string) error {
 	var known *Error
 	switch {

@@ -56,8 +56,8 @@ func (w *Writer) RemoveFinalizer(ctx context.Context) error {
 	return w.patchFinalizers(ctx, RemoveFinalizers)
 }
 
-// patchFinalizers patches the finalizers of the resource with optimistic locking, if change modifies them. Unsaved
-// changes to the status are kept in memory. It returns ErrStale if the resource no longer exists.
+// patchFinalizers patches the finalizers of the resource with optimistic locking, if the given function modifies them.
+// Unsaved changes to the status are kept in memory. It returns ErrStale if the resource no longer exists.
 func (w *Writer) patchFinalizers(ctx context.Context, change func(client.Object, string) bool) error {
 	after := clone(w.saved)
 	if !change(after, w.Domain) {

@@ -28,7 +28,7 @@ func (f *Findings) Report(err error, c metav1.Condition) {
 	}
 }
 
-// Merge adds the conditions and errors of other to f.
+// Merge adds the conditions and errors of another Findings value to this one.
 func (f *Findings) Merge(other Findings) {
 	f.Conditions = append(f.Conditions, other.Conditions...)
 	f.Add(other.Err)

@@ -13,7 +13,7 @@ type rejection struct {
 
 // RememberRefusal stores the error with which a terdut-server rejected a request, for one resync interval. Reporting
 // the error in the status triggers another reconcile, which must not repeat the request. The error is only kept in
-// memory, because a restarted operator may send a different request.
+// memory. A new operator version may send a corrected request, so it should try again after a restart.
 func (w *Writer) RememberRefusal(condition string, err error) {
 	w.rejections.Store(w.obj.GetUID(), rejection{err, condition, w.obj.GetGeneration(), w.Now().Add(w.Resync)})
 }

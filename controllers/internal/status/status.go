@@ -297,7 +297,7 @@ func (w *Writer) Applied() {
 }
 
 // OutOfSync records that the actual state differs from the desired state. Normally a resource stays Ready during a
-// terdut-server outage. After this call, an outage that interrupts the repair makes the resource not ready.
+// terdut-server outage. After this call it does not, because an outage would leave the difference uncorrected.
 func (w *Writer) OutOfSync() { w.outOfSync = true }
 
 // Requires declares that the dependent conditions can only be checked while the given condition is met. If that
@@ -335,9 +335,9 @@ func (w *Writer) Pause(ctx context.Context) (ctrl.Result, error) {
 // Finish ends a reconcile. It updates the conditions, writes the status, records Events, and returns the result for
 // controller-runtime.
 //
-// Each [Error] in err sets its own condition, and the first one also determines the Ready condition. good contains the
-// conditions of the checks that did not fail. Conditions that the reconcile did not report keep their previous values,
-// except as declared with [Writer.Requires].
+// Each [Error] in err sets its own condition, and the first one also determines the Ready condition. The good parameter
+// contains the remaining conditions, which do not affect Ready. Conditions that the reconcile did not report keep their
+// previous values, except as declared with [Writer.Requires].
 //
 // The status is not written in these cases:
 //
