@@ -1,31 +1,22 @@
 package main
 
 import (
+	"io"
+	"net/http"
 	"net/http/httptest"
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
-func TestNames(t *testing.T) {
-	e := &exporter{taken: map[string]bool{}}
-	for _, name := range []string{"Payments", "payments!", "Größe & Co", "日本", ""} {
-		e.add("TerdutTeam", name, &unstructured.Unstructured{Object: map[string]any{}})
-	}
-	var got []string
-	for _, o := range e.out {
-		got = append(got, o.GetName())
-	}
-	NewWithT(t).Expect(got).To(Equal([]string{"payments", "payments-2", "gr-e-co", "team", "team-2"}))
-}
-
-func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
+// serverToExport starts a server with a team and an integration, and puts its key into the environment.
+func serverToExport(t *testing.T) (server *refserver.Server, address string) {
 	g := NewWithT(t)
 	server, err := refserver.New(refserver.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
@@ -36,13 +27,26 @@ func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
 	_, err = server.Admin().CreateIntegration(t.Context(), team.ID, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "prod"})
 	g.Expect(err).NotTo(HaveOccurred())
 	listening := httptest.NewServer(server)
-	defer listening.Close()
+	t.Cleanup(listening.Close)
 	t.Setenv(keyVariable, key)
+	return server, listening.URL
+}
 
-	stdout, stderr, err := execute("export --server oncall/terdut -n payments -o json --url " + listening.URL)
+// respondWith replaces a response with the given JSON.
+func respondWith(body string) refserver.Fault {
+	return func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = io.WriteString(w, body)
+	}
+}
+
+func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
+	g := NewWithT(t)
+	_, address := serverToExport(t)
+	stdout, stderr, err := execute("export --server oncall/terdut -n payments -o json --url " + address)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(stderr).To(And(
-		ContainSubstring("run kubectl terdut check-server --url "+listening.URL),
+		ContainSubstring("run kubectl terdut check-server --url "+address),
 		Not(ContainSubstring("does not know")),
 		ContainSubstring("spec.allowedTeams.adopt of TerdutServer oncall/terdut names the namespace payments"),
 		ContainSubstring("warning: TerdutAlertSource payments/payments-prod needs the URL and key"),
@@ -54,16 +58,22 @@ func TestExportSaysWhatAdoptionNeeds(t *testing.T) {
 	g.Expect(resource.Text(&list.Items[1], "spec", "existingKeySecretRef", "name")).To(Equal("payments-prod-existing-key"))
 	g.Expect(stderr).NotTo(ContainSubstring("the namespace default"))
 
-	_, stderr, err = execute("export --server terdut --url " + listening.URL)
+	_, stderr, err = execute("export --server terdut --url " + address)
 	g.Expect(stderr, err).To(ContainSubstring("warning: the manifests have the namespace default"))
 }
 
-func TestExportedResourcesOrphanTheirObjects(t *testing.T) {
+func TestIncompleteExportPrintsTheRestAndFails(t *testing.T) {
 	g := NewWithT(t)
-	listening := httptest.NewServer(serverWithOneOfEach(t))
-	defer listening.Close()
-	stdout, stderr, err := execute("export --server terdut -n oncall --url " + listening.URL)
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(strings.Count(stdout, "\n  deletionPolicy: Orphan\n")).To(Equal(4))
-	g.Expect(strings.Count(stderr, "deletionPolicy: Orphan")).To(Equal(1))
+	server, address := serverToExport(t)
+	server.SetFault(refserver.On(wire.ListIntegrations, respondWith(`[{"id": 1, "name": "prod"}]`)))
+	stdout, _, err := execute("export --server terdut --url " + address)
+	g.Expect(err).To(MatchError(ContainSubstring(`the integration "prod" of team payments is left out`)))
+	g.Expect(stdout).To(And(ContainSubstring("kind: TerdutTeam"), Not(ContainSubstring("kind: TerdutAlertSource"))))
+}
+
+func TestExportNamesTheCheckForAnUnexpectedAnswer(t *testing.T) {
+	server, address := serverToExport(t)
+	server.SetFault(refserver.On(wire.ListDeadmanSwitches, respondWith(`[{"id": 1, "other": "watchdog"}]`)))
+	_, _, err := execute("export --server terdut --url " + address)
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("see what differs with kubectl terdut check-server")))
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/runtime"
 	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for a kubeconfig with auth-provider
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -177,6 +178,30 @@ func (p *plugin) encode(value any) (string, error) {
 		raw, err = yaml.JSONToYAML(raw)
 	}
 	return string(bytes.TrimSpace(raw)) + "\n", err
+}
+
+// manifests prints objects without the fields that only the operator sets: as YAML documents, or as a List in JSON.
+func (p *plugin) manifests(objects []client.Object) error {
+	items := []map[string]any{}
+	for _, o := range objects {
+		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
+		if err != nil {
+			return err
+		}
+		delete(fields, "status")
+		items = append(items, fields)
+	}
+	if p.output == "json" {
+		return p.print(map[string]any{"apiVersion": "v1", "kind": "List", "items": items}, false, nil)
+	}
+	for _, fields := range items {
+		text, err := yaml.Marshal(fields)
+		if err != nil {
+			return err
+		}
+		p.writeData("---\n" + strings.TrimSpace(string(text)) + "\n")
+	}
+	return nil
 }
 
 // waitFor says on a terminal which server does not answer, after three seconds.

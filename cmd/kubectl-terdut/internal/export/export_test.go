@@ -1,28 +1,30 @@
-package main
+package export
 
 import (
 	"io"
 	"maps"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
-// serverWithOneOfEach returns a server with a team that has everything, and puts its key into the environment.
-func serverWithOneOfEach(t *testing.T) *refserver.Server {
+// serverWithOneOfEach starts a server with a team that has everything. It also returns the options for exporting it.
+func serverWithOneOfEach(t *testing.T) (*refserver.Server, Options) {
 	g, ctx := NewWithT(t), t.Context()
 	server, err := refserver.New(refserver.Options{})
 	g.Expect(err).NotTo(HaveOccurred())
 	user, key, err := server.AddUser("admin")
 	g.Expect(err).NotTo(HaveOccurred())
-	t.Setenv(keyVariable, key)
 	api := server.Admin()
 	team, err := api.CreateTeam(ctx, "Payments")
 	g.Expect(err).NotTo(HaveOccurred())
@@ -32,7 +34,19 @@ func serverWithOneOfEach(t *testing.T) *refserver.Server {
 	g.Expect(api.PutEscalation(ctx, team.ID, terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{level}})).NotTo(BeNil())
 	g.Expect(api.CreateDeadmanSwitch(ctx, team.ID, watchdog)).NotTo(BeNil())
 	g.Expect(api.CreateIntegration(ctx, team.ID, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "prod"})).NotTo(BeNil())
-	return server
+	listening := httptest.NewServer(server)
+	t.Cleanup(listening.Close)
+	return server, Options{URL: listening.URL, APIKey: key, Server: v1alpha1.ServerRef{Name: "terdut"}, Namespace: "oncall"}
+}
+
+func run(t *testing.T, options Options) *Result {
+	t.Helper()
+	g := NewWithT(t)
+	exporter, err := New(options)
+	g.Expect(err).NotTo(HaveOccurred())
+	result, err := exporter.Run(t.Context())
+	g.Expect(err).NotTo(HaveOccurred())
+	return result
 }
 
 // renameToOther gives a property of an answer the name other.
@@ -47,9 +61,7 @@ func renameToOther(property string) refserver.Fault {
 
 func TestExportLeavesOutWhatItCannotRead(t *testing.T) {
 	const team, rule, watchdog, source = "TerdutTeam", "TerdutEscalationRule", "TerdutDeadmanSwitch", "TerdutAlertSource"
-	server := serverWithOneOfEach(t)
-	listening := httptest.NewServer(server)
-	defer listening.Close()
+	server, options := serverWithOneOfEach(t)
 	for _, c := range []struct{ route, schema, property, leftOut string }{
 		{wire.ListTeams, "Team", wire.TeamMemberGroup, ""},
 		{wire.GetEscalation, "EscalationPolicy", wire.EscalationPolicyLevels, rule},
@@ -64,21 +76,36 @@ func TestExportLeavesOutWhatItCannotRead(t *testing.T) {
 		t.Run(c.schema+"."+c.property, func(t *testing.T) {
 			g := NewWithT(t)
 			server.SetFault(refserver.On(c.route, renameToOther(c.property)))
-			stdout, stderr, err := execute("export --server terdut -n oncall --url " + listening.URL)
-			g.Expect(stderr).To(ContainSubstring(`does not know: ["%s.other"]`, c.schema))
-			g.Expect(err != nil).To(Equal(c.leftOut != ""), "%v", err)
+			result := run(t, options)
+			g.Expect(result.Warnings).To(ContainElement(ContainSubstring(`does not know: ["%s.other"]`, c.schema)))
+			g.Expect(result.Incomplete != nil).To(Equal(c.leftOut != ""), "%v", result.Incomplete)
+			var exported []string
+			for _, o := range result.Objects {
+				exported = append(exported, o.GetObjectKind().GroupVersionKind().Kind)
+			}
 			for _, kind := range []string{team, rule, watchdog, source} {
-				g.Expect(strings.Contains(stdout, "kind: "+kind)).To(Equal(kind != c.leftOut), kind)
+				g.Expect(slices.Contains(exported, kind)).To(Equal(kind != c.leftOut), kind)
 			}
 		})
 	}
 }
 
-func TestExportNamesTheCheckForAnUnexpectedAnswer(t *testing.T) {
-	server := serverWithOneOfEach(t)
-	server.SetFault(refserver.On(wire.ListDeadmanSwitches, renameToOther(wire.DeadmanSwitchName)))
-	listening := httptest.NewServer(server)
-	defer listening.Close()
-	_, _, err := execute("export --server terdut --url " + listening.URL)
-	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("check-server")))
+func TestExportedResourcesOrphanTheirObjects(t *testing.T) {
+	g := NewWithT(t)
+	_, options := serverWithOneOfEach(t)
+	result := run(t, options)
+	g.Expect(result.Objects).To(And(HaveLen(4), HaveEach(HaveField("Spec.DeletionPolicy", v1alpha1.DeletionOrphan))))
+	g.Expect(strings.Count(strings.Join(result.Warnings, "\n"), "deletionPolicy: Orphan")).To(Equal(1))
+}
+
+func TestNames(t *testing.T) {
+	e := &Exporter{taken: map[string]bool{}}
+	for _, name := range []string{"Payments", "payments!", "Größe & Co", "日本", ""} {
+		e.add("TerdutTeam", name, &unstructured.Unstructured{Object: map[string]any{}})
+	}
+	var got []string
+	for _, o := range e.out {
+		got = append(got, o.GetName())
+	}
+	NewWithT(t).Expect(got).To(Equal([]string{"payments", "payments-2", "gr-e-co", "team", "team-2"}))
 }

@@ -1,4 +1,4 @@
-package main
+package export
 
 import (
 	"bytes"
@@ -33,7 +33,7 @@ func (l *lastAnswer) RoundTrip(req *http.Request) (*http.Response, error) {
 }
 
 // inspect compares the last answer with the description of its operation, and keeps the unknown properties for a warning.
-func (e *exporter) inspect(operationID string) servercheck.Mismatch {
+func (e *Exporter) inspect(operationID string) servercheck.Mismatch {
 	mismatch, err := servercheck.Inspect(operationID, e.last.body.Bytes())
 	e.unread = errors.Join(e.unread, err)
 	e.unknown = append(e.unknown, mismatch.Unknown...)
@@ -41,7 +41,7 @@ func (e *exporter) inspect(operationID string) servercheck.Mismatch {
 }
 
 // leaveOut records that an object gets no manifest, because a value could not be read.
-func (e *exporter) leaveOut(object string, team v1alpha1.LocalRef, value string) {
+func (e *Exporter) leaveOut(object string, team v1alpha1.LocalRef, value string) {
 	e.unread = errors.Join(e.unread, fmt.Errorf("%s of team %s is left out: cannot read %s", object, team.Name, value))
 }
 

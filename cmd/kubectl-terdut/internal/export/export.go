@@ -1,0 +1,251 @@
+// Package export implements `kubectl terdut export`. It reads the teams of an existing terdut-server, with their
+// escalation policies, dead man's switches and integrations, and converts them into custom resources that adopt them.
+//
+// Applying an exported resource overwrites the corresponding object on the server. An object that could not be read
+// correctly is therefore left out, instead of being exported with empty values.
+package export
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
+)
+
+// Options specifies the terdut-server to read, and where the exported resources belong.
+type Options struct {
+	// URL is the address of the terdut-server.
+	URL string
+	// APIKey is the API key of an administrator of the terdut-server.
+	APIKey string
+	// Server is the TerdutServer resource that the exported teams refer to.
+	Server v1alpha1.ServerRef
+	// Namespace is the namespace of the exported resources.
+	Namespace string
+}
+
+// Result is the outcome of an export.
+type Result struct {
+	// Objects are the exported custom resources. Each team is followed by the resources that belong to it.
+	Objects []client.Object
+	// Warnings explain what the user needs to know or do before applying the resources.
+	Warnings []string
+	// Incomplete joins an error for each object that was left out because one of its values could not be read. It is nil
+	// if the export is complete.
+	Incomplete error
+}
+
+// Exporter reads a server, and makes resources in one namespace.
+type Exporter struct {
+	api       *terdutapi.Client
+	server    v1alpha1.ServerRef
+	namespace string
+	usernames map[int64]string
+	taken     map[string]bool
+	out       []client.Object
+
+	last *lastAnswer
+	// unknown are the properties that the server shows and the description lacks.
+	unknown []string
+	// unread has an error for each object that is left out.
+	unread error
+}
+
+// New returns an Exporter. It returns an error if the URL or the API key is malformed, and does not contact the server.
+func New(options Options) (*Exporter, error) {
+	last := &lastAnswer{}
+	clientOptions := []terdutapi.ClientOption{
+		terdutapi.WithAPIKey(options.APIKey), terdutapi.WithHTTPClient(&http.Client{Transport: last}),
+	}
+	api, err := terdutapi.New(options.URL, clientOptions...) //nolint:forbidigo // a short interactive command, not the operator
+	if err != nil {
+		return nil, err
+	}
+	return &Exporter{
+		api: api, last: last, server: options.Server, namespace: options.Namespace,
+		usernames: map[int64]string{}, taken: map[string]bool{},
+	}, nil
+}
+
+// Run reads all teams from the server and converts them. It returns an error if a request fails. Call it only once.
+func (e *Exporter) Run(ctx context.Context) (*Result, error) {
+	if err := e.teams(ctx); err != nil {
+		return nil, err
+	}
+	return &Result{Objects: e.out, Warnings: e.warnings(), Incomplete: e.unread}, nil
+}
+
+// teams reads everything on the server.
+func (e *Exporter) teams(ctx context.Context) error {
+	teams, err := e.api.ListTeams(ctx)
+	if err != nil {
+		return fmt.Errorf("list the teams: %w", err)
+	}
+	e.inspect("ListTeams")
+	users, err := e.api.ListUsers(ctx)
+	if err != nil {
+		return fmt.Errorf("list the users: %w", err)
+	}
+	for _, user := range users {
+		e.usernames[user.ID] = user.Username
+	}
+	for _, team := range teams {
+		if transient.MatchString(team.Name) {
+			continue
+		}
+		t := &v1alpha1.TerdutTeam{Spec: v1alpha1.TerdutTeamSpec{
+			ServerRef: e.server, DisplayName: team.Name, DeletionPolicy: v1alpha1.DeletionOrphan,
+		}}
+		if team.MemberGroup != "" || team.OwnerGroup != "" {
+			t.Spec.OIDC = &v1alpha1.TeamOIDC{MemberGroup: team.MemberGroup, OwnerGroup: team.OwnerGroup}
+		}
+		e.add("TerdutTeam", team.Name, t)
+		if err = e.team(ctx, team.ID, v1alpha1.LocalRef{Name: t.Name}); err != nil {
+			return fmt.Errorf("read team %q: %w", team.Name, err)
+		}
+	}
+	return nil
+}
+
+// escalation reads the escalation policy of a team.
+func (e *Exporter) escalation(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
+	policy, err := e.api.GetEscalation(ctx, id)
+	if errors.Is(err, terdutapi.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	// A server may omit an empty value. Beside an unknown property, a missing property was probably renamed.
+	if mismatch := e.inspect("GetEscalation"); len(mismatch.Missing) > 0 && len(mismatch.Unknown) > 0 {
+		e.leaveOut("the escalation policy", team, mismatch.Missing[0])
+		return nil
+	}
+	if len(policy.Levels) == 0 {
+		return nil
+	}
+	r := &v1alpha1.TerdutEscalationRule{Spec: v1alpha1.TerdutEscalationRuleSpec{
+		TeamRef: team, RepeatCount: int32(policy.RepeatCount), FallbackTopic: policy.FallbackTopic,
+		DeletionPolicy: v1alpha1.DeletionOrphan,
+	}}
+	for _, from := range policy.Levels {
+		level := v1alpha1.EscalationLevel{Timeout: v1alpha1.Duration(from.Timeout)}
+		for _, target := range from.Targets {
+			to := v1alpha1.EscalationTarget{Kind: v1alpha1.TargetKind(target.Kind)}
+			if target.UserID != nil {
+				to.Username = e.usernames[*target.UserID]
+			}
+			level.Targets = append(level.Targets, to)
+		}
+		r.Spec.Levels = append(r.Spec.Levels, level)
+	}
+	if value := unreadInRule(&r.Spec); value != "" {
+		e.leaveOut("the escalation policy", team, value)
+		return nil
+	}
+	e.add("TerdutEscalationRule", team.Name, r)
+	return nil
+}
+
+// team reads what belongs to a team.
+func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
+	if err := e.escalation(ctx, id, team); err != nil {
+		return err
+	}
+	switches, err := e.api.ListDeadmanSwitches(ctx, id)
+	if err != nil {
+		return err
+	}
+	e.inspect("ListDeadmanSwitches")
+	for _, from := range switches {
+		if transient.MatchString(from.Name) {
+			continue
+		}
+		s := &v1alpha1.TerdutDeadmanSwitch{Spec: v1alpha1.TerdutDeadmanSwitchSpec{
+			TeamRef: team, Name: from.Name, Matcher: from.Matcher, Timeout: v1alpha1.Duration(from.Timeout), Severity: from.Severity,
+			DeletionPolicy: v1alpha1.DeletionOrphan,
+		}}
+		if value := unreadInSwitch(&s.Spec); value != "" {
+			e.leaveOut(fmt.Sprintf("the switch %q", from.Name), team, value)
+			continue
+		}
+		e.add("TerdutDeadmanSwitch", team.Name+"-"+from.Name, s)
+	}
+	integrations, err := e.api.ListIntegrations(ctx, id)
+	if err != nil {
+		return err
+	}
+	e.inspect("ListIntegrations")
+	for _, from := range integrations {
+		if transient.MatchString(from.Name) {
+			continue
+		}
+		if from.Kind == "" {
+			e.leaveOut(fmt.Sprintf("the integration %q", from.Name), team, "its kind")
+			continue
+		}
+		s := &v1alpha1.TerdutAlertSource{Spec: v1alpha1.TerdutAlertSourceSpec{
+			TeamRef: team, Kind: v1alpha1.AlertSourceKind(from.Kind), Name: from.Name, DeletionPolicy: v1alpha1.DeletionOrphan,
+		}}
+		e.add("TerdutAlertSource", team.Name+"-"+from.Name, s)
+		s.Spec.ExistingKeySecretRef = &v1alpha1.LocalRef{Name: s.Name + "-existing-key"}
+	}
+	return nil
+}
+
+// warnings returns what the resources need before they can adopt what the server has, and what their deletion does.
+func (e *Exporter) warnings() []string {
+	var out []string
+	if len(e.out) > 0 {
+		out = append(out, "the manifests have deletionPolicy: Orphan, so a deleted resource leaves its object working on the server. "+
+			"Remove these lines once all resources are Ready, if a deletion should delete the object too")
+	}
+	if len(e.unknown) > 0 {
+		out = append(out, fmt.Sprintf("the server shows properties that this version does not know: %q. "+
+			"The manifests lack them, and applying the manifests may clear them: see docs/on-call/real-server.md",
+			slices.Compact(slices.Sorted(slices.Values(e.unknown)))))
+	}
+	if e.server.Namespace != "" && e.server.Namespace != e.namespace && len(e.out) > 0 {
+		out = append(out, fmt.Sprintf("the teams are adopted only if spec.allowedTeams.adopt of %s names the namespace %s",
+			resource.Key(resource.Server.Kind, e.server.Namespace, e.server.Name), e.namespace))
+	}
+	for _, o := range e.out {
+		if s, ok := o.(*v1alpha1.TerdutAlertSource); ok {
+			out = append(out, fmt.Sprintf("%s needs the URL and key of its integration, which the server does not show again. "+
+				"Take them from the sender:\n"+
+				"  kubectl -n %s create secret generic %s --from-literal=url=URL --from-literal=key=KEY",
+				resource.Key(resource.Source.Kind, s.Namespace, s.Name), s.Namespace, s.Spec.ExistingKeySecretRef.Name))
+		}
+	}
+	return out
+}
+
+// transient matches the names of objects that an operator is creating or retiring.
+var transient = regexp.MustCompile(`^(new-[0-9a-f]{8}|retired-[0-9]+)$`)
+
+var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
+
+// add completes a resource, with a name that no other of its kind has.
+func (e *Exporter) add(kind, name string, o client.Object) {
+	base := strings.Trim(notInNames.ReplaceAllString(strings.ToLower(name), "-"), "-")
+	base = cmp.Or(strings.Trim(base[:min(len(base), 50)], "-"), "team")
+	name = base
+	for i := 2; e.taken[kind+name]; i++ {
+		name = fmt.Sprintf("%s-%d", base, i)
+	}
+	e.taken[kind+name] = true
+	o.GetObjectKind().SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(kind))
+	o.SetNamespace(e.namespace)
+	o.SetName(name)
+	e.out = append(e.out, o)
+}
