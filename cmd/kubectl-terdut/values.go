@@ -1,26 +1,12 @@
 package main
 
 import (
-	"bytes"
-	"cmp"
-	"context"
-	"errors"
-	"fmt"
-	"io"
-	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/spf13/cobra"
-	"go.yaml.in/yaml/v3"
-	structural "k8s.io/apiextensions-apiserver/pkg/apiserver/schema"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/helmvalues"
 )
 
 func (p *plugin) importValues() *cobra.Command {
@@ -33,146 +19,23 @@ func (p *plugin) importValues() *cobra.Command {
   helm -n oncall get values terdut --all >old-values.yaml
   kubectl terdut import-values old-values.yaml terdut -n oncall >terdutserver.yaml`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			values, err := readValues(args[0])
+			name := "terdut"
+			if len(args) > 1 {
+				name = args[1]
+			}
+			draft, err := helmvalues.Convert(args[0], p.overrides.Context.Namespace, name)
 			if err != nil {
-				return fmt.Errorf("read %s: %w", args[0], err)
+				return err
 			}
-			server := resource.Server.Object(p.overrides.Context.Namespace, append(args, "terdut")[1])
-			c, schema := &converter{}, admission.Schema(server.GroupVersionKind()).Properties["spec"]
-			spec := c.object("", values, &schema)
-			if c.err != nil {
-				return c.err
-			}
-			if len(spec) == 0 {
-				return fmt.Errorf("%s has no value that a TerdutServer takes: write it with helm get values --all", args[0])
-			}
-			if server.Object["spec"] = spec; spec["oidc"] != nil && resource.At(server, "spec", "oidc", "enabled") != true {
-				delete(spec, "oidc")
-				c.dropped = append(c.dropped, "oidc is not converted: oidc.enabled is not true")
-			}
-			for _, text := range c.dropped {
+			for _, text := range draft.Dropped {
 				if p.output != "json" {
 					p.say("# %s", text)
 				}
 			}
-			for _, text := range append(c.dropped, gaps(cmd.Context(), server)...) {
+			for _, text := range slices.Concat(draft.Dropped, draft.Gaps(cmd.Context())) {
 				p.complain("warning: %s", text)
 			}
-			return p.manifests([]client.Object{server})
+			return p.manifests([]client.Object{draft.Server})
 		},
 	}
-}
-
-// readValues returns the only document of a file, with its scalars as they are written.
-func readValues(name string) (*yaml.Node, error) {
-	raw, err := manifest.ReadFile(name)
-	if err != nil {
-		return nil, err
-	}
-	var values *yaml.Node
-	for decoder := yaml.NewDecoder(bytes.NewReader(raw)); ; {
-		var document yaml.Node
-		var content any // decoding it refuses duplicate keys and excessive aliases
-		switch err = cmp.Or(decoder.Decode(&document), document.Decode(&content)); {
-		case errors.Is(err, io.EOF):
-			return cmp.Or(values, &yaml.Node{Kind: yaml.MappingNode}), nil
-		case err != nil:
-			return nil, err
-		case content != nil && values != nil:
-			return nil, errors.New("it has several documents: merge them into one")
-		case content != nil:
-			values = document.Content[0]
-		}
-	}
-}
-
-// gaps returns what has to be added or corrected before a draft can replace a running server.
-func gaps(ctx context.Context, server *unstructured.Unstructured) (out []string) {
-	if server.GetNamespace() == "" {
-		out = append(out, "metadata.namespace is missing: pass the namespace of the release with --namespace")
-	}
-	if resource.Text(server, "spec", "image", "tag")+resource.Text(server, "spec", "image", "digest") == "" {
-		out = append(out, "spec.image.tag is missing: set the version that runs now, or the operator's default replaces it")
-	}
-	if resource.At(server, "spec", "bootstrap", "adminKeySecretRef") == nil {
-		out = append(out, "spec.bootstrap.adminKeySecretRef is missing: name a Secret with the API key of an administrator, or the operator cannot sign in")
-	}
-	hostname := resource.Text(server, "spec", "networking", "hostname")
-	if hostname != "" && resource.Text(server, "spec", "networking", "gatewayListener") == "" {
-		out = append(out, "the hostname "+hostname+" gets no route, so alerts from outside the cluster would not arrive: "+
-			"set spec.networking.gatewayListener to <namespace>/<gateway>, or create a route or an Ingress yourself")
-	}
-	for _, mistake := range admission.Admit(ctx, server.DeepCopy()) {
-		out = append(out, admission.Describe(mistake))
-	}
-	return out
-}
-
-// renamed are the keys of the chart that have another name in a TerdutServer.
-var renamed = map[string]string{"listener": "gatewayListener", "passwordSecret": "passwordSecretRef", "tokenSecret": "tokenSecretRef", "clientSecret": "clientSecretRef"}
-
-// converter decodes each value into the type that its field has in the definition.
-type converter struct {
-	// dropped says which values have no field.
-	dropped []string
-	// err is about the first value of a wrong type.
-	err error
-}
-
-func (c *converter) check(ok bool, path string, node *yaml.Node, s *structural.Structural) {
-	if !ok && c.err == nil {
-		c.err = fmt.Errorf("line %d: %s must be of type %s", node.Line, cmp.Or(path, "the file"), cmp.Or(s.Type, "string"))
-	}
-}
-
-func (c *converter) value(path string, node *yaml.Node, s *structural.Structural) any {
-	switch node = cmp.Or(node.Alias, node); s.Type {
-	case "object":
-		return c.object(path, node, s)
-	case "array":
-		c.check(node.Kind == yaml.SequenceNode, path, node, s)
-		items := make([]any, len(node.Content))
-		for i, item := range node.Content {
-			items[i] = c.value(fmt.Sprintf("%s[%d]", path, i), item, s.Items)
-		}
-		return items
-	case "boolean":
-		var value bool
-		c.check(node.Value != "" && yaml.Unmarshal([]byte(node.Value), &value) == nil, path, node, s)
-		return value
-	case "integer":
-		value, err := strconv.ParseInt(node.Value, 0, 64)
-		c.check(err == nil, path, node, s)
-		return value
-	}
-	c.check(node.Kind == yaml.ScalarNode, path, node, s)
-	return node.Value
-}
-
-func (c *converter) object(path string, node *yaml.Node, s *structural.Structural) map[string]any {
-	fields, out := map[string]yaml.Node{}, map[string]any{}
-	c.check(node.Decode(&fields) == nil, path, node, s)
-	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		inner, innerPath, to := fields[name], strings.TrimPrefix(path+"."+name, "."), cmp.Or(renamed[name], name)
-		switch property, known := s.Properties[to]; {
-		case inner.ShortTag() == "!!null":
-		case s.AdditionalProperties != nil:
-			out[name] = c.value(innerPath, &inner, s.AdditionalProperties.Structural)
-		case isUnset(to, &inner) && !strings.Contains(path, "["): // in a list, emptyDir: {} has a meaning
-		case !known:
-			c.dropped = append(c.dropped, innerPath+" is not converted: see kubectl explain terdutserver.spec")
-		default:
-			out[to] = c.value(innerPath, &inner, &property)
-		}
-		if block, ok := out[to].(map[string]any); ok && len(block) == 0 && path == "" {
-			delete(out, to)
-		}
-	}
-	return out
-}
-
-// isUnset reports whether a value is the placeholder of a chart: empty, or a Secret without a name.
-func isUnset(field string, node *yaml.Node) bool {
-	var secret struct{ Name string }
-	return node.Value == "" && len(node.Content) == 0 || strings.HasSuffix(field, "SecretRef") && node.Decode(&secret) == nil && secret.Name == ""
 }
