@@ -86,7 +86,7 @@ func (p *plugin) changes(ctx context.Context, manifests []manifest.Manifest) ([]
 			p.warn(skew)
 		}
 	}
-	cluster := preview.NewCluster(c, previewScheme(), planned)
+	cluster := plan.NewCluster(c, planned)
 	changes := []plan.Change{}
 	for i, m := range manifests {
 		change, err := p.planOne(ctx, cluster, running, stored[i], m)
@@ -130,14 +130,14 @@ func (p *plugin) planOne(
 	change := plan.Compare(stored, m.Unstructured)
 	p.recordSevere(m.Key(), m.NewNotes(stored)...)
 	p.recordSevere(m.Key(), change.Warnings()...)
-	if !hasChildren(m) || change.IsEmpty() && !hasRemarks(resource.New(stored)) {
+	if !plan.HasChildren(m.Unstructured) || change.IsEmpty() && !hasRemarks(resource.New(stored)) {
 		return change, nil
 	}
-	var flags *settings
+	var flags *operators.Settings
 	if responsible := operators.Of(running, resource.KindOf(m.GetKind()), m.GetNamespace()); len(responsible) > 0 {
-		flags = settingsOf(responsible[0])
+		flags = responsible[0].Settings()
 	}
-	all, err := children(ctx, cluster, flags, stored, m.Unstructured)
+	all, err := plan.Children(ctx, cluster, flags, stored, m.Unstructured)
 	change.Unseen = cluster.TakeUnseen()
 	p.remarkOnChildren(m, all)
 	if change.IsEmpty() {

@@ -11,27 +11,20 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/admission"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/manifest"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
-	stewardplan "git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
 func (p *plugin) render() *cobra.Command {
 	in := &input{}
-	flags := &settings{}
+	flags := &operators.Settings{}
 	flags.NoCluster = true
 	cmd := &cobra.Command{
 		Use: "render (-f FILE | -k DIRECTORY)", Args: onlyManifests,
@@ -45,7 +38,7 @@ func (p *plugin) render() *cobra.Command {
   kubectl terdut render -k overlays/production --strict=all >/dev/null`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			defer p.holdRemarks()()
-			if err := flags.validate(); err != nil {
+			if err := flags.Validate(); err != nil {
 				return err
 			}
 			manifests, err := p.read(cmd.Context(), in, cmp.Or(p.overrides.Context.Namespace, "default"))
@@ -75,8 +68,8 @@ func (p *plugin) render() *cobra.Command {
 	}
 	in.addFlags(cmd.Flags())
 	in.addStrictFlag(cmd.Flags())
-	flags.addFlags(cmd.Flags())
-	flags.mergeRepeatedLabels(cmd.Flags())
+	flags.AddFlags(cmd.Flags())
+	flags.MergeRepeatedLabels(cmd.Flags())
 	return cmd
 }
 
@@ -113,25 +106,25 @@ func mistakesError(count int) error {
 }
 
 // renderAll returns the children of manifests. It prints their warnings, and the values that the operator refuses.
-func (p *plugin) renderAll(ctx context.Context, flags *settings, knowsSite bool, manifests []manifest.Manifest) ([]client.Object, error) {
-	objects, nothing, count := []client.Object{}, preview.NewCluster(nil, previewScheme(), nil), 0
+func (p *plugin) renderAll(ctx context.Context, flags *operators.Settings, knowsSite bool, manifests []manifest.Manifest) ([]client.Object, error) {
+	objects, nothing, count := []client.Object{}, plan.NewCluster(nil, nil), 0
 	for _, m := range manifests {
-		if !hasChildren(m) {
+		if !plan.HasChildren(m.Unstructured) {
 			p.complain("%s is valid", m.Key())
 			continue
 		}
-		all, err := children(ctx, nothing, flags, nil, m.Unstructured)
+		all, err := plan.Children(ctx, nothing, flags, nil, m.Unstructured)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", m.Key(), err)
 		}
-		if count += p.printMistakes(m, mistakesOf(all)); count > 0 {
+		if count += p.printMistakes(m, plan.Mistakes(all)); count > 0 {
 			continue
 		}
 		if i := slices.IndexFunc(all, func(child preview.Change) bool { return child.Object == nil }); i >= 0 {
 			return nil, errors.New(plan.Describe(m.GetNamespace(), &all[i]))
 		}
 		if !knowsSite {
-			dropSiteNotes(ctx, m, all)
+			plan.DropSiteNotes(ctx, m.Unstructured, all)
 		}
 		for _, child := range all {
 			key := resource.Key(child.Kind, m.GetNamespace(), child.Name)
@@ -152,78 +145,4 @@ func (p *plugin) renderAll(ctx context.Context, flags *settings, knowsSite bool,
 func describesSite(flags *pflag.FlagSet) (found bool) {
 	flags.Visit(func(f *pflag.Flag) { found = found || strings.HasPrefix(f.Name, "steward-") })
 	return found
-}
-
-// dropSiteNotes removes the notes that come from rendering for a site without settings. It keeps those that also hold for the
-// complete site that plan assumes.
-func dropSiteNotes(ctx context.Context, m manifest.Manifest, all []preview.Change) {
-	if !slices.ContainsFunc(all, func(child preview.Change) bool { return len(child.Notes) > 0 }) {
-		return
-	}
-	assumed, err := children(ctx, preview.NewCluster(nil, previewScheme(), nil), nil, nil, m.Unstructured)
-	if err != nil {
-		return // notes never fail the command
-	}
-	var confirmed []string
-	for i := range assumed {
-		confirmed = append(confirmed, assumed[i].Notes...)
-	}
-	for i := range all {
-		all[i].Notes = slices.DeleteFunc(all[i].Notes, func(note string) bool { return !slices.Contains(confirmed, note) })
-		all[i].Warnings = slices.DeleteFunc(all[i].Warnings, func(w warning.Warning) bool { return !slices.Contains(confirmed, w.Text) })
-	}
-}
-
-// mistakesOf returns each mistake once: processes inherit those of the workload.
-func mistakesOf(children []preview.Change) (mistakes []string) {
-	for _, child := range children {
-		if child.Mistake != "" && child.Object != nil && !slices.Contains(mistakes, child.Mistake) {
-			mistakes = append(mistakes, child.Mistake)
-		}
-	}
-	return mistakes
-}
-
-func previewScheme() *runtime.Scheme {
-	s := runtime.NewScheme()
-	utilruntime.Must(errors.Join(scheme.AddToScheme(s), steward.AddToScheme(s)))
-	return s
-}
-
-func hasChildren(m manifest.Manifest) bool {
-	return m.GetKind() == "Application" || m.GetKind() == "TerdutServer"
-}
-
-// children returns what happens to the children of a resource. stored is nil for a new one, and flags if they are not known.
-func children(ctx context.Context, cluster *preview.Cluster, flags *settings, stored, desired *unstructured.Unstructured) ([]preview.Change, error) {
-	if desired.GetKind() == "TerdutServer" {
-		before, after, err := decodeBoth[v1alpha1.TerdutServer](stored, desired)
-		if err != nil {
-			return nil, err
-		}
-		if flags == nil {
-			return server.PreviewWithoutSettings(ctx, cluster, before, after)
-		}
-		return server.Preview(ctx, cluster, flags.gateway, before, after)
-	}
-	switch before, after, err := decodeBoth[steward.Application](stored, desired); {
-	case err != nil:
-		return nil, err
-	case flags == nil:
-		return stewardplan.Preview(ctx, cluster, nil, before, after)
-	default:
-		return stewardplan.Preview(ctx, cluster, &flags.Settings, before, after)
-	}
-}
-
-// decodeBoth converts two versions of an object. nil stays nil.
-func decodeBoth[T any](stored, desired *unstructured.Unstructured) (before, after *T, err error) {
-	var both [2]*T
-	for i, o := range []*unstructured.Unstructured{stored, desired} {
-		if o != nil {
-			both[i] = new(T)
-			err = cmp.Or(err, decode.Into(o, both[i]))
-		}
-	}
-	return both[0], both[1], err
 }

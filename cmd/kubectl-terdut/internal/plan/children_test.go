@@ -1,4 +1,4 @@
-package main
+package plan
 
 import (
 	"testing"
@@ -6,7 +6,6 @@ import (
 	. "github.com/onsi/gomega"
 
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/clustertest"
-	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 )
 
 func TestServerMarksTheDefaultGatewayAsAGuess(t *testing.T) {
@@ -16,7 +15,7 @@ func TestServerMarksTheDefaultGatewayAsAGuess(t *testing.T) {
 	} {
 		server := clustertest.Parse(t, `{kind: TerdutServer, metadata: {namespace: oncall, name: terdut}, spec: {
   database: {dsn: "postgres://db/terdut"}, networking: {hostname: a.example.com, gatewayListener: `+listener+`}}}`)
-		all, err := children(t.Context(), preview.NewCluster(nil, previewScheme(), nil), nil, nil, server)
+		all, err := Children(t.Context(), NewCluster(nil, nil), nil, nil, server)
 		NewWithT(t).Expect(all, err).To(ContainElement(And(HaveField("Kind", "HTTPRoute"), HaveField("Assumes", Equal(want)))), listener)
 	}
 }

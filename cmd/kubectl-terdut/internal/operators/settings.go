@@ -1,4 +1,4 @@
-package main
+package operators
 
 import (
 	"cmp"
@@ -7,26 +7,25 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/apimachinery/pkg/labels"
 
-	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// settings are the flags of the operator that change what it renders.
-type settings struct {
+// Settings are the flags of the operator that change what it renders.
+type Settings struct {
 	plan.Settings
-	gateway string
+	Gateway string
 }
 
-func (s *settings) addFlags(flags *pflag.FlagSet) {
-	flags.StringVar(&s.gateway, "default-gateway", "", "default Gateway of TerdutServers, as namespace/name")
+func (s *Settings) AddFlags(flags *pflag.FlagSet) {
+	flags.StringVar(&s.Gateway, "default-gateway", "", "default Gateway of TerdutServers, as namespace/name")
 	shared := flag.NewFlagSet("", flag.ContinueOnError)
 	s.Site.AddFlags(shared)
 	flags.AddGoFlagSet(shared)
 }
 
-// mergeRepeatedLabels lets --steward-monitoring-labels add to its earlier values. On the operator, the last value wins.
-func (s *settings) mergeRepeatedLabels(flags *pflag.FlagSet) {
+// MergeRepeatedLabels lets --steward-monitoring-labels add to its earlier values. On the operator, the last value wins.
+func (s *Settings) MergeRepeatedLabels(flags *pflag.FlagSet) {
 	option := flags.Lookup("steward-monitoring-labels")
 	option.Value = &mergedLabels{Value: option.Value, site: &s.Site}
 }
@@ -45,17 +44,17 @@ func (m *mergedLabels) Set(text string) error {
 	return err
 }
 
-// validate returns an error for a value that the operator would refuse.
-func (s *settings) validate() error {
-	return cmp.Or(site.CheckGateway("--default-gateway", s.gateway), s.Site.Validate())
+// Validate returns an error for a value that the operator would refuse.
+func (s *Settings) Validate() error {
+	return cmp.Or(site.CheckGateway("--default-gateway", s.Gateway), s.Site.Validate())
 }
 
-// settingsOf returns the settings of an operator.
-func settingsOf(o operators.Operator) *settings {
-	s := &settings{}
+// Settings returns the settings of an operator.
+func (o Operator) Settings() *Settings {
+	s := &Settings{}
 	s.Namespaces = o.Namespaces
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	s.addFlags(flags)
+	s.AddFlags(flags)
 	o.Parse(flags)
 	return s
 }

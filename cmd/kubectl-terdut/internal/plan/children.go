@@ -1,0 +1,99 @@
+package plan
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/kubernetes/scheme"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
+	stewardplan "git.ryuvia.com/niklas/terdut-operator/controllers/steward/plan"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
+)
+
+// NewCluster returns the view of the cluster that [Children] reads. c is nil if there is no cluster. planned are the
+// objects that are applied together.
+func NewCluster(c client.Client, planned []*unstructured.Unstructured) *preview.Cluster {
+	s := runtime.NewScheme()
+	utilruntime.Must(errors.Join(scheme.AddToScheme(s), steward.AddToScheme(s)))
+	return preview.NewCluster(c, s, planned)
+}
+
+func HasChildren(o *unstructured.Unstructured) bool {
+	return o.GetKind() == "Application" || o.GetKind() == "TerdutServer"
+}
+
+// Children returns what happens to the children of a resource. stored is nil for a new one, and flags if they are not known.
+func Children(ctx context.Context, cluster *preview.Cluster, flags *operators.Settings, stored, desired *unstructured.Unstructured) ([]preview.Change, error) {
+	if desired.GetKind() == "TerdutServer" {
+		before, after, err := decodeBoth[v1alpha1.TerdutServer](stored, desired)
+		if err != nil {
+			return nil, err
+		}
+		if flags == nil {
+			return server.PreviewWithoutSettings(ctx, cluster, before, after)
+		}
+		return server.Preview(ctx, cluster, flags.Gateway, before, after)
+	}
+	switch before, after, err := decodeBoth[steward.Application](stored, desired); {
+	case err != nil:
+		return nil, err
+	case flags == nil:
+		return stewardplan.Preview(ctx, cluster, nil, before, after)
+	default:
+		return stewardplan.Preview(ctx, cluster, &flags.Settings, before, after)
+	}
+}
+
+// decodeBoth converts two versions of an object. nil stays nil.
+func decodeBoth[T any](stored, desired *unstructured.Unstructured) (before, after *T, err error) {
+	var both [2]*T
+	for i, o := range []*unstructured.Unstructured{stored, desired} {
+		if o != nil {
+			both[i] = new(T)
+			err = cmp.Or(err, decode.Into(o, both[i]))
+		}
+	}
+	return both[0], both[1], err
+}
+
+// DropSiteNotes removes the notes that come from rendering for a site without settings. It keeps those that also hold for the
+// complete site that plan assumes.
+func DropSiteNotes(ctx context.Context, o *unstructured.Unstructured, all []preview.Change) {
+	if !slices.ContainsFunc(all, func(child preview.Change) bool { return len(child.Notes) > 0 }) {
+		return
+	}
+	assumed, err := Children(ctx, NewCluster(nil, nil), nil, nil, o)
+	if err != nil {
+		return // notes never fail the command
+	}
+	var confirmed []string
+	for i := range assumed {
+		confirmed = append(confirmed, assumed[i].Notes...)
+	}
+	for i := range all {
+		all[i].Notes = slices.DeleteFunc(all[i].Notes, func(note string) bool { return !slices.Contains(confirmed, note) })
+		all[i].Warnings = slices.DeleteFunc(all[i].Warnings, func(w warning.Warning) bool { return !slices.Contains(confirmed, w.Text) })
+	}
+}
+
+// Mistakes returns each mistake once: processes inherit those of the workload.
+func Mistakes(children []preview.Change) (mistakes []string) {
+	for _, child := range children {
+		if child.Mistake != "" && child.Object != nil && !slices.Contains(mistakes, child.Mistake) {
+			mistakes = append(mistakes, child.Mistake)
+		}
+	}
+	return mistakes
+}
