@@ -13,7 +13,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// The commands of this file set one annotation, which the operator acts on.
+// Each command in this file sets or removes one annotation on a custom resource. The operator then acts on that
+// annotation.
 
 func (p *plugin) pause() *cobra.Command {
 	return &cobra.Command{
@@ -49,7 +50,7 @@ func (p *plugin) resume() *cobra.Command {
 				return err
 			}
 			message := "is resumed"
-			// The right to patch is enough for the rest.
+			// This read only refines the message. Ignore its error, so that permission to patch is enough to resume.
 			if before, unread := resource.Get(cmd.Context(), c, o); unread == nil && !resource.IsPaused(before.Object) {
 				message = "was not paused"
 			}
@@ -135,7 +136,7 @@ func (p *plugin) rotate() *cobra.Command {
 	return cmd
 }
 
-// waitFlags say whether a command waits for the answer of the operator, and how long.
+// waitFlags holds the --wait and --timeout flags of a command that sends a request to the operator.
 type waitFlags struct {
 	wait    bool
 	timeout time.Duration
@@ -146,7 +147,8 @@ func (w *waitFlags) add(cmd *cobra.Command) {
 	cmd.Flags().DurationVar(&w.timeout, "timeout", time.Minute, "maximum time for --wait")
 }
 
-// identify returns a client, and the identity of the resource that the arguments name.
+// identify returns a client, and an object that holds the kind, namespace and name of the resource named in the
+// arguments.
 func (p *plugin) identify(args []string) (client.Client, *unstructured.Unstructured, error) {
 	k, name, err := resource.FindOrApplication(args)
 	if err != nil {
@@ -156,7 +158,8 @@ func (p *plugin) identify(args []string) (client.Client, *unstructured.Unstructu
 	return c, k.Object(namespace, name), err
 }
 
-// request asks the operator for something, and returns the resource: after the answer, if the flags say so.
+// request triggers an action of the operator by setting the request's annotation to the current time. With --wait, it
+// waits until the operator has handled the request. It returns the latest version of the resource.
 func (p *plugin) request(
 	ctx context.Context, c client.Client, o *unstructured.Unstructured, request resource.Request, patience *waitFlags,
 ) (*resource.Resource, error) {
@@ -169,12 +172,13 @@ func (p *plugin) request(
 	return waiter.UntilHandled(ctx, r, request)
 }
 
-// tell prints a sentence about a resource, or for programs the resource as status has it.
+// tell prints the name of a resource followed by predicate, such as "is resumed". For JSON or YAML output, it prints
+// the resource in the format of the status command instead.
 func (p *plugin) tell(r *resource.Resource, predicate string) error {
 	return p.print(r, false, func() { p.say("%s %s", r.Key(), predicate) })
 }
 
-// tellRequested says that the operator has a request, and has not handled it.
+// tellRequested tells the user that a request has been made, but that the operator has not handled it yet.
 func (p *plugin) tellRequested(r *resource.Resource, what string) error {
 	next := "kubectl terdut status shows it until the operator has handled it; --wait waits for that"
 	if resource.IsPaused(r.Object) {

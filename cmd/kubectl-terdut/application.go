@@ -18,7 +18,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
-// liveApplication is an Application, and the connections to its cluster.
+// liveApplication is an Application that was read from the cluster, together with the clients for that cluster.
 type liveApplication struct {
 	app     *steward.Application
 	client  client.Client
@@ -27,7 +27,8 @@ type liveApplication struct {
 
 var errExtraArguments = errors.New("more than the name of one Application")
 
-// applicationName returns the name in the arguments shop, sapp/shop or sapp shop.
+// applicationName returns the name of the Application in the command-line arguments. It accepts the forms "shop",
+// "sapp/shop" and "sapp shop".
 func applicationName(args []string) (string, error) {
 	switch {
 	case len(args) == 0:
@@ -50,13 +51,15 @@ func splitAtDash(cmd *cobra.Command, args []string) (before, after []string) {
 	return args, nil
 }
 
-// readApplication reads the Application that the arguments name.
+// readApplication connects to the cluster, and reads the Application named in the arguments.
 func (p *plugin) readApplication(ctx context.Context, args []string) (*liveApplication, error) {
 	name, err := applicationName(args)
 	if err != nil {
 		return nil, err
 	}
-	p.ignoresServerWarnings = true // they would be about objects that the user has not written, such as a dot in a Job's name
+	// Suppress API server warnings. They would concern objects that the plugin generates and the user did not write,
+	// such as a Job with a dot in its name.
+	p.ignoresServerWarnings = true
 	c, namespace, err := p.connect()
 	if err != nil {
 		return nil, err
@@ -70,7 +73,8 @@ func (p *plugin) readApplication(ctx context.Context, args []string) (*liveAppli
 	return live, errors.Join(err, decode.Check(live.app))
 }
 
-// untilSignal returns a context that ends with Ctrl-C or with the terminal. A second Ctrl-C ends the program.
+// untilSignal returns a context that is canceled on Ctrl-C, on SIGTERM, or when the terminal is closed. A second signal
+// terminates the program immediately.
 func untilSignal(parent context.Context) (context.Context, context.CancelFunc) {
 	ctx, stop := signal.NotifyContext(parent, os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	context.AfterFunc(ctx, stop)

@@ -12,7 +12,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/resource"
 )
 
-// orKindAndName also accepts a resource as two arguments.
+// orKindAndName extends an argument validator so that it also accepts a kind and a name as two separate arguments.
 func orKindAndName(check cobra.PositionalArgs) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) == 2 && !strings.Contains(args[0]+args[1], "/") {
@@ -22,7 +22,8 @@ func orKindAndName(check cobra.PositionalArgs) cobra.PositionalArgs {
 	}
 }
 
-// noArguments refuses arguments, with advice on what to write instead.
+// noArguments returns an argument validator that rejects all positional arguments. Its error includes advice on what to
+// do instead.
 func noArguments(advice string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) > 0 {
@@ -32,10 +33,11 @@ func noArguments(advice string) cobra.PositionalArgs {
 	}
 }
 
-// onlyManifests checks the arguments of a command that reads manifests.
+// onlyManifests is the argument validator for commands that take their input only from -f or -k.
 var onlyManifests = noArguments("name a file with -f, or a kustomization with -k")
 
-// rollbackArguments accepts one Application. It points to --to if a number follows, as it does in helm rollback.
+// rollbackArguments validates that the arguments name one Application. If a revision number follows the name, as in
+// helm rollback, the error suggests --to instead.
 func rollbackArguments(cmd *cobra.Command, args []string) error {
 	if last := len(args) - 1; last > 0 {
 		if number, err := strconv.Atoi(args[last]); err == nil {
@@ -46,11 +48,11 @@ func rollbackArguments(cmd *cobra.Command, args []string) error {
 	return orKindAndName(cobra.ExactArgs(1))(cmd, args)
 }
 
-// typing is how long somebody who types a command waits for a proposal.
+// typing is the API request timeout during shell completion. It is short, because the user is waiting at the prompt.
 const typing = "2s"
 
-// completeKinds returns the function that proposes resources of some kinds to the shell. If they include Application,
-// it also proposes the names of those alone, and prefers them if there is no other kind.
+// completeKinds returns a shell completion function that suggests resources of the given kinds as kind/name.
+// Applications can also be completed by name alone, and that form is preferred if Application is the only kind.
 func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) > 0 {
@@ -69,7 +71,8 @@ func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 	}
 }
 
-// matchingResources returns one spelling of each resource of some kinds that begins with the typed text.
+// matchingResources returns the completions for the text typed so far: at most one spelling for each resource of the
+// given kinds.
 func matchingResources(all []*resource.Resource, kinds []*resource.Kind, typed string) []string {
 	matches := func(spelling string) bool { return strings.HasPrefix(spelling, typed) }
 	var proposals, bareNames []string
@@ -93,11 +96,12 @@ func matchingResources(all []*resource.Resource, kinds []*resource.Kind, typed s
 	return proposals
 }
 
-// namespaces returns those that the shell proposes for --namespace.
+// namespaces provides shell completion for the --namespace flag.
 func (p *plugin) namespaces(cmd *cobra.Command, _ []string, _ string) (out []string, _ cobra.ShellCompDirective) {
 	p.overrides.Timeout = typing
 	if c, _, err := p.connect(); err == nil {
-		all, _ := resource.Read(cmd.Context(), c, schema.GroupVersionKind{Version: "v1", Kind: "Namespace"}) // without the right, none
+		// Ignore errors: a user who cannot list namespaces gets no suggestions.
+		all, _ := resource.Read(cmd.Context(), c, schema.GroupVersionKind{Version: "v1", Kind: "Namespace"})
 		for i := range all {
 			out = append(out, all[i].GetName())
 		}

@@ -27,10 +27,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// endpoint is how a terdut-server is reached.
+// endpoint holds the URL, API key and CA certificate for connecting to a terdut-server.
 type endpoint struct {
 	url, key, ca string
-	// advice says what to do if it does not answer.
+	// advice tells the user what to do if the server does not respond.
 	advice string
 }
 
@@ -76,7 +76,8 @@ func (p *plugin) checkServer() *cobra.Command {
 	return cmd
 }
 
-// readFlagFile reads the file of a flag, if that is set. Its errors do not quote the path, which may be a key by mistake.
+// readFlagFile reads the file named by a flag, if the flag is set. Its errors do not quote the path, because the user
+// may have passed the API key itself by mistake.
 func readFlagFile(flag, path string, into *string) error {
 	if path == "" {
 		return nil
@@ -91,7 +92,8 @@ func readFlagFile(flag, path string, into *string) error {
 	return nil
 }
 
-// completeEndpoint takes from a TerdutServer and its Secrets what the flags have left open.
+// completeEndpoint fills in the connection details that were not given as flags. It reads them from the named
+// TerdutServer and its Secrets.
 func (p *plugin) completeEndpoint(ctx context.Context, e *endpoint, name string) error {
 	if k, bare, err := resource.Find([]string{name}); err == nil && k == resource.Server {
 		name = bare
@@ -124,7 +126,8 @@ func (p *plugin) completeEndpoint(ctx context.Context, e *endpoint, name string)
 	return readSecret(ctx, c, namespace, &v1alpha1.SecretKeyRef{Name: v1alpha1.CredentialsSecretName(name)}, v1alpha1.KeyKey, &e.key)
 }
 
-// readSecret reads a value of a Secret, unless the reference is empty or a flag has given the value.
+// readSecret stores a value from a Secret in *into. It does nothing if ref is empty, or if a flag has already provided
+// the value.
 func readSecret(ctx context.Context, c client.Reader, namespace string, ref *v1alpha1.SecretKeyRef, defaultKey string, into *string) error {
 	if *into != "" || ref == nil || ref.Name == "" {
 		return nil
@@ -156,15 +159,17 @@ func (e *endpoint) newCheck() (*servercheck.Check, error) {
 	return servercheck.New(e.url, e.key, &http.Client{Transport: transport})
 }
 
-// confirm asks before the key is sent anywhere.
+// confirm asks the user for confirmation before the administrator's API key is sent to the server.
 func confirm(cmd *cobra.Command, url string) bool {
 	cmd.PrintErrf("This sends an administrator's key to %s, creates a team %s... there, and removes it,\n"+
 		"together with any that an earlier check has left. Continue? [y/N] ", url, servercheck.NamePrefix)
-	line, _ := bufio.NewReader(cmd.InOrStdin()).ReadString('\n') // no answer is a no
+	// A read error, such as the end of the input, counts as "no".
+	line, _ := bufio.NewReader(cmd.InOrStdin()).ReadString('\n')
 	return slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(line)))
 }
 
-// runCheck prints each result as it comes. The first interrupt removes the team, and a second one ends the program.
+// runCheck runs the server check, and prints each result as soon as it is available. The first interrupt stops the
+// check and deletes its temporary team. A second interrupt terminates the program.
 func (p *plugin) runCheck(cmd *cobra.Command, check *servercheck.Check, e *endpoint) error {
 	ctx, stop := signal.NotifyContext(cmd.Context(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
@@ -172,7 +177,8 @@ func (p *plugin) runCheck(cmd *cobra.Command, check *servercheck.Check, e *endpo
 		stop()
 		cmd.PrintErrln("cleaning up")
 	})()
-	signal.Ignore(syscall.SIGPIPE) // a closed pipe must not leave the team behind
+	// Ignore SIGPIPE, so that the temporary team is still deleted if the output pipe is closed.
+	signal.Ignore(syscall.SIGPIPE)
 	p.waitFor(e.url)
 	report, err := check.Run(ctx, p.showResult)
 	switch {

@@ -15,12 +15,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
-// kubeconfig returns the configuration with the flags applied.
+// kubeconfig returns the kubeconfig with the overrides from the command-line flags applied.
 func (p *plugin) kubeconfig() clientcmd.ClientConfig {
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(p.rules, &p.overrides)
 }
 
-// connect returns the client of all commands, and the namespace of the flag or the context.
+// connect returns the Kubernetes client that all commands share, and creates it on first use. It also returns the
+// namespace from --namespace or from the current kubeconfig context.
 func (p *plugin) connect() (client.Client, string, error) {
 	config := p.kubeconfig()
 	if p.api == nil {
@@ -32,7 +33,7 @@ func (p *plugin) connect() (client.Client, string, error) {
 	return p.api, namespace, err
 }
 
-// createClient sets access and api.
+// createClient creates the Kubernetes client. It stores the client in p.api, and its configuration in p.access.
 func (p *plugin) createClient(config clientcmd.ClientConfig) error {
 	access, err := config.ClientConfig()
 	if err != nil {
@@ -47,7 +48,7 @@ func (p *plugin) createClient(config clientcmd.ClientConfig) error {
 	}
 	p.waitFor(access.Host)
 	p.access = access
-	// With Strict, a field with a mistake is an error.
+	// Strict field validation makes the API server reject unknown and duplicate fields.
 	options := client.Options{Scheme: scheme, FieldOwner: fieldManager, FieldValidation: "Strict"}
 	p.api, err = client.New(decode.Config(access, scheme, logr.Discard()), options)
 	return err

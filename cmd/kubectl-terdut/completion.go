@@ -10,7 +10,8 @@ import (
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 )
 
-// completeFlags says what the shell proposes for the flags of all commands. Only flags that take a path get file names.
+// completeFlags registers shell completion for the flags of all commands. File names are suggested only for flags that
+// take a path.
 func (p *plugin) completeFlags(root *cobra.Command) {
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	byName := map[string]cobra.CompletionFunc{
@@ -29,7 +30,8 @@ func (p *plugin) completeFlags(root *cobra.Command) {
 	for _, cmd := range append(root.Commands(), root) {
 		cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
 			if complete := byName[flag.Name]; complete != nil {
-				_ = cmd.RegisterFlagCompletionFunc(flag.Name, complete) // it exists
+				// Registration cannot fail, because the flag exists.
+				_ = cmd.RegisterFlagCompletionFunc(flag.Name, complete)
 			}
 		})
 	}
@@ -43,7 +45,8 @@ func completeOutput(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.S
 	return outputFormats(cmd), cobra.ShellCompDirectiveNoFileComp
 }
 
-// completeKubeconfig returns the function that proposes the names in one section of the kubeconfig.
+// completeKubeconfig returns a shell completion function that suggests the names in one section of the kubeconfig, such
+// as its contexts.
 func completeKubeconfig[T any](p *plugin, section func(*clientcmdapi.Config) map[string]T) cobra.CompletionFunc {
 	return func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		config, err := p.rules.Load()
@@ -54,7 +57,8 @@ func completeKubeconfig[T any](p *plugin, section func(*clientcmdapi.Config) map
 	}
 }
 
-// completeRevision proposes the revisions that a rollback can return to, each with its image.
+// completeRevision provides shell completion for rollback --to. It suggests the revisions that can be rolled back to,
+// each with its image as the description.
 func (p *plugin) completeRevision(cmd *cobra.Command, args []string, _ string) (out []string, _ cobra.ShellCompDirective) {
 	p.overrides.Timeout = typing
 	_, found, err := p.readRevisions(cmd.Context(), args)

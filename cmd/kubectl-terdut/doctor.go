@@ -46,7 +46,9 @@ func (p *plugin) doctor() *cobra.Command {
 			for _, advice := range report.Advice {
 				p.complain("advice: %s: %s\n  $ %s", advice.Resource, advice.Problem, advice.Command)
 			}
-			if p.isForPrograms() { // write completes the commands of a text
+			// Add the cluster flags to the suggested commands here, because p.write adds them only to human-readable
+			// output.
+			if p.isForPrograms() {
 				for i := range report.Findings {
 					report.Findings[i].Command = p.clusterFlags().AddTo(report.Findings[i].Command)
 				}

@@ -15,6 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
+// keyVariable is the environment variable that holds the API key of a terdut-server administrator.
 const keyVariable = "TERDUT_API_KEY"
 
 func (p *plugin) export() *cobra.Command {
@@ -67,6 +68,7 @@ func (p *plugin) export() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&address, "url", "", "address of the terdut-server")
 	cmd.Flags().StringVar(&server, "server", "", "the TerdutServer that the manifests refer to")
-	_ = errors.Join(cmd.MarkFlagRequired("url"), cmd.MarkFlagRequired("server")) // they exist
+	// Marking the flags cannot fail, because both exist.
+	_ = errors.Join(cmd.MarkFlagRequired("url"), cmd.MarkFlagRequired("server"))
 	return cmd
 }

@@ -9,7 +9,8 @@ import (
 func printUsage(cmd *cobra.Command) error {
 	cmd.Flags().VisitAll(func(flag *pflag.Flag) {
 		if flag.Value.Type() == "bool" {
-			flag.Value = struct{ pflag.Value }{flag.Value} // hides the method IsBoolFlag
+			// Wrapping the value hides its IsBoolFlag method from pflag.
+			flag.Value = struct{ pflag.Value }{flag.Value}
 		}
 	})
 	defaultUsage := new(cobra.Command).UsageFunc()

@@ -31,7 +31,7 @@ func (p *plugin) history() *cobra.Command {
 	}
 }
 
-// readRevisions returns a client, and the revisions of the Application that the arguments name.
+// readRevisions reads the revisions of the Application named in the arguments. It also returns the client that it used.
 func (p *plugin) readRevisions(ctx context.Context, args []string) (client.Client, *revisions.Revisions, error) {
 	name, err := applicationName(args)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// input are the flags that name manifests.
+// input holds the flags that specify which manifests to read, and how strictly to check them.
 type input struct {
 	manifest.Input
 	strict, strictAll bool
@@ -40,7 +40,8 @@ func (in *input) addStrictFlag(flags *pflag.FlagSet) {
 	})
 }
 
-// checkStrict returns an error with the warnings that fail --strict=all, or nil.
+// checkStrict returns an error if --strict=all is set and severe warnings have been recorded. The error lists those
+// warnings.
 func (p *plugin) checkStrict(in *input) error {
 	if !in.strictAll || len(p.severe) == 0 {
 		return nil
@@ -49,7 +50,8 @@ func (p *plugin) checkStrict(in *input) error {
 		strings.Join(p.severe, "\n  "))
 }
 
-// read returns the manifests, and prints the warnings about them. namespace is that of objects without one.
+// read reads the manifests, and prints the warnings about their YAML. With --strict, any such warning is an error.
+// namespace is assumed for objects that do not specify one.
 func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manifest.Manifest, error) {
 	manifests, warnings, err := in.Read(ctx, namespace)
 	p.warn(warnings...)
@@ -59,7 +61,7 @@ func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manif
 	return manifests, err
 }
 
-// printNotes prints the warnings that only the plugin finds in manifests.
+// printNotes prints warnings about likely mistakes in the manifests that only the plugin detects, and not the operator.
 func (p *plugin) printNotes(manifests []manifest.Manifest) {
 	for _, m := range manifests {
 		for _, note := range warning.Sort(m.Notes()) {
@@ -68,7 +70,8 @@ func (p *plugin) printNotes(manifests []manifest.Manifest) {
 	}
 }
 
-// place gives an object of the operator its namespace. It refuses one that contradicts --namespace.
+// place sets the namespace of one of the operator's resources if it has none. It returns an error if the resource's
+// namespace conflicts with --namespace.
 func (p *plugin) place(m manifest.Manifest, namespace string) error {
 	return m.Place(namespace, p.overrides.Context.Namespace != "")
 }

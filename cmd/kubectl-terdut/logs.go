@@ -44,11 +44,12 @@ func (p *plugin) logs() *cobra.Command {
 	flags.Int64Var(&options.Tail, "tail", 100, "number of recent lines per container; -1 or --since shows all")
 	flags.DurationVar(&options.Since, "since", 0, "only lines newer than this, such as 10m")
 	flags.BoolVar(&options.Timestamps, "timestamps", false, "print the time of each line")
-	_ = cmd.RegisterFlagCompletionFunc("process", p.completeProcess) // it exists
+	// Registration cannot fail, because the flag exists.
+	_ = cmd.RegisterFlagCompletionFunc("process", p.completeProcess)
 	return cmd
 }
 
-// completeProcess returns the processes that the shell proposes.
+// completeProcess provides shell completion for the --process flag.
 func (p *plugin) completeProcess(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 	p.overrides.Timeout = typing
 	live, err := p.readApplication(cmd.Context(), args)

@@ -1,5 +1,10 @@
-// Command kubectl-terdut shows how the resources of terdut-operator are, what a change would do, and which mistakes an
-// installation has. kubectl runs it as `kubectl terdut`.
+// Command kubectl-terdut is the kubectl plugin for terdut-operator, and runs as `kubectl terdut`. It shows the status
+// of the operator's resources, previews changes, diagnoses the installation, and performs operations such as rollbacks
+// and backups.
+//
+// This package defines the commands, with their flags and help, and prints their results. Most of the logic is in the
+// packages under internal. Start reading at plugin.command. Print through the methods of plugin, which escape control
+// characters and add the user's cluster flags to suggested commands.
 package main
 
 import (
@@ -20,7 +25,8 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
-	_ "k8s.io/client-go/plugin/pkg/client/auth" // as kubectl, for a kubeconfig with auth-provider
+	// Register kubectl's auth providers, so that a kubeconfig that uses one works.
+	_ "k8s.io/client-go/plugin/pkg/client/auth"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
@@ -33,10 +39,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// errFinding ends a command that has worked, and has found what needs a person.
+// errFinding is returned by a command that ran successfully, but found a problem that needs the user's attention. It
+// results in exit code 2, without a further error message.
 var errFinding = errors.New("see above")
 
-// fieldManager owns the fields that the plugin writes. Flux removes those of each manager whose name begins with "kubectl".
+// fieldManager is the field manager name for the plugin's writes. It must not begin with "kubectl", because Flux
+// removes the fields that such managers own.
 const fieldManager = "terdut-plugin"
 
 func main() {
@@ -50,7 +58,7 @@ func main() {
 	}
 }
 
-// plugin has what all commands share.
+// plugin holds the state that all commands share: the output streams, the global flags and the Kubernetes client.
 type plugin struct {
 	out, errOut io.Writer
 	rules       *clientcmd.ClientConfigLoadingRules
@@ -58,14 +66,14 @@ type plugin struct {
 	all         bool
 	output      string
 	waiting     *time.Timer
-	// remarks are the warnings and notes that were kept back while holdsRemarks was true.
+	// remarks buffers the warnings and notes that are produced while holdsRemarks is true.
 	remarks      []string
 	holdsRemarks bool
-	// api is the client, once there is one, and access is its configuration.
+	// api is the Kubernetes client, and access is its configuration. Both are nil until connect is first called.
 	api                   client.Client
 	access                *rest.Config
 	ignoresServerWarnings bool
-	// severe are the warnings that fail --strict=all.
+	// severe collects the warnings that make a command fail with --strict=all.
 	severe []string
 }
 
@@ -79,7 +87,8 @@ func (p *plugin) command() *cobra.Command {
   kubectl terdut status -f shop.yaml --wait`,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return p.checkOutput(cmd) },
 		SilenceUsage:      true, SilenceErrors: true,
-		CompletionOptions: cobra.CompletionOptions{HiddenDefaultCmd: true}, // kubectl has its own way
+		// Hide cobra's completion command, because kubectl has its own completion mechanism for plugins.
+		CompletionOptions: cobra.CompletionOptions{HiddenDefaultCmd: true},
 	}
 	p.rules = clientcmd.NewDefaultClientConfigLoadingRules()
 	flags := root.PersistentFlags()
@@ -89,7 +98,8 @@ func (p *plugin) command() *cobra.Command {
 	flags.StringVar(&p.overrides.Timeout, "request-timeout", "20s", "time to wait for an answer of the API server")
 	flags.StringVar(&p.overrides.Context.Cluster, "cluster", "", "cluster of the kubeconfig")
 	flags.StringVar(&p.overrides.Context.AuthInfo, "user", "", "user of the kubeconfig")
-	// Not ConfigFlags of cli-runtime: it falls back to localhost:8080, and export has a --server of its own.
+	// The flags are bound individually instead of with cli-runtime's ConfigFlags, which falls back to localhost:8080
+	// and defines a --server flag that conflicts with the one of the export command.
 	auth := clientcmd.RecommendedAuthOverrideFlags("")
 	clientcmd.BindAuthInfoFlags(&p.overrides.AuthInfo, flags, clientcmd.AuthOverrideFlags{
 		Token: auth.Token, Impersonate: auth.Impersonate, ImpersonateUID: auth.ImpersonateUID, ImpersonateGroups: auth.ImpersonateGroups,
@@ -112,10 +122,11 @@ func (p *plugin) command() *cobra.Command {
 	return root
 }
 
-// otherNames are what other tools call a command. They get it as a suggestion.
+// otherNames lists the names that other tools use for a command. If a user types one of them, the plugin suggests its
+// own command.
 var otherNames = map[string][]string{"run": {"exec", "shell", "console"}, "plan": {"diff"}, "status": {"get"}}
 
-// addGroup adds commands under a heading of the help.
+// addGroup adds commands to the root command, and lists them under the given heading in the help.
 func addGroup(root *cobra.Command, heading string, commands ...*cobra.Command) {
 	root.AddGroup(&cobra.Group{ID: heading, Title: heading + ":"})
 	for _, cmd := range commands {
@@ -125,10 +136,12 @@ func addGroup(root *cobra.Command, heading string, commands ...*cobra.Command) {
 	root.AddCommand(commands...)
 }
 
-// onlyText is the annotation of a command without --output. Its value is the advice for somebody who gives that flag.
+// onlyText is the cobra annotation that marks a command that does not support --output. Its value is the advice shown
+// to a user who passes that flag.
 const onlyText = "only-text"
 
-// moreOutputs is the annotation of a command that has other values of --output beside json and yaml.
+// moreOutputs is the cobra annotation that lists the --output formats that a command supports in addition to json and
+// yaml.
 const moreOutputs = "outputs"
 
 // outputFormats returns the values of --output that a command accepts.
@@ -139,7 +152,8 @@ func outputFormats(cmd *cobra.Command) []string {
 	return append(strings.Fields(cmd.Annotations[moreOutputs]), "json", "yaml")
 }
 
-// checkOutput refuses a value of --output before the command has changed anything.
+// checkOutput rejects an unsupported value of --output. It runs before the command, so that the command does not fail
+// after it has already changed something.
 func (p *plugin) checkOutput(cmd *cobra.Command) error {
 	if advice := cmd.Annotations[onlyText]; advice != "" && p.output != "" {
 		return fmt.Errorf("%s has no --output: %s", cmd.Name(), advice)
@@ -152,7 +166,8 @@ func (p *plugin) checkOutput(cmd *cobra.Command) error {
 	return fmt.Errorf("--output is %q: use %s or %s", p.output, strings.Join(known[:last], ", "), known[last])
 }
 
-// print writes a value for programs, or calls text for people. It returns errFinding if something was found.
+// print writes the result of a command. For -o json or -o yaml it encodes value, and otherwise it calls text to write
+// human-readable output. It returns errFinding if found is true.
 func (p *plugin) print(value any, found bool, text func()) error {
 	if p.isForPrograms() {
 		encoded, err := p.encode(value)
@@ -169,9 +184,10 @@ func (p *plugin) print(value any, found bool, text func()) error {
 	return nil
 }
 
+// isForPrograms reports whether the output format is machine-readable, that is, JSON or YAML.
 func (p *plugin) isForPrograms() bool { return p.output == "json" || p.output == "yaml" }
 
-// encode returns a value as YAML if --output asks for that, or else as JSON.
+// encode returns value as YAML if --output is yaml, and as JSON otherwise.
 func (p *plugin) encode(value any) (string, error) {
 	raw, err := json.MarshalIndent(value, "", "  ")
 	if err == nil && p.output == "yaml" {
@@ -180,7 +196,7 @@ func (p *plugin) encode(value any) (string, error) {
 	return string(bytes.TrimSpace(raw)) + "\n", err
 }
 
-// manifests prints objects without the fields that only the operator sets: as YAML documents, or as a List in JSON.
+// manifests prints objects without their status. It writes YAML documents by default, and a JSON List for -o json.
 func (p *plugin) manifests(objects []client.Object) error {
 	items := []map[string]any{}
 	for _, o := range objects {
@@ -204,24 +220,25 @@ func (p *plugin) manifests(objects []client.Object) error {
 	return nil
 }
 
-// waitFor says on a terminal which server does not answer, after three seconds.
+// waitFor schedules the message "waiting for <server>", which appears after three seconds unless stopWaiting is called
+// first. It does nothing if standard error is not a terminal.
 func (p *plugin) waitFor(server string) {
 	if terminal.Is(p.errOut) {
 		p.waiting = time.AfterFunc(3*time.Second, func() { p.complain("waiting for %s", server) })
 	}
 }
 
-// stopWaiting cancels the message of waitFor.
+// stopWaiting cancels the "waiting for" message that waitFor has scheduled.
 func (p *plugin) stopWaiting() {
 	if p.waiting != nil {
 		p.waiting.Stop()
 	}
 }
 
-// red marks what is broken, on a terminal.
+// red colours text red to highlight a problem, if standard output is a terminal with colour enabled.
 func (p *plugin) red(text string) string { return terminal.New(p.out).Paint(terminal.Red, text) }
 
-// clusterFlags returns the flags with which the user has chosen the cluster.
+// clusterFlags returns the flags with which the user selected the cluster, such as --context.
 func (p *plugin) clusterFlags() terminal.Flags {
 	return terminal.Flags{}.
 		With("kubeconfig", ptr.Deref(p.rules, clientcmd.ClientConfigLoadingRules{}).ExplicitPath).
@@ -230,12 +247,14 @@ func (p *plugin) clusterFlags() terminal.Flags {
 		With("user", p.overrides.Context.AuthInfo)
 }
 
-// messages returns the standard error. The commands that it suggests reach the user's cluster.
+// messages returns an Output for standard error. It adds the user's cluster flags, such as --context, to the kubectl
+// commands in each message.
 func (p *plugin) messages() *terminal.Output {
 	return terminal.New(p.errOut).WithFlags(p.clusterFlags())
 }
 
-// write writes to the standard output. In a text for people, the suggested commands reach the user's cluster.
+// write writes text to standard output. In human-readable output, it adds the user's cluster flags to each kubectl
+// command, so that suggested commands target the same cluster.
 func (p *plugin) write(text string) {
 	if !p.isForPrograms() {
 		text = p.clusterFlags().AddTo(text)
@@ -243,12 +262,14 @@ func (p *plugin) write(text string) {
 	p.writeData(text)
 }
 
-// writeData is write for a text with values of the user, in which a command is no suggestion.
+// writeData writes text to standard output without adding cluster flags to kubectl commands. Use it for text that
+// contains user data, such as a manifest, in which commands must not be altered.
 func (p *plugin) writeData(text string) {
-	_, _ = io.WriteString(p.out, terminal.New(p.out).Printable(text)) // a closed pipe ends the program
+	// Ignore the error, because a closed pipe terminates the program anyway.
+	_, _ = io.WriteString(p.out, terminal.New(p.out).Printable(text))
 }
 
-// say writes a line.
+// say writes a formatted line to standard output.
 func (p *plugin) say(format string, args ...any) { p.write(fmt.Sprintf(format+"\n", args...)) }
 
 // counted returns a number with its noun, such as "1 finding" or "2 findings".
@@ -259,19 +280,20 @@ func counted(number int, noun string) string {
 	return fmt.Sprintf("%d %ss", number, noun)
 }
 
-// complain is say for the standard error.
+// complain writes a formatted line to standard error.
 func (p *plugin) complain(format string, args ...any) {
 	p.messages().Say(format, args...)
 }
 
 var (
-	// misused matches what cobra says about arguments and flags.
+	// misused matches cobra's error messages for invalid arguments and flags.
 	misused = regexp.MustCompile("^(accepts|flag needs|required flag|unknown flag|unknown shorthand)")
-	// unchecked matches what the API server adds to each invalid field.
+	// unchecked matches the notice about skipped validation rules that the API server appends to the error for an
+	// invalid field.
 	unchecked = regexp.MustCompile(`, <nil>: Invalid value: "?null"?: some validation rules were not checked [^]]*`)
 )
 
-// explain returns an error in one line, with what to do next.
+// explain formats an error as a single line for the user. For common errors, it adds advice on what to do next.
 func explain(err error) string {
 	text := unchecked.ReplaceAllString(strings.Join(strings.Fields(err.Error()), " "), "")
 	var unanswered *url.Error

@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/terminal"
 )
 
-// exitInterrupted is the exit code that shells give a program after Ctrl-C.
+// exitInterrupted is the conventional exit code of a program that was interrupted with Ctrl-C.
 const exitInterrupted = 130
 
 func (p *plugin) runCommand() *cobra.Command {
@@ -93,7 +93,8 @@ func databaseImageFlag(cmd *cobra.Command, options *oneoff.Database) {
 
 func (p *plugin) hasTerminal() bool { return terminal.Is(os.Stdin) && terminal.Is(p.out) }
 
-// oneOff completes a command that starts a pod. run gets the arguments after --.
+// oneOff adds the shared flags and the RunE function to a command that runs something in a temporary pod. run receives
+// the arguments that follow "--".
 func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Runner, []string) error) *cobra.Command {
 	runner := &oneoff.Runner{In: os.Stdin, Out: p.out, Err: p.errOut, Status: p.messages()}
 	cmd.Flags().DurationVar(&runner.Limit, "timeout", time.Hour, "time after which the command is stopped")
@@ -115,13 +116,15 @@ func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Ru
 		runner.App = live.app
 		runner.Client = live.client
 		runner.Streams = live.streams
-		signal.Ignore(syscall.SIGPIPE) // after dump | head, the pod is still to be removed
+		// Ignore SIGPIPE, so that the pod is still deleted if the output pipe is closed, as in `dump | head`.
+		signal.Ignore(syscall.SIGPIPE)
 		ctx, stop := untilSignal(cmd.Context())
 		err = run(ctx, runner, rest)
 		stop()
 		exit := &oneoff.ExitError{}
 		switch {
-		case errors.As(err, &exit): // the command has said why
+		// Pass on the exit code without a message, because the command in the pod has already printed its own error.
+		case errors.As(err, &exit):
 			os.Exit(exit.Code)
 		case errors.Is(err, oneoff.ErrInterrupted):
 			p.complain("interrupted")

@@ -55,13 +55,15 @@ func (p *plugin) plan() *cobra.Command {
 	return cmd
 }
 
-// namespaceOrDefault returns the namespace of the flag or the context. An error in the kubeconfig is left to connect.
+// namespaceOrDefault returns the namespace from --namespace or from the current kubeconfig context, or else "default".
+// It ignores errors in the kubeconfig, because connect reports them later.
 func (p *plugin) namespaceOrDefault() string {
 	namespace, _, _ := p.kubeconfig().Namespace()
 	return cmp.Or(namespace, "default")
 }
 
-// changes returns what manifests change.
+// changes computes what applying the manifests would change in the cluster. Resources that would not change are
+// omitted.
 func (p *plugin) changes(ctx context.Context, manifests []manifest.Manifest) ([]plan.Change, error) {
 	c, namespace, err := p.connect()
 	if err != nil {
@@ -100,7 +102,8 @@ func (p *plugin) changes(ctx context.Context, manifests []manifest.Manifest) ([]
 	return changes, nil
 }
 
-// admit turns a manifest of the operator into what would be stored, and returns what is stored now, or nil.
+// admit runs a server-side dry run for one of the operator's resources, and overwrites m with the result. It returns
+// the object that is currently stored, or nil if there is none. It does nothing for objects of other API groups.
 func (p *plugin) admit(
 	ctx context.Context, c client.Client, namespace string, m manifest.Manifest, all []manifest.Manifest,
 ) (*unstructured.Unstructured, error) {
@@ -113,7 +116,8 @@ func (p *plugin) admit(
 	stored, err := plan.DryRun(withSubject(ctx, m.Key()), c, m.Unstructured)
 	isItsNamespace := func(o manifest.Manifest) bool { return o.GetKind() == "Namespace" && o.GetName() == m.GetNamespace() }
 	if apierrors.IsNotFound(err) && slices.ContainsFunc(all, isItsNamespace) {
-		return nil, p.check(ctx, m) // the API server checks nothing in a namespace that is yet to come
+		// The API server cannot validate an object in a namespace that does not exist yet, so validate it locally.
+		return nil, p.check(ctx, m)
 	}
 	if err != nil {
 		return nil, p.explainRefusal(ctx, m, err)
@@ -141,7 +145,9 @@ func (p *plugin) planOne(
 	change.Unseen = cluster.TakeUnseen()
 	p.remarkOnChildren(m, all)
 	if change.IsEmpty() {
-		return change, nil // the plan does not depend on the children
+		// The resource does not change, so its children were needed only for their warnings. An error is irrelevant
+		// here.
+		return change, nil
 	}
 	if flags == nil {
 		change.Unseen = append(change.Unseen, plan.OperatorFlags)
@@ -150,13 +156,15 @@ func (p *plugin) planOne(
 	return change, err
 }
 
-// hasRemarks reports whether the status of a resource has a warning, or a value that the operator refuses.
+// hasRemarks reports whether the conditions of a resource contain a warning, or report a value that the operator
+// rejects.
 func hasRemarks(r *resource.Resource) bool {
 	isInvalid := func(c metav1.Condition) bool { return c.Reason == steward.ReasonInvalid }
 	return len(resource.Warnings(r.Conditions)) > 0 || slices.ContainsFunc(r.Conditions, isInvalid)
 }
 
-// remarkOnChildren prints the warnings that no row of the plan has because they are not new, and records what fails --strict=all.
+// remarkOnChildren prints the warnings about a resource's child objects that the plan's table does not show, because
+// they already applied before this change. It also records the warnings that fail --strict=all.
 func (p *plugin) remarkOnChildren(m manifest.Manifest, all []preview.Change) {
 	for _, child := range all {
 		key := resource.Key(child.Kind, m.GetNamespace(), child.Name)

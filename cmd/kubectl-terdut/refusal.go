@@ -9,7 +9,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
 )
 
-// check adds the defaults to a manifest without a cluster, and prints its mistakes.
+// check defaults and validates a manifest locally, without a cluster, and prints its validation errors.
 func (p *plugin) check(ctx context.Context, m manifest.Manifest) error {
 	var mistakes []string
 	for _, mistake := range admission.Admit(ctx, m.Unstructured) {
@@ -18,8 +18,9 @@ func (p *plugin) check(ctx context.Context, m manifest.Manifest) error {
 	return mistakesError(p.printMistakes(m, mistakes))
 }
 
-// explainRefusal prints the mistakes for which the API server has refused a manifest, in the words of render.
-// It returns the refusal itself if that has another cause.
+// explainRefusal prints the validation errors for which the API server rejected a manifest, with the same advice that
+// the render command gives. If local validation does not explain the rejection, it returns the API server's error
+// unchanged.
 func (p *plugin) explainRefusal(ctx context.Context, m manifest.Manifest, refusal error) error {
 	p.stopWaiting()
 	plan.DropServerFields(m.Unstructured)

@@ -6,19 +6,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// warn writes each text to the standard error.
+// warn writes each text to standard error as a warning.
 func (p *plugin) warn(warnings ...string) {
 	for _, text := range warnings {
 		p.remark("warning: " + text)
 	}
 }
 
-// note writes a text about an object to the standard error.
+// note writes a note about the named object to standard error.
 func (p *plugin) note(object, text string) {
 	p.remark(fmt.Sprintf("note: %s: %s", object, text))
 }
 
-// recordSevere keeps the warnings about an object that fail --strict=all.
+// recordSevere records the warnings about an object that are more severe than a hint. They make the command fail with
+// --strict=all.
 func (p *plugin) recordSevere(object string, warnings ...warning.Warning) {
 	for _, w := range warnings {
 		if w.Severity > warning.SeverityHint {
@@ -35,8 +36,8 @@ func (p *plugin) remark(line string) {
 	p.complain("%s", line)
 }
 
-// holdRemarks keeps warnings and notes back, so that a long output does not scroll them off the terminal. It returns the
-// function that writes them.
+// holdRemarks starts to buffer warnings and notes, so that long output does not scroll them off the terminal. It
+// returns a function that prints the buffered messages and stops buffering.
 func (p *plugin) holdRemarks() (release func()) {
 	p.holdsRemarks = true
 	return func() {

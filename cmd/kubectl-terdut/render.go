@@ -73,7 +73,8 @@ func (p *plugin) render() *cobra.Command {
 	return cmd
 }
 
-// validate adds the defaults to manifests, and prints all their mistakes.
+// validate defaults and validates the manifests without a cluster. It prints all validation errors, and returns an
+// error if there are any.
 func (p *plugin) validate(ctx context.Context, manifests []manifest.Manifest) error {
 	count := 0
 	for _, m := range manifests {
@@ -90,7 +91,7 @@ func (p *plugin) validate(ctx context.Context, manifests []manifest.Manifest) er
 	return mistakesError(count)
 }
 
-// printMistakes prints the mistakes of a manifest, and returns their number.
+// printMistakes prints the validation errors of a manifest, and returns their number.
 func (p *plugin) printMistakes(m manifest.Manifest, mistakes []string) int {
 	if len(mistakes) > 0 {
 		p.complain("%s: %s\n  %s", m.Source, m.Key(), strings.Join(mistakes, "\n  "))
@@ -105,7 +106,8 @@ func mistakesError(count int) error {
 	return nil
 }
 
-// renderAll returns the children of manifests. It prints their warnings, and the values that the operator refuses.
+// renderAll returns the objects that the operator would create for the manifests. It prints the warnings about those
+// objects, and the spec values that the operator would reject.
 func (p *plugin) renderAll(ctx context.Context, flags *operators.Settings, knowsSite bool, manifests []manifest.Manifest) ([]client.Object, error) {
 	objects, nothing, count := []client.Object{}, plan.NewCluster(nil, nil), 0
 	for _, m := range manifests {
@@ -132,7 +134,7 @@ func (p *plugin) renderAll(ctx context.Context, flags *operators.Settings, knows
 				p.note(key, text)
 			}
 			p.recordSevere(key, child.Warnings...)
-			// Both depend on the cluster.
+			// Remove the owner references and the hash of the Secrets, because their values depend on the cluster.
 			child.Object.SetOwnerReferences(nil)
 			unstructured.RemoveNestedField(child.Object.Object, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationSecretsHash)
 			objects = append(objects, child.Object)
@@ -141,7 +143,8 @@ func (p *plugin) renderAll(ctx context.Context, flags *operators.Settings, knows
 	return objects, mistakesError(count)
 }
 
-// describesSite reports whether the user has given any setting of the site.
+// describesSite reports whether the user passed any of the --steward-* flags, which specify the operator's site
+// settings.
 func describesSite(flags *pflag.FlagSet) (found bool) {
 	flags.Visit(func(f *pflag.Flag) { found = found || strings.HasPrefix(f.Name, "steward-") })
 	return found

@@ -62,7 +62,8 @@ func (p *plugin) restore() *cobra.Command {
 	return cmd
 }
 
-// restoreCopy carries out a plan. If it prints a manifest, the next steps go to the standard error.
+// restoreCopy restores the database into a new Application as plan describes, and prints the next steps. If it also
+// prints the manifest of that Application, the next steps go to standard error.
 func (p *plugin) restoreCopy(ctx context.Context, live *liveApplication, plan *restore.Plan, timeout time.Duration) error {
 	messages := p.messages()
 	console := &oneoff.Runner{

@@ -12,13 +12,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/revisions"
 )
 
-// rollbackWaitTimeout is how long --wait waits for the pods without --timeout.
+// rollbackWaitTimeout is how long --wait waits for the pods if --timeout is not set.
 const rollbackWaitTimeout = 10 * time.Minute
 
-// rollbackResult is the output of rollback for programs.
+// rollbackResult is the JSON or YAML output of the rollback command.
 type rollbackResult struct {
 	Resource string `json:"resource"`
-	// Revision is the one that is to run.
+	// Revision is the number of the revision that the Application will run.
 	Revision int64 `json:"revision"`
 }
 
@@ -73,7 +73,8 @@ func (p *plugin) rollback() *cobra.Command {
 			}
 			err = p.awaitRollback(cmd.Context(), c, found, rollback.To, timeout)
 			notice := found.MigrationNotice(cmd.Context(), c)
-			if err != nil && notice != "" { // the error is printed last
+			// Append the notice to the error, so that it remains the last thing that the user reads.
+			if err != nil && notice != "" {
 				return fmt.Errorf("%w. %s", err, notice)
 			}
 			p.announceMigration(notice)
@@ -90,7 +91,8 @@ func (p *plugin) rollback() *cobra.Command {
 	return cmd
 }
 
-// awaitRollback waits for the pods of a rollback. Output for programs is complete by then, so only people are told.
+// awaitRollback waits until the pods run the revision that the rollback returns to. It prints the outcome only in
+// human-readable output, because JSON or YAML output has already been written.
 func (p *plugin) awaitRollback(ctx context.Context, c client.Reader, found *revisions.Revisions, to int64, timeout time.Duration) error {
 	ctx, stop := untilSignal(ctx)
 	defer stop()
@@ -113,14 +115,16 @@ func (p *plugin) cancelRollback(ctx context.Context, c client.Client, found *rev
 	return p.print(result, false, func() { p.say("%s", cancelled.Message) })
 }
 
-// announceSwitch writes the notice of a switch of databases, if any. On the standard error, it also precedes output for programs.
+// announceSwitch prints the notice that the Application moves to a different database, if there is one. It uses
+// standard error, so that the notice is also shown with JSON or YAML output.
 func (p *plugin) announceSwitch(notice string) {
 	if notice != "" {
 		p.complain("%s", notice)
 	}
 }
 
-// announceMigration writes the notice of a running migration, if any. Beside output for programs, it goes to the standard error.
+// announceMigration prints the notice that a migration is still running, if there is one. With JSON or YAML output, the
+// notice goes to standard error.
 func (p *plugin) announceMigration(notice string) {
 	switch {
 	case notice == "":

@@ -71,7 +71,7 @@ func (p *plugin) status() *cobra.Command {
 	return cmd
 }
 
-// selection returns what arguments and flags select.
+// selection determines which resources to show from the arguments and the -f, -k and -l flags.
 func (p *plugin) selection(ctx context.Context, args []string, in *input, selector string) (status.Selection, error) {
 	namespace := p.namespaceOrDefault()
 	s, err := status.Select(args, namespace, p.all)
@@ -90,7 +90,7 @@ func (p *plugin) selection(ctx context.Context, args []string, in *input, select
 	return s, err
 }
 
-// identities returns the resources of manifests that have a status.
+// identities reads the manifests, and returns those of the operator's resources in them that have a status.
 func (p *plugin) identities(ctx context.Context, in *input, namespace string) ([]*unstructured.Unstructured, error) {
 	manifests, err := p.read(ctx, in, namespace)
 	if err != nil {
@@ -146,7 +146,8 @@ func (p *plugin) warnOfForbidden(report *status.Report) {
 	}
 }
 
-// formatStatus returns a report as --output asks. If now is zero, it has times in place of ages.
+// formatStatus formats a report in the format selected by --output. If now is zero, it shows timestamps instead of
+// ages.
 func (p *plugin) formatStatus(report *status.Report, now time.Time) (string, error) {
 	switch {
 	case p.isForPrograms():
@@ -157,7 +158,7 @@ func (p *plugin) formatStatus(report *status.Report, now time.Time) (string, err
 	return report.Text(status.Style{Wide: p.output == "wide", Now: now, Red: p.red, Width: terminal.New(p.out).Width()}), nil
 }
 
-// waiter returns a Waiter that shows its progress on the standard error, and the function that erases that.
+// waiter returns a Waiter that shows its progress on standard error, and a function that erases the progress line.
 func (p *plugin) waiter(c client.Client, timeout time.Duration) (status.Waiter, func()) {
 	line := p.messages()
 	progress := func(text string) {
@@ -167,7 +168,8 @@ func (p *plugin) waiter(c client.Client, timeout time.Duration) (status.Waiter, 
 	return status.Waiter{Client: c, Interval: status.Interval, Timeout: timeout, Progress: progress}, line.Clear
 }
 
-// awaitStatus waits until the resources are ready, and then prints how they are, also after a failure.
+// awaitStatus waits until the selected resources are ready, and then prints their status. It prints the last known
+// status even if the wait fails.
 func (p *plugin) awaitStatus(ctx context.Context, c client.Client, selection status.Selection, timeout time.Duration) error {
 	waiter, erase := p.waiter(c, timeout)
 	report, err := waiter.UntilReady(ctx, selection)
@@ -178,11 +180,12 @@ func (p *plugin) awaitStatus(ctx context.Context, c client.Client, selection sta
 	return errors.Join(err, p.printStatus(report))
 }
 
-// clearScreen moves the cursor to the top of an empty screen.
+// clearScreen is the escape sequence that clears the terminal and moves the cursor to the top.
 const clearScreen = "\x1b[H\x1b[2J"
 
-// watchStatus prints the status each time that it differs: on a terminal in place of the last one, and elsewhere below it.
-// It outlasts outages and missing resources.
+// watchStatus prints the status each time it changes. On a terminal, the new status replaces the previous one, and
+// otherwise it is appended. The watch continues if resources are missing, or if the API server becomes temporarily
+// unavailable.
 func (p *plugin) watchStatus(ctx context.Context, c client.Client, selection status.Selection) error {
 	redraws := terminal.New(p.out).IsInteractive() && !p.isForPrograms()
 	var shown string
@@ -200,13 +203,16 @@ func (p *plugin) watchStatus(ctx context.Context, c client.Client, selection sta
 		if err != nil {
 			return false, err
 		}
-		var now time.Time // in a pipe, ages would make each frame differ
+		// When the output is appended, leave now zero to print timestamps. Ages would make every poll look like a
+		// change.
+		var now time.Time
 		if redraws {
 			now = time.Now()
 		}
 		frame, err := p.formatStatus(report, now)
 		if frame != shown {
-			_, _ = io.WriteString(p.out, p.frameSeparator(redraws, shown == "")) // write would mask clearScreen
+			// Write directly, because p.write would escape the control characters of clearScreen.
+			_, _ = io.WriteString(p.out, p.frameSeparator(redraws, shown == ""))
 			p.write(frame)
 			p.warnOfForbidden(report)
 			shown = frame
@@ -219,7 +225,7 @@ func (p *plugin) watchStatus(ctx context.Context, c client.Client, selection sta
 	return err
 }
 
-// frameSeparator returns what precedes a frame of a watch.
+// frameSeparator returns the text to print before each status update in watch mode.
 func (p *plugin) frameSeparator(redraws, isFirst bool) string {
 	switch {
 	case redraws:

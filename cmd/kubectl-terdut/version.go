@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/operators"
 )
 
-// versions is the output of the command version.
+// versions is the output of the version command.
 type versions struct {
 	Plugin    string            `json:"plugin"`
 	Operators []operatorVersion `json:"operators,omitempty"`
@@ -21,11 +21,12 @@ type operatorVersion struct {
 	Resource string `json:"resource"`
 	Version  string `json:"version,omitempty"`
 	Image    string `json:"image"`
-	// RolledOut is false while pods of an earlier template remain.
+	// RolledOut is false while pods from an earlier pod template are still running.
 	RolledOut bool `json:"rolledOut"`
 }
 
-// versionTimeout keeps a cluster that is out of reach from holding up the command.
+// versionTimeout is the default API request timeout of the version command. It is short, so that an unreachable cluster
+// does not delay the command for long.
 const versionTimeout = "3s"
 
 func (p *plugin) version() *cobra.Command {
@@ -74,7 +75,8 @@ func (p *plugin) operatorVersions(ctx context.Context) ([]operatorVersion, error
 	return out, nil
 }
 
-// showVersions has the version of the plugin alone on the first line, for scripts.
+// showVersions prints the versions as text. The first line contains only the plugin's version, so that scripts can read
+// it.
 func (p *plugin) showVersions(all versions) {
 	p.say("%s", all.Plugin)
 	for _, o := range all.Operators {

@@ -5,7 +5,8 @@ import (
 	"sync"
 )
 
-// serverWarnings prints each warning of the API server once, such as a broken rule of the platform.
+// serverWarnings prints the warnings that the API server returns, for example for a violated admission policy. It
+// prints each distinct warning only once.
 type serverWarnings struct {
 	plugin *plugin
 	seen   sync.Map
@@ -13,14 +14,15 @@ type serverWarnings struct {
 
 type subjectKey struct{}
 
-// withSubject returns a context in which the warnings of the API server begin with the name of a resource.
+// withSubject returns a context that causes API server warnings to be prefixed with the given resource name.
 func withSubject(ctx context.Context, name string) context.Context {
 	return context.WithValue(ctx, subjectKey{}, name)
 }
 
 // HandleWarningHeaderWithContext implements rest.WarningHandlerWithContext.
 func (w *serverWarnings) HandleWarningHeaderWithContext(ctx context.Context, code int, _, text string) {
-	const ofKubernetes = 299 // other codes come from HTTP caches
+	// Kubernetes sends its warnings with code 299. Warnings with other codes come from HTTP caches.
+	const ofKubernetes = 299
 	if code != ofKubernetes || text == "" || w.plugin.ignoresServerWarnings {
 		return
 	}

@@ -45,7 +45,7 @@ type Result struct {
 	Incomplete error
 }
 
-// Exporter reads a server, and makes resources in one namespace.
+// Exporter reads the teams of a terdut-server, and converts them into custom resources in one namespace.
 type Exporter struct {
 	api       *terdutapi.Client
 	server    v1alpha1.ServerRef
@@ -55,9 +55,9 @@ type Exporter struct {
 	out       []client.Object
 
 	last *lastAnswer
-	// unknown are the properties that the server shows and the description lacks.
+	// unknown lists the properties in the server's responses that the OpenAPI description does not declare.
 	unknown []string
-	// unread has an error for each object that is left out.
+	// unread joins an error for each object that was left out because one of its values could not be read.
 	unread error
 }
 
@@ -85,7 +85,7 @@ func (e *Exporter) Run(ctx context.Context) (*Result, error) {
 	return &Result{Objects: e.out, Warnings: e.warnings(), Incomplete: e.unread}, nil
 }
 
-// teams reads everything on the server.
+// teams exports every team on the terdut-server, together with the objects that belong to it.
 func (e *Exporter) teams(ctx context.Context) error {
 	teams, err := e.api.ListTeams(ctx)
 	if err != nil {
@@ -117,7 +117,7 @@ func (e *Exporter) teams(ctx context.Context) error {
 	return nil
 }
 
-// escalation reads the escalation policy of a team.
+// escalation exports the escalation policy of a team as a TerdutEscalationRule, if the team has one.
 func (e *Exporter) escalation(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
 	policy, err := e.api.GetEscalation(ctx, id)
 	if errors.Is(err, terdutapi.ErrNotFound) {
@@ -126,7 +126,8 @@ func (e *Exporter) escalation(ctx context.Context, id int64, team v1alpha1.Local
 	if err != nil {
 		return err
 	}
-	// A server may omit an empty value. Beside an unknown property, a missing property was probably renamed.
+	// A missing property alone is harmless, because a server may omit empty values. If the response also has an unknown
+	// property, the missing one was probably renamed, and its value would be lost.
 	if mismatch := e.inspect("GetEscalation"); len(mismatch.Missing) > 0 && len(mismatch.Unknown) > 0 {
 		e.leaveOut("the escalation policy", team, mismatch.Missing[0])
 		return nil
@@ -157,7 +158,7 @@ func (e *Exporter) escalation(ctx context.Context, id int64, team v1alpha1.Local
 	return nil
 }
 
-// team reads what belongs to a team.
+// team exports the escalation policy, the dead man's switches and the integrations of a team.
 func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) error {
 	if err := e.escalation(ctx, id, team); err != nil {
 		return err
@@ -203,7 +204,8 @@ func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 	return nil
 }
 
-// warnings returns what the resources need before they can adopt what the server has, and what their deletion does.
+// warnings returns the warnings for the user. They explain what the exported resources need before they can adopt the
+// existing objects on the server, and what happens when the resources are deleted.
 func (e *Exporter) warnings() []string {
 	var out []string
 	if len(e.out) > 0 {
@@ -230,12 +232,14 @@ func (e *Exporter) warnings() []string {
 	return out
 }
 
-// transient matches the names of objects that an operator is creating or retiring.
+// transient matches the temporary names that the operator gives to objects on a terdut-server while it creates or
+// retires them. These objects are not exported.
 var transient = regexp.MustCompile(`^(new-[0-9a-f]{8}|retired-[0-9]+)$`)
 
 var notInNames = regexp.MustCompile(`[^a-z0-9]+`)
 
-// add completes a resource, with a name that no other of its kind has.
+// add sets the kind, namespace and name of o, and appends it to the exported resources. It converts name into a valid
+// Kubernetes name, and adds a number if another resource of the same kind already has that name.
 func (e *Exporter) add(kind, name string, o client.Object) {
 	base := strings.Trim(notInNames.ReplaceAllString(strings.ToLower(name), "-"), "-")
 	base = cmp.Or(strings.Trim(base[:min(len(base), 50)], "-"), "team")

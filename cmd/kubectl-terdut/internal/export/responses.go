@@ -13,9 +13,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/servercheck"
 )
 
-// This file finds what export could not read. encoding/json drops an unknown property, and leaves a missing one empty.
+// This file detects values that were not read correctly from a terdut-server. Decoding does not report them, because
+// encoding/json ignores unknown properties and leaves missing ones empty.
 
-// lastAnswer is a transport that keeps the body of the last answer.
+// lastAnswer is an HTTP transport that keeps a copy of the most recent response body.
 type lastAnswer struct{ body bytes.Buffer }
 
 // RoundTrip implements http.RoundTripper.
@@ -32,7 +33,8 @@ func (l *lastAnswer) RoundTrip(req *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// inspect compares the last answer with the description of its operation, and keeps the unknown properties for a warning.
+// inspect compares the most recent response with the OpenAPI description of the given operation. It records unknown
+// properties, so that the user can be warned about them.
 func (e *Exporter) inspect(operationID string) servercheck.Mismatch {
 	mismatch, err := servercheck.Inspect(operationID, e.last.body.Bytes())
 	e.unread = errors.Join(e.unread, err)
@@ -40,12 +42,13 @@ func (e *Exporter) inspect(operationID string) servercheck.Mismatch {
 	return mismatch
 }
 
-// leaveOut records that an object gets no manifest, because a value could not be read.
+// leaveOut records that an object is omitted from the export, because one of its values could not be read.
 func (e *Exporter) leaveOut(object string, team v1alpha1.LocalRef, value string) {
 	e.unread = errors.Join(e.unread, fmt.Errorf("%s of team %s is left out: cannot read %s", object, team.Name, value))
 }
 
-// unreadInRule returns the first value of a rule that the server has not shown as expected, or "".
+// unreadInRule describes the first value of an escalation rule that was missing or invalid in the server's response. It
+// returns "" if all values were read.
 func unreadInRule(spec *v1alpha1.TerdutEscalationRuleSpec) string {
 	for i, level := range spec.Levels {
 		if !isTimeout(level.Timeout) {
@@ -65,7 +68,8 @@ func isUnreadTarget(target v1alpha1.EscalationTarget) bool {
 	return target.Kind != v1alpha1.TargetOnCall
 }
 
-// unreadInSwitch returns the first value of a switch that the server has not shown as expected, or "".
+// unreadInSwitch describes the first value of a dead man's switch that was missing or invalid in the server's response.
+// It returns "" if all values were read.
 func unreadInSwitch(spec *v1alpha1.TerdutDeadmanSwitchSpec) string {
 	switch {
 	case !isTimeout(spec.Timeout):

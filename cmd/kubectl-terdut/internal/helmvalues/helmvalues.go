@@ -57,7 +57,8 @@ func Convert(file, namespace, name string) (*Draft, error) {
 	return &Draft{Server: server, Dropped: c.dropped}, nil
 }
 
-// readValues returns the only document of a file, with its scalars as they are written.
+// readValues parses a values file into a YAML node, which preserves each scalar as it was written. It returns an error
+// if the file contains more than one non-empty document.
 func readValues(name string) (*yaml.Node, error) {
 	raw, err := manifest.ReadFile(name)
 	if err != nil {
@@ -66,7 +67,8 @@ func readValues(name string) (*yaml.Node, error) {
 	var values *yaml.Node
 	for decoder := yaml.NewDecoder(bytes.NewReader(raw)); ; {
 		var document yaml.Node
-		var content any // decoding it refuses duplicate keys and excessive aliases
+		// The document is also decoded into content, because that rejects duplicate keys and excessive use of aliases.
+		var content any
 		switch err = cmp.Or(decoder.Decode(&document), document.Decode(&content)); {
 		case errors.Is(err, io.EOF):
 			return cmp.Or(values, &yaml.Node{Kind: yaml.MappingNode}), nil
@@ -80,7 +82,8 @@ func readValues(name string) (*yaml.Node, error) {
 	}
 }
 
-// Gaps returns what has to be added or corrected before a draft can replace a running server.
+// Gaps returns a message for each setting that must be added or corrected before the draft can replace a running
+// server.
 func (d *Draft) Gaps(ctx context.Context) (out []string) {
 	server := d.Server
 	if server.GetNamespace() == "" {
@@ -103,14 +106,15 @@ func (d *Draft) Gaps(ctx context.Context) (out []string) {
 	return out
 }
 
-// renamed are the keys of the chart that have another name in a TerdutServer.
+// renamed maps keys of the Helm chart to the TerdutServer fields that have a different name.
 var renamed = map[string]string{"listener": "gatewayListener", "passwordSecret": "passwordSecretRef", "tokenSecret": "tokenSecretRef", "clientSecret": "clientSecretRef"}
 
-// converter decodes each value into the type that its field has in the definition.
+// converter converts Helm values into a TerdutServer spec. It decodes each value into the type that the CRD schema
+// declares for its field.
 type converter struct {
-	// dropped says which values have no field.
+	// dropped contains a message for each Helm value that was not converted.
 	dropped []string
-	// err is about the first value of a wrong type.
+	// err describes the first value that has the wrong type.
 	err error
 }
 
@@ -153,7 +157,8 @@ func (c *converter) object(path string, node *yaml.Node, s *structural.Structura
 		case inner.ShortTag() == "!!null":
 		case s.AdditionalProperties != nil:
 			out[name] = c.value(innerPath, &inner, s.AdditionalProperties.Structural)
-		case isUnset(to, &inner) && !strings.Contains(path, "["): // in a list, emptyDir: {} has a meaning
+		// Skip empty placeholders, except inside a list, where a value such as emptyDir: {} is meaningful.
+		case isUnset(to, &inner) && !strings.Contains(path, "["):
 		case !known:
 			c.dropped = append(c.dropped, innerPath+" is not converted: see kubectl explain terdutserver.spec")
 		default:
@@ -166,7 +171,7 @@ func (c *converter) object(path string, node *yaml.Node, s *structural.Structura
 	return out
 }
 
-// isUnset reports whether a value is the placeholder of a chart: empty, or a Secret without a name.
+// isUnset reports whether a Helm value is only a placeholder: an empty value, or a Secret reference without a name.
 func isUnset(field string, node *yaml.Node) bool {
 	var secret struct{ Name string }
 	return node.Value == "" && len(node.Content) == 0 || strings.HasSuffix(field, "SecretRef") && node.Decode(&secret) == nil && secret.Name == ""

@@ -30,11 +30,14 @@ func NewCluster(c client.Client, planned []*unstructured.Unstructured) *preview.
 	return preview.NewCluster(c, s, planned)
 }
 
+// HasChildren reports whether o is an Application or a TerdutServer, the two kinds for which [Children] can predict the
+// objects that the operator creates.
 func HasChildren(o *unstructured.Unstructured) bool {
 	return o.GetKind() == "Application" || o.GetKind() == "TerdutServer"
 }
 
-// Children returns what happens to the children of a resource. stored is nil for a new one, and flags if they are not known.
+// Children predicts what happens to each object that the operator creates for a custom resource when desired is
+// applied. stored is nil for a new resource. flags is nil if the operator's settings are not known.
 func Children(ctx context.Context, cluster *preview.Cluster, flags *operators.Settings, stored, desired *unstructured.Unstructured) ([]preview.Change, error) {
 	if desired.GetKind() == "TerdutServer" {
 		before, after, err := decodeBoth[v1alpha1.TerdutServer](stored, desired)
@@ -56,7 +59,8 @@ func Children(ctx context.Context, cluster *preview.Cluster, flags *operators.Se
 	}
 }
 
-// decodeBoth converts two versions of an object. nil stays nil.
+// decodeBoth converts the stored and the desired version of an object into the type T. A nil object results in a nil
+// pointer.
 func decodeBoth[T any](stored, desired *unstructured.Unstructured) (before, after *T, err error) {
 	var both [2]*T
 	for i, o := range []*unstructured.Unstructured{stored, desired} {
@@ -68,15 +72,17 @@ func decodeBoth[T any](stored, desired *unstructured.Unstructured) (before, afte
 	return both[0], both[1], err
 }
 
-// DropSiteNotes removes the notes that come from rendering for a site without settings. It keeps those that also hold for the
-// complete site that plan assumes.
+// DropSiteNotes removes the notes and warnings that appear only because o was rendered without any site settings, such
+// as a default Gateway. It renders o again for the fully configured site that the plan command assumes, and keeps only
+// the notes that appear there too.
 func DropSiteNotes(ctx context.Context, o *unstructured.Unstructured, all []preview.Change) {
 	if !slices.ContainsFunc(all, func(child preview.Change) bool { return len(child.Notes) > 0 }) {
 		return
 	}
 	assumed, err := Children(ctx, NewCluster(nil, nil), nil, nil, o)
 	if err != nil {
-		return // notes never fail the command
+		// Leave the notes as they are, because a problem with notes must not fail the command.
+		return
 	}
 	var confirmed []string
 	for i := range assumed {
@@ -88,7 +94,8 @@ func DropSiteNotes(ctx context.Context, o *unstructured.Unstructured, all []prev
 	}
 }
 
-// Mistakes returns each mistake once: processes inherit those of the workload.
+// Mistakes returns the operator's messages about invalid values in the spec, collected from the rendered objects. It
+// removes duplicates, which occur because the other processes inherit their settings from the workload.
 func Mistakes(children []preview.Change) (mistakes []string) {
 	for _, child := range children {
 		if child.Mistake != "" && child.Object != nil && !slices.Contains(mistakes, child.Mistake) {
