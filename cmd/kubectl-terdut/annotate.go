@@ -64,7 +64,7 @@ func (p *plugin) resume() *cobra.Command {
 }
 
 func (p *plugin) reconcile() *cobra.Command {
-	patience := &waitFlags{}
+	waitOptions := &waitFlags{}
 	cmd := &cobra.Command{
 		Use: "reconcile (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Kinds...),
@@ -80,7 +80,7 @@ func (p *plugin) reconcile() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r, err := p.request(cmd.Context(), c, o, resource.Reconcile, patience)
+			r, err := p.request(cmd.Context(), c, o, resource.Reconcile, waitOptions)
 			switch {
 			case err != nil:
 				return err
@@ -92,12 +92,12 @@ func (p *plugin) reconcile() *cobra.Command {
 			return p.tell(r, "is reconciled, and not ready: "+r.Ready().Reason+": "+r.Ready().Message)
 		},
 	}
-	patience.add(cmd)
+	waitOptions.add(cmd)
 	return cmd
 }
 
 func (p *plugin) rotate() *cobra.Command {
-	patience := &waitFlags{}
+	waitOptions := &waitFlags{}
 	cmd := &cobra.Command{
 		Use: "rotate KIND/NAME", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Server, resource.Source),
@@ -122,7 +122,7 @@ func (p *plugin) rotate() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r, err := p.request(cmd.Context(), c, o, resource.Rotate, patience)
+			r, err := p.request(cmd.Context(), c, o, resource.Rotate, waitOptions)
 			switch {
 			case err != nil:
 				return err
@@ -132,7 +132,7 @@ func (p *plugin) rotate() *cobra.Command {
 			return p.tell(r, "has "+resource.NewKey(r.Object))
 		},
 	}
-	patience.add(cmd)
+	waitOptions.add(cmd)
 	return cmd
 }
 
@@ -161,13 +161,13 @@ func (p *plugin) identify(args []string) (client.Client, *unstructured.Unstructu
 // request triggers an action of the operator by setting the request's annotation to the current time. With --wait, it
 // waits until the operator has handled the request. It returns the latest version of the resource.
 func (p *plugin) request(
-	ctx context.Context, c client.Client, o *unstructured.Unstructured, request resource.Request, patience *waitFlags,
+	ctx context.Context, c client.Client, o *unstructured.Unstructured, request resource.Request, waitOptions *waitFlags,
 ) (*resource.Resource, error) {
 	r, err := resource.Annotate(ctx, c, o, string(request), new(time.Now().UTC().Format(time.RFC3339Nano)))
-	if err != nil || !patience.wait {
+	if err != nil || !waitOptions.wait {
 		return r, err
 	}
-	waiter, erase := p.waiter(c, patience.timeout)
+	waiter, erase := p.waiter(c, waitOptions.timeout)
 	defer erase()
 	return waiter.UntilHandled(ctx, r, request)
 }

@@ -48,8 +48,8 @@ func rollbackArguments(cmd *cobra.Command, args []string) error {
 	return orKindAndName(cobra.ExactArgs(1))(cmd, args)
 }
 
-// typing is the API request timeout during shell completion. It is short, because the user is waiting at the prompt.
-const typing = "2s"
+// completionTimeout is the API request timeout during shell completion. It is short, because the user is waiting at the prompt.
+const completionTimeout = "2s"
 
 // completeKinds returns a shell completion function that suggests resources of the given kinds as kind/name.
 // Applications can also be completed by name alone, and that form is preferred if Application is the only kind.
@@ -58,7 +58,7 @@ func (p *plugin) completeKinds(kinds ...*resource.Kind) cobra.CompletionFunc {
 		if len(args) > 0 {
 			return nil, cobra.ShellCompDirectiveNoFileComp
 		}
-		p.overrides.Timeout = typing
+		p.overrides.Timeout = completionTimeout
 		c, namespace, err := p.connect()
 		var all []*resource.Resource
 		if err == nil {
@@ -98,7 +98,7 @@ func matchingResources(all []*resource.Resource, kinds []*resource.Kind, typed s
 
 // namespaces provides shell completion for the --namespace flag.
 func (p *plugin) namespaces(cmd *cobra.Command, _ []string, _ string) (out []string, _ cobra.ShellCompDirective) {
-	p.overrides.Timeout = typing
+	p.overrides.Timeout = completionTimeout
 	if c, _, err := p.connect(); err == nil {
 		// Ignore errors: a user who cannot list namespaces gets no suggestions.
 		all, _ := resource.Read(cmd.Context(), c, schema.GroupVersionKind{Version: "v1", Kind: "Namespace"})

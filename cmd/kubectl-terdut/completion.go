@@ -60,7 +60,7 @@ func completeKubeconfig[T any](p *plugin, section func(*clientcmdapi.Config) map
 // completeRevision provides shell completion for rollback --to. It suggests the revisions that can be rolled back to,
 // each with its image as the description.
 func (p *plugin) completeRevision(cmd *cobra.Command, args []string, _ string) (out []string, _ cobra.ShellCompDirective) {
-	p.overrides.Timeout = typing
+	p.overrides.Timeout = completionTimeout
 	_, found, err := p.readRevisions(cmd.Context(), args)
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveNoFileComp

@@ -51,7 +51,7 @@ func (p *plugin) logs() *cobra.Command {
 
 // completeProcess provides shell completion for the --process flag.
 func (p *plugin) completeProcess(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-	p.overrides.Timeout = typing
+	p.overrides.Timeout = completionTimeout
 	live, err := p.readApplication(cmd.Context(), args)
 	if err != nil {
 		return nil, cobra.ShellCompDirectiveError

@@ -286,19 +286,19 @@ func (p *plugin) complain(format string, args ...any) {
 }
 
 var (
-	// misused matches cobra's error messages for invalid arguments and flags.
-	misused = regexp.MustCompile("^(accepts|flag needs|required flag|unknown flag|unknown shorthand)")
-	// unchecked matches the notice about skipped validation rules that the API server appends to the error for an
+	// usageError matches cobra's error messages for invalid arguments and flags.
+	usageError = regexp.MustCompile("^(accepts|flag needs|required flag|unknown flag|unknown shorthand)")
+	// skippedRulesNotice matches the notice about skipped validation rules that the API server appends to the error for an
 	// invalid field.
-	unchecked = regexp.MustCompile(`, <nil>: Invalid value: "?null"?: some validation rules were not checked [^]]*`)
+	skippedRulesNotice = regexp.MustCompile(`, <nil>: Invalid value: "?null"?: some validation rules were not checked [^]]*`)
 )
 
 // explain formats an error as a single line for the user. For common errors, it adds advice on what to do next.
 func explain(err error) string {
-	text := unchecked.ReplaceAllString(strings.Join(strings.Fields(err.Error()), " "), "")
-	var unanswered *url.Error
+	text := skippedRulesNotice.ReplaceAllString(strings.Join(strings.Fields(err.Error()), " "), "")
+	var urlErr *url.Error
 	switch {
-	case misused.MatchString(text), errors.Is(err, errExtraArguments):
+	case usageError.MatchString(text), errors.Is(err, errExtraArguments):
 		return text + ": see --help"
 	case clientcmd.IsEmptyConfig(err):
 		return "no cluster is configured: set KUBECONFIG, or use --kubeconfig"
@@ -313,12 +313,12 @@ func explain(err error) string {
 		return text + ": ask for the right, or choose another --namespace"
 	case apierrors.IsNotFound(err):
 		return text + ": check the name and the --namespace"
-	case errors.As(err, &unanswered):
-		address := unanswered.URL
+	case errors.As(err, &urlErr):
+		address := urlErr.URL
 		if parsed, parseErr := url.Parse(address); parseErr == nil {
 			address = parsed.Scheme + "://" + parsed.Host
 		}
-		return fmt.Sprintf("no answer from %s: check --context and the network (%v)", address, unanswered.Err)
+		return fmt.Sprintf("no answer from %s: check --context and the network (%v)", address, urlErr.Err)
 	}
 	return text
 }

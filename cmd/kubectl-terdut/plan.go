@@ -120,7 +120,7 @@ func (p *plugin) admit(
 		return nil, p.check(ctx, m)
 	}
 	if err != nil {
-		return nil, p.explainRefusal(ctx, m, err)
+		return nil, p.explainRejection(ctx, m, err)
 	}
 	return stored, nil
 }

@@ -55,7 +55,7 @@ func (p *plugin) rollback() *cobra.Command {
 			if rollback.Warning != "" {
 				p.warn(rollback.Warning)
 			}
-			p.announceSwitch(rollback.Switch)
+			p.announceCutover(rollback.Switch)
 			if err = found.Request(cmd.Context(), c, rollback, timeout); err != nil {
 				return err
 			}
@@ -110,14 +110,14 @@ func (p *plugin) cancelRollback(ctx context.Context, c client.Client, found *rev
 	if err != nil {
 		return err
 	}
-	p.announceSwitch(cancelled.Switch)
+	p.announceCutover(cancelled.Switch)
 	result := rollbackResult{Resource: found.Name(), Revision: found.Wanted()}
 	return p.print(result, false, func() { p.say("%s", cancelled.Message) })
 }
 
-// announceSwitch prints the notice that the Application moves to a different database, if there is one. It uses
+// announceCutover prints the notice that the Application moves to a different database, if there is one. It uses
 // standard error, so that the notice is also shown with JSON or YAML output.
-func (p *plugin) announceSwitch(notice string) {
+func (p *plugin) announceCutover(notice string) {
 	if notice != "" {
 		p.complain("%s", notice)
 	}

@@ -16,7 +16,7 @@ import (
 // upgradeCRDs upgrades the operator's CRDs to the versions embedded in this binary. Every replica runs it before its
 // manager starts, without waiting for leader election, because the current leader may be an older operator version.
 func upgradeCRDs(ctx context.Context, cfg *rest.Config, modules []string) error {
-	definitions, err := crd.All()
+	embedded, err := crd.All()
 	if err != nil {
 		return err
 	}
@@ -24,5 +24,5 @@ func upgradeCRDs(ctx context.Context, cfg *rest.Config, modules []string) error 
 	if err != nil {
 		return fmt.Errorf("make a client for custom resource definitions: %w", err)
 	}
-	return crds.Upgrade(ctrl.LoggerInto(ctx, ctrl.Log.WithName("crds")), c, definitions, modules)
+	return crds.Upgrade(ctrl.LoggerInto(ctx, ctrl.Log.WithName("crds")), c, embedded, modules)
 }

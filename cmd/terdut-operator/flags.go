@@ -80,8 +80,8 @@ func parse() settings {
 	return s
 }
 
-// bodies is the log verbosity at which the Kubernetes client starts to log request and response bodies.
-const bodies = 8
+// bodyLogLevel is the log verbosity at which the Kubernetes client starts to log request and response bodies.
+const bodyLogLevel = 8
 
 // moduleNames returns the modules to run.
 func (s settings) moduleNames() []string { return strings.Split(s.modules, ",") }
@@ -112,9 +112,9 @@ func (s settings) check() error {
 	if len(validation.IsDNS1123Subdomain(s.leaseName())) > 0 {
 		return fmt.Errorf("--lease-suffix is %q: use lowercase letters, digits and hyphens, such as team-a", s.leaseSuffix)
 	}
-	if level := s.log.Level; level != nil && level.Enabled(-bodies) {
+	if level := s.log.Level; level != nil && level.Enabled(-bodyLogLevel) {
 		return fmt.Errorf("--zap-log-level is too high: use at most %d; from %d on, whole requests are logged, with the values of Secrets",
-			bodies-1, bodies)
+			bodyLogLevel-1, bodyLogLevel)
 	}
 	return nil
 }

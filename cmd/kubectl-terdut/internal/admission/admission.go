@@ -37,48 +37,48 @@ import (
 // originRule is the Origin of validation errors that come from a CEL rule.
 const originRule = "rule"
 
-// definition holds the schema and the validators of one CRD version. The CEL rules are compiled on first use.
-type definition struct {
+// crdSchema holds the schema and the validators of one CRD version. The CEL rules are compiled on first use.
+type crdSchema struct {
 	schema    *structural.Structural
 	validator validation.SchemaValidator
 	rules     func() *cel.Validator
 }
 
-// definitions returns the schemas of the embedded CRDs by kind. It panics if an embedded CRD is invalid, because that
+// crdSchemas returns the schemas of the embedded CRDs by kind. It panics if an embedded CRD is invalid, because that
 // is a bug in the build.
-var definitions = sync.OnceValue(func() map[schema.GroupVersionKind]definition {
+var crdSchemas = sync.OnceValue(func() map[schema.GroupVersionKind]crdSchema {
 	all, err := crd.All()
 	utilruntime.Must(err)
-	out := map[schema.GroupVersionKind]definition{}
+	out := map[schema.GroupVersionKind]crdSchema{}
 	for _, o := range all {
 		typed := &apiextensionsv1.CustomResourceDefinition{}
 		utilruntime.Must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed))
 		for _, version := range typed.Spec.Versions {
-			out[schema.GroupVersionKind{Group: typed.Spec.Group, Version: version.Name, Kind: typed.Spec.Names.Kind}] = newDefinition(version.Schema.OpenAPIV3Schema)
+			out[schema.GroupVersionKind{Group: typed.Spec.Group, Version: version.Name, Kind: typed.Spec.Names.Kind}] = newCRDSchema(version.Schema.OpenAPIV3Schema)
 		}
 	}
 	return out
 })
 
-func newDefinition(external *apiextensionsv1.JSONSchemaProps) definition {
+func newCRDSchema(external *apiextensionsv1.JSONSchemaProps) crdSchema {
 	props := &apiextensions.JSONSchemaProps{}
 	utilruntime.Must(apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(external, props, nil))
 	s, err := structural.NewStructural(props)
 	utilruntime.Must(err)
 	validator, _, err := validation.NewSchemaValidator(props)
 	utilruntime.Must(err)
-	return definition{s, validator, sync.OnceValue(func() *cel.Validator { return cel.NewValidator(s, true, celconfig.PerCallLimit) })}
+	return crdSchema{s, validator, sync.OnceValue(func() *cel.Validator { return cel.NewValidator(s, true, celconfig.PerCallLimit) })}
 }
 
 // Schema returns the structural schema of a kind from the embedded CRDs. It returns nil if the operator does not define
 // the kind.
-func Schema(kind schema.GroupVersionKind) *structural.Structural { return definitions()[kind].schema }
+func Schema(kind schema.GroupVersionKind) *structural.Structural { return crdSchemas()[kind].schema }
 
 // Admit defaults and validates o in place, as the API server does when an object is created. It returns the validation
 // errors sorted by field. Unlike the API server, it evaluates the CEL rules even if the object already fails schema
 // validation.
 func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
-	d, known := definitions()[o.GroupVersionKind()]
+	d, known := crdSchemas()[o.GroupVersionKind()]
 	if !known {
 		return field.ErrorList{field.Invalid(field.NewPath("kind"), o.GetKind(), unknownKind(o.GroupVersionKind()))}
 	}
@@ -99,8 +99,8 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 	for _, mistake := range errs {
 		mistake.Detail = advice(ctx, written, mistake)
 	}
-	broken, _ := d.rules().Validate(ctx, nil, d.schema, o.Object, nil, celconfig.RuntimeCELCostBudget)
-	errs = withRuleErrors(errs, broken.WithOrigin(originRule))
+	ruleErrors, _ := d.rules().Validate(ctx, nil, d.schema, o.Object, nil, celconfig.RuntimeCELCostBudget)
+	errs = withRuleErrors(errs, ruleErrors.WithOrigin(originRule))
 	if causes := slices.DeleteFunc(slices.Clone(errs), isFollowUp); len(causes) > 0 {
 		errs = causes
 	}
@@ -114,7 +114,7 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 
 // root returns the location of the top level of a manifest. The location refers to a copy of o, so unknown fields
 // remain visible after they have been pruned from o.
-func (d definition) root(o *unstructured.Unstructured) *location {
+func (d crdSchema) root(o *unstructured.Unstructured) *location {
 	s := *d.schema
 	s.Properties = maps.Clone(s.Properties)
 	s.Properties["metadata"] = metadataSchema
@@ -141,8 +141,8 @@ func withoutContentOfWrongTypes(errs field.ErrorList) field.ErrorList {
 // withRuleErrors adds the errors of CEL rules to the schema validation errors. If a rule on a scalar field could not be
 // evaluated, its message is still the most helpful advice, for example that a version must be 16 and not 16.4. That
 // message is merged into the existing error for the field, if there is one.
-func withRuleErrors(errs, broken field.ErrorList) field.ErrorList {
-	for _, err := range broken {
+func withRuleErrors(errs, ruleErrors field.ErrorList) field.ErrorList {
+	for _, err := range ruleErrors {
 		_, message, unread := strings.Cut(err.Detail, " evaluating rule: ")
 		if unread && err.BadValue != "object" && err.BadValue != "array" {
 			if i := slices.IndexFunc(errs, func(e *field.Error) bool { return e.Field == err.Field }); i >= 0 {
@@ -184,7 +184,7 @@ func Describe(err *field.Error) string {
 // Explain returns more helpful messages for an object that the API server has rejected. It validates the object
 // locally, and describes only the errors that the rejection also mentions. Other local errors may not be real problems,
 // because the cluster may have newer CRDs, and the API server accepts an invalid value that is already stored.
-func Explain(ctx context.Context, o *unstructured.Unstructured, refusal error) []string {
+func Explain(ctx context.Context, o *unstructured.Unstructured, rejection error) []string {
 	if Schema(o.GroupVersionKind()) == nil {
 		return nil
 	}
@@ -195,7 +195,7 @@ func Explain(ctx context.Context, o *unstructured.Unstructured, refusal error) [
 		if err.Origin == originRule {
 			named = err.Detail
 		}
-		if strings.Contains(refusal.Error(), named) {
+		if strings.Contains(rejection.Error(), named) {
 			mistakes = append(mistakes, Describe(err))
 		}
 	}

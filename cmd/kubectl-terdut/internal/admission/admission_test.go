@@ -27,7 +27,7 @@ func visit(l *location, f func(*location)) {
 
 // TestEachPatternHasAnExample fails for a field whose refusal could not say what to write.
 func TestEachPatternHasAnExample(t *testing.T) {
-	for kind, d := range definitions() {
+	for kind, d := range crdSchemas() {
 		visit(&location{schema: d.schema}, func(l *location) {
 			if l.limits().Pattern != "" && !l.isQuantity() && l.example() == "" {
 				t.Errorf(`%s %s has a pattern: add "such as" and a value that fits it to its comment in api/`, kind.Kind, l.path)
@@ -38,7 +38,7 @@ func TestEachPatternHasAnExample(t *testing.T) {
 
 // TestExamplesAreAccepted checks the examples that refusals take from descriptions against the rules of their fields.
 func TestExamplesAreAccepted(t *testing.T) {
-	for kind, d := range definitions() {
+	for kind, d := range crdSchemas() {
 		visit(&location{schema: d.schema}, func(l *location) {
 			example := strings.Trim(l.example(), `"`)
 			if l.schema.Type == "string" && example != "" && !l.accepts(t.Context(), example) {
@@ -53,7 +53,7 @@ func TestExplainLeavesOutWhatTheServerAccepts(t *testing.T) {
   spec: {team: a, owner: b, ofALaterRelease: true, workers: [{name: mail, replica: 2}]}}`
 	const misspelt = "spec.workers[0].replica: unknown field: did you mean replicas?"
 	const rule = "migration, workers, jobs and volume need workload: add it, or remove them"
-	for refusal, want := range map[string]string{
+	for rejection, want := range map[string]string{
 		`strict decoding error: unknown field "spec.workers[0].replica"`:   misspelt,
 		`.spec.workers[name="mail"].replica: field not declared in schema`: misspelt,
 		`spec: Invalid value: ` + rule:                                     "spec: " + rule,
@@ -62,11 +62,11 @@ func TestExplainLeavesOutWhatTheServerAccepts(t *testing.T) {
 		g := NewWithT(t)
 		o := &unstructured.Unstructured{}
 		g.Expect(yaml.Unmarshal([]byte(manifest), o)).To(Succeed())
-		got := Explain(t.Context(), o, errors.New(refusal))
+		got := Explain(t.Context(), o, errors.New(rejection))
 		if want == "" {
-			g.Expect(got).To(BeEmpty(), refusal)
+			g.Expect(got).To(BeEmpty(), rejection)
 		} else {
-			g.Expect(got).To(ConsistOf(HavePrefix(want)), refusal)
+			g.Expect(got).To(ConsistOf(HavePrefix(want)), rejection)
 		}
 	}
 }

@@ -115,8 +115,8 @@ func (l *location) accepts(ctx context.Context, value any) bool {
 	}
 	defaulting.Default(value, l.schema)
 	rules := cel.NewValidator(l.schema, false, celconfig.PerCallLimit)
-	broken, _ := rules.Validate(ctx, nil, l.schema, value, nil, celconfig.RuntimeCELCostBudget)
-	return len(broken) == 0
+	ruleErrors, _ := rules.Validate(ctx, nil, l.schema, value, nil, celconfig.RuntimeCELCostBudget)
+	return len(ruleErrors) == 0
 }
 
 // wrongChoice returns the advice for a value that is not in an enum. It suggests the most similar allowed value, if
@@ -139,7 +139,7 @@ func (l *location) wrongPattern() string {
 	if strings.HasSuffix(l.path, ".name") && l.hasSibling("namespace") && strings.Contains(text, "/") {
 		return fmt.Sprintf(`must be %s, without "/": put the namespace into %s.namespace`, l.form(), l.parent.path)
 	}
-	if characters := stray(l.limits().Pattern, text); characters != "" {
+	if characters := forbiddenCharacters(l.limits().Pattern, text); characters != "" {
 		return fmt.Sprintf("must be %s, without %s", l.form(), characters)
 	}
 	return "must be " + l.form()

@@ -143,9 +143,9 @@ func (l *location) matches(text string) bool {
 // punctuation matches a short run of punctuation, such as the :// of a URL.
 var punctuation = regexp.MustCompile(`^[[:punct:]]{1,3}`)
 
-// stray describes the first characters in text that are not allowed anywhere in the pattern, such as "spaces" or
+// forbiddenCharacters describes the first characters in text that are not allowed anywhere in the pattern, such as "spaces" or
 // "capital letters". It returns "" if it cannot identify any.
-func stray(pattern, text string) string {
+func forbiddenCharacters(pattern, text string) string {
 	parsed, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil || !strings.HasSuffix(pattern, "$") {
 		return ""

@@ -122,7 +122,7 @@ func placesOf(block *location, name string) []string {
 // unknownKind returns the advice for a kind that does not exist in the manifest's API version.
 func unknownKind(written schema.GroupVersionKind) string {
 	versions := map[string]string{}
-	for kind := range definitions() {
+	for kind := range crdSchemas() {
 		versions[kind.Kind] = kind.GroupVersion().String()
 	}
 	kinds := slices.Sorted(maps.Keys(versions))

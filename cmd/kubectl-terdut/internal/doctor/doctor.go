@@ -82,7 +82,7 @@ func sorted(findings []Finding) []Finding {
 // a healthy cluster.
 func (s *cluster) gaps(version string) []string {
 	var out []string
-	if len(s.resources) == 0 && s.hasDefinitions {
+	if len(s.resources) == 0 && s.hasCRDs {
 		out = append(out, "found no resources, and checked only the installation: see --namespace and --all-namespaces")
 	}
 	if len(s.forbidden) > 0 {

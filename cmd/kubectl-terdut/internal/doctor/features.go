@@ -202,9 +202,9 @@ func program(group, kind, imageName string) detector {
 	return both(api(group, kind), image(imageName))
 }
 
-func both(definitions, controller detector) detector {
+func both(crds, controller detector) detector {
 	return func(s *cluster) Presence {
-		if found := definitions(s); found != Yes {
+		if found := crds(s); found != Yes {
 			return found
 		}
 		if found := controller(s); found == Yes || found == NotRunning {

@@ -45,8 +45,8 @@ func (s *cluster) outdated() []Finding {
 		}
 	}
 	var out []Finding
-	for i := range s.definitions.Items {
-		o := &s.definitions.Items[i]
+	for i := range s.crds.Items {
+		o := &s.crds.Items[i]
 		if version := o.Annotations[v1alpha1.Domain+"/version"]; version != "" && semver.Compare(version, newest) < 0 {
 			out = append(out, Finding{
 				resource.Key("CustomResourceDefinition", "", o.Name),
@@ -64,7 +64,7 @@ func (s *cluster) outdated() []Finding {
 func (s *cluster) unattended() []Finding {
 	const name = "Deployment " + v1alpha1.ManagedBy
 	switch {
-	case !s.hasDefinitions:
+	case !s.hasCRDs:
 		const problem = "the operator is not installed: see docs/operate/install.md, or choose another --context"
 		return []Finding{{name, problem, "kubectl config get-contexts"}}
 	case s.isForbidden("Deployment"):

@@ -28,15 +28,15 @@ type cluster struct {
 	namespace string
 	// discovery is used to find out which kinds the cluster serves. It requires no special permissions.
 	discovery meta.RESTMapper
-	// hasDefinitions is true if at least one of the operator's CRDs is installed.
-	hasDefinitions bool
-	resources      []*resource.Resource
+	// hasCRDs is true if at least one of the operator's CRDs is installed.
+	hasCRDs   bool
+	resources []*resource.Resource
 	// others holds the objects of built-in and third-party kinds, by kind. It has no entry for a kind that is not
 	// installed, or that the user has no permission to list.
 	others map[string][]unstructured.Unstructured
-	// definitions holds the metadata of all CRDs in the cluster.
-	definitions metav1.PartialObjectMetadataList
-	operators   []operators.Operator
+	// crds holds the metadata of all CRDs in the cluster.
+	crds      metav1.PartialObjectMetadataList
+	operators []operators.Operator
 	// images contains the images of all Deployments and StatefulSets. The value is true if at least one of those that
 	// use the image has an available pod.
 	images map[string]bool
@@ -60,8 +60,8 @@ const (
 	children
 )
 
-// looked lists the built-in and third-party kinds that doctor reads.
-var looked = []struct {
+// otherKinds lists the built-in and third-party kinds that doctor reads.
+var otherKinds = []struct {
 	apiVersion, kind string
 	scope            scope
 }{
@@ -87,7 +87,7 @@ func observe(ctx context.Context, c client.Client, namespace string) (*cluster, 
 	if err != nil && !errors.Is(err, resource.ErrNotInstalled) {
 		return nil, err
 	}
-	s := &cluster{namespace: namespace, discovery: c.RESTMapper(), hasDefinitions: err == nil, resources: resources, forbidden: forbidden}
+	s := &cluster{namespace: namespace, discovery: c.RESTMapper(), hasCRDs: err == nil, resources: resources, forbidden: forbidden}
 	if err = s.readOthers(ctx, c); err != nil {
 		return nil, err
 	}
@@ -95,8 +95,8 @@ func observe(ctx context.Context, c client.Client, namespace string) (*cluster, 
 	if all, known := s.others["Namespace"]; known && namespace != "" && !slices.ContainsFunc(all, isChecked) {
 		return nil, fmt.Errorf("namespace %s does not exist: check --namespace and --context", namespace)
 	}
-	s.definitions.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
-	err = s.tolerate("CustomResourceDefinition", c.List(ctx, &s.definitions))
+	s.crds.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
+	err = s.tolerate("CustomResourceDefinition", c.List(ctx, &s.crds))
 	return s, errors.Join(err, s.readWorkloads(ctx, c), s.addApp(ctx, c), s.addServers(ctx, c), s.readNodes(ctx, c), s.readRetained(ctx, c))
 }
 
@@ -116,7 +116,7 @@ func (s *cluster) tolerate(kind string, err error) error {
 
 func (s *cluster) readOthers(ctx context.Context, c client.Reader) error {
 	s.others = map[string][]unstructured.Unstructured{}
-	for _, k := range looked {
+	for _, k := range otherKinds {
 		var options []client.ListOption
 		if k.scope != everywhere {
 			options = append(options, client.InNamespace(s.namespace))

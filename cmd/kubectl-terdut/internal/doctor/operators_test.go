@@ -28,7 +28,7 @@ func TestOperators(t *testing.T) {
 		first + "--modules=steward --watch-namespaces=b --lease-suffix=b":              "^$",
 		first + "--modules=steward --watch-namespaces=b --leader-election-namespace=b": "^$",
 	} {
-		s, got := &cluster{hasDefinitions: true, resources: []*resource.Resource{{Kind: "Application", Namespace: "a"}}}, ""
+		s, got := &cluster{hasCRDs: true, resources: []*resource.Resource{{Kind: "Application", Namespace: "a"}}}, ""
 		for args := range strings.Lines(deployments) {
 			d := &appsv1.Deployment{}
 			d.Spec.Template.Spec.Containers = []corev1.Container{{Args: strings.Fields(args)}}

@@ -54,7 +54,7 @@ type Exporter struct {
 	taken     map[string]bool
 	out       []client.Object
 
-	last *lastAnswer
+	recorder *responseRecorder
 	// unknown lists the properties in the server's responses that the OpenAPI description does not declare.
 	unknown []string
 	// unread joins an error for each object that was left out because one of its values could not be read.
@@ -63,16 +63,16 @@ type Exporter struct {
 
 // New returns an Exporter. It returns an error if the URL or the API key is malformed, and does not contact the server.
 func New(options Options) (*Exporter, error) {
-	last := &lastAnswer{}
+	recorder := &responseRecorder{}
 	clientOptions := []terdutapi.ClientOption{
-		terdutapi.WithAPIKey(options.APIKey), terdutapi.WithHTTPClient(&http.Client{Transport: last}),
+		terdutapi.WithAPIKey(options.APIKey), terdutapi.WithHTTPClient(&http.Client{Transport: recorder}),
 	}
 	api, err := terdutapi.New(options.URL, clientOptions...) //nolint:forbidigo // a short interactive command, not the operator
 	if err != nil {
 		return nil, err
 	}
 	return &Exporter{
-		api: api, last: last, server: options.Server, namespace: options.Namespace,
+		api: api, recorder: recorder, server: options.Server, namespace: options.Namespace,
 		usernames: map[int64]string{}, taken: map[string]bool{},
 	}, nil
 }

@@ -52,10 +52,10 @@ func run(t *testing.T, options Options) *Result {
 // renameToOther gives a property of an answer the name other.
 func renameToOther(property string) refserver.Fault {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		answer := httptest.NewRecorder()
-		next.ServeHTTP(answer, r)
-		maps.Copy(w.Header(), answer.Header())
-		_, _ = io.WriteString(w, strings.ReplaceAll(answer.Body.String(), `"`+property+`":`, `"other":`))
+		response := httptest.NewRecorder()
+		next.ServeHTTP(response, r)
+		maps.Copy(w.Header(), response.Header())
+		_, _ = io.WriteString(w, strings.ReplaceAll(response.Body.String(), `"`+property+`":`, `"other":`))
 	}
 }
 

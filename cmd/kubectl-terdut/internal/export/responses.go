@@ -16,27 +16,27 @@ import (
 // This file detects values that were not read correctly from a terdut-server. Decoding does not report them, because
 // encoding/json ignores unknown properties and leaves missing ones empty.
 
-// lastAnswer is an HTTP transport that keeps a copy of the most recent response body.
-type lastAnswer struct{ body bytes.Buffer }
+// responseRecorder is an HTTP transport that keeps a copy of the most recent response body.
+type responseRecorder struct{ body bytes.Buffer }
 
 // RoundTrip implements http.RoundTripper.
-func (l *lastAnswer) RoundTrip(req *http.Request) (*http.Response, error) {
+func (r *responseRecorder) RoundTrip(req *http.Request) (*http.Response, error) {
 	resp, err := http.DefaultTransport.RoundTrip(req)
 	if err != nil {
 		return nil, err
 	}
-	l.body.Reset()
+	r.body.Reset()
 	resp.Body = struct {
 		io.Reader
 		io.Closer
-	}{io.TeeReader(resp.Body, &l.body), resp.Body}
+	}{io.TeeReader(resp.Body, &r.body), resp.Body}
 	return resp, nil
 }
 
 // inspect compares the most recent response with the OpenAPI description of the given operation. It records unknown
 // properties, so that the user can be warned about them.
 func (e *Exporter) inspect(operationID string) servercheck.Mismatch {
-	mismatch, err := servercheck.Inspect(operationID, e.last.body.Bytes())
+	mismatch, err := servercheck.Inspect(operationID, e.recorder.body.Bytes())
 	e.unread = errors.Join(e.unread, err)
 	e.unknown = append(e.unknown, mismatch.Unknown...)
 	return mismatch

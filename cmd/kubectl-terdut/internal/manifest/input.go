@@ -225,19 +225,19 @@ func download(ctx context.Context, address string, size *budget) (source, error)
 		return source{}, fmt.Errorf("a URL of -f is not valid: %w", errors.Unwrap(err))
 	}
 	s := source{name: request.URL.Redacted()}
-	var mayPass bool
-	err = retry.OnError(wait.Backoff{Steps: 3, Duration: time.Second}, func(error) bool { return mayPass }, func() error {
-		answer, failure := (&http.Client{Timeout: time.Minute}).Do(request)
-		if unanswered, ok := errors.AsType[*url.Error](failure); ok {
-			mayPass = true
-			return fmt.Errorf("read %s: %w", s.name, unanswered.Err)
+	var isTransient bool
+	err = retry.OnError(wait.Backoff{Steps: 3, Duration: time.Second}, func(error) bool { return isTransient }, func() error {
+		response, failure := (&http.Client{Timeout: time.Minute}).Do(request)
+		if urlErr, ok := errors.AsType[*url.Error](failure); ok {
+			isTransient = true
+			return fmt.Errorf("read %s: %w", s.name, urlErr.Err)
 		}
-		defer func() { _ = answer.Body.Close() }()
-		mayPass = answer.StatusCode >= http.StatusInternalServerError
-		if answer.StatusCode != http.StatusOK {
-			return fmt.Errorf("read %s: the server answers %s", s.name, answer.Status)
+		defer func() { _ = response.Body.Close() }()
+		isTransient = response.StatusCode >= http.StatusInternalServerError
+		if response.StatusCode != http.StatusOK {
+			return fmt.Errorf("read %s: the server answers %s", s.name, response.Status)
 		}
-		s.content, failure = readText(answer.Body, size)
+		s.content, failure = readText(response.Body, size)
 		return failure
 	})
 	return s, err
@@ -249,7 +249,7 @@ func build(directory string, size *budget) ([]byte, error) {
 	options.Reorder = krusty.ReorderOptionLegacy
 	files := &boundedFiles{FileSystem: filesys.MakeFsOnDisk()}
 	objects, err := krusty.MakeKustomizer(options).Run(files, directory)
-	if err = cmp.Or(files.refusal, err); err != nil {
+	if err = cmp.Or(files.limitErr, err); err != nil {
 		return nil, err
 	}
 	content, err := objects.AsYaml()

@@ -105,8 +105,8 @@ func (l *linter) checkObject(object *yaml.Node) {
 	name := lookUp(object, "metadata", "name").Value
 	subject := kind.Kind + " " + name
 	l.checkUnique(object, identity{kind.GroupKind(), cmp.Or(lookUp(object, "metadata", "namespace").Value, l.namespace), name})
-	if definition := admission.Schema(kind); definition != nil {
-		l.checkValue(subject+": ", object, definition)
+	if kindSchema := admission.Schema(kind); kindSchema != nil {
+		l.checkValue(subject+": ", object, kindSchema)
 	} else if meant := meantVersion(object, kind); meant != "" {
 		l.warn(apiVersion, "%s is skipped, because its apiVersion is %q: write %s", subject, apiVersion.Value, meant)
 	}
@@ -141,11 +141,11 @@ func meantVersion(object *yaml.Node, kind schema.GroupVersionKind) string {
 		return ""
 	}
 	for _, k := range resource.Kinds {
-		definition := admission.Schema(k.GroupVersion().WithKind(kind.Kind))
-		if definition == nil {
+		kindSchema := admission.Schema(k.GroupVersion().WithKind(kind.Kind))
+		if kindSchema == nil {
 			continue
 		}
-		spec := definition.Properties["spec"]
+		spec := kindSchema.Properties["spec"]
 		isMissing := func(field string) bool { return lookUp(object, "spec", field).IsZero() }
 		if ourWords.MatchString(lookUp(object, "apiVersion").Value) || !slices.ContainsFunc(required(&spec), isMissing) {
 			return k.GroupVersion().String()
@@ -190,11 +190,11 @@ func (l *linter) checkNull(field string, key *yaml.Node, s *structural.Structura
 	if len(s.Properties) == 0 || s.Default.Object != nil || key.Value == "resources" {
 		return
 	}
-	cure := fmt.Sprintf("write `%s: {}`", key.Value)
+	fix := fmt.Sprintf("write `%s: {}`", key.Value)
 	if fields := required(s); len(fields) > 0 {
-		cure = "set " + strings.Join(fields, " and ")
+		fix = "set " + strings.Join(fields, " and ")
 	}
-	l.warn(key, "%s has nothing under it, and counts as absent: %s, or remove the line", field, cure)
+	l.warn(key, "%s has nothing under it, and counts as absent: %s, or remove the line", field, fix)
 }
 
 // checkPaths warns about keys of a `files` map that are not absolute paths. Kubernetes does not reject them.

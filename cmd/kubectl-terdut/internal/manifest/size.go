@@ -89,9 +89,9 @@ func (e expansion) of(node *yaml.Node) int {
 type boundedFiles struct {
 	filesys.FileSystem
 	parsed budget
-	// refusal is the first error for a file that exceeded a size limit. It is recorded here because Kustomize ignores
+	// limitErr is the first error for a file that exceeded a size limit. It is recorded here because Kustomize ignores
 	// some read errors and wraps others many times.
-	refusal error
+	limitErr error
 }
 
 // ReadFile implements filesys.FileSystem.
@@ -104,7 +104,7 @@ func (f *boundedFiles) ReadFile(path string) ([]byte, error) {
 		_, err = f.parsed.parse(content)
 	}
 	if err != nil {
-		f.refusal = cmp.Or(f.refusal, fmt.Errorf("%s: %w", path, err))
+		f.limitErr = cmp.Or(f.limitErr, fmt.Errorf("%s: %w", path, err))
 		return nil, err
 	}
 	return content, nil

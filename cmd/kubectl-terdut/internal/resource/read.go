@@ -42,7 +42,7 @@ func (k *Kind) List(ctx context.Context, c client.Reader, namespace string) ([]*
 // cluster-scoped, so they are included only in the second case. List also returns the kinds that the user has no
 // permission to list. If permissions prevent it from listing any kind at all, it returns an error.
 func List(ctx context.Context, c client.Client, namespace string) (all []*Resource, forbidden []string, _ error) {
-	var refusal error
+	var forbiddenErr error
 	hasRead := false
 	for _, k := range Kinds {
 		if k == App && namespace != "" {
@@ -51,7 +51,7 @@ func List(ctx context.Context, c client.Client, namespace string) (all []*Resour
 		switch found, err := k.List(ctx, c, namespace); {
 		case meta.IsNoMatchError(err):
 		case apierrors.IsForbidden(err):
-			refusal = cmp.Or(refusal, err)
+			forbiddenErr = cmp.Or(forbiddenErr, err)
 			forbidden = append(forbidden, k.Kind)
 		case err != nil:
 			return nil, nil, err
@@ -61,7 +61,7 @@ func List(ctx context.Context, c client.Client, namespace string) (all []*Resour
 		}
 	}
 	if !hasRead {
-		return nil, nil, cmp.Or(refusal, checkTendInstalled(c))
+		return nil, nil, cmp.Or(forbiddenErr, checkTendInstalled(c))
 	}
 	return all, forbidden, nil
 }

@@ -26,9 +26,9 @@ const (
 // status.
 func pending(o *unstructured.Unstructured) []Request {
 	var out []Request
-	check := func(request Request, answer ...string) {
+	check := func(request Request, statusPath ...string) {
 		value := v1alpha1.Token(o, o.GroupVersionKind().Group+"/"+string(request))
-		if value != "" && value != Text(o, answer...) {
+		if value != "" && value != Text(o, statusPath...) {
 			out = append(out, request)
 		}
 	}

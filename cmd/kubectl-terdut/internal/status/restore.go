@@ -23,9 +23,9 @@ func ignoredRestores(all []*resource.Resource, style Style) (sections []string) 
 			continue
 		}
 		for _, data := range restorable {
-			isAsked := resource.At(r.Object, "spec", data.block, "restore") != nil
+			isRequested := resource.At(r.Object, "spec", data.block, "restore") != nil
 			wasUsed := resource.At(r.Object, "status", data.block, "restored") != nil
-			if !isAsked || wasUsed || r.TrueCondition(data.condition) == nil {
+			if !isRequested || wasUsed || r.TrueCondition(data.condition) == nil {
 				continue
 			}
 			heading := fmt.Sprintf("%s has not restored its %s", r.Key(), data.block)

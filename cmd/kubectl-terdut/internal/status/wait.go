@@ -92,24 +92,24 @@ func (w Waiter) UntilHandled(ctx context.Context, r *resource.Resource, request 
 		case r.IsReady():
 			return r.Key() + ": the operator has not handled the request yet", nil
 		}
-		return r.Key() + ": the operator has not handled the request yet; " + why(r), nil
+		return r.Key() + ": the operator has not handled the request yet; " + describeReady(r), nil
 	})
 	return r, err
 }
 
-type lastingError struct{ error }
+type permanentError struct{ error }
 
-func (e lastingError) Unwrap() error { return e.error }
+func (e permanentError) Unwrap() error { return e.error }
 
 // Lasting returns a formatted error that is marked as permanent, so that polling stops immediately instead of retrying.
-func Lasting(format string, args ...any) error { return lastingError{fmt.Errorf(format, args...)} }
+func Lasting(format string, args ...any) error { return permanentError{fmt.Errorf(format, args...)} }
 
 // IsPassing reports whether an error from reading the cluster may be transient, such as an API server outage.
 func IsPassing(err error) bool {
-	_, isLasting := errors.AsType[lastingError](err)
+	_, isPermanent := errors.AsType[permanentError](err)
 	isMissing := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) ||
 		errors.Is(err, ErrNothing) || errors.Is(err, resource.ErrNotInstalled)
-	return !isLasting && !isMissing && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
+	return !isPermanent && !isMissing && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
 }
 
 // Look is a function that polls the cluster once, and describes what is still pending. It returns "" when the wait is
@@ -180,7 +180,7 @@ func (r *Report) awaited() (string, error) {
 		case stalled != nil:
 			return "", Lasting("%s needs your help: %s: %s", o.Key(), stalled.Reason, stalled.Message)
 		default:
-			first = cmp.Or(first, o.Key()+": "+why(o))
+			first = cmp.Or(first, o.Key()+": "+describeReady(o))
 		}
 	}
 	if first != "" && len(all) > 1 {
@@ -224,4 +224,6 @@ func (r *Report) awaitedDatabase(ctx context.Context, c client.Reader, since tim
 	return "", nil
 }
 
-func why(r *resource.Resource) string { return r.Ready().Reason + ": " + oneLine(r.Ready().Message) }
+func describeReady(r *resource.Resource) string {
+	return r.Ready().Reason + ": " + oneLine(r.Ready().Message)
+}

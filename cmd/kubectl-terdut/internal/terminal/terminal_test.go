@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func play(o *Output) {
+func writeMessages(o *Output) {
 	o.Progress("pulling %s", "the\nimage")
 	o.Progress("pulling the image")
 	o.Progress("starting")
@@ -15,7 +15,7 @@ func play(o *Output) {
 
 func TestPipeGetsPlainLines(t *testing.T) {
 	var got strings.Builder
-	play(New(&got))
+	writeMessages(New(&got))
 	if want := "pulling the image\nstarting\nready\n"; got.String() != want {
 		t.Errorf("got %q, want %q", &got, want)
 	}
@@ -23,7 +23,7 @@ func TestPipeGetsPlainLines(t *testing.T) {
 
 func TestTerminalGetsOneLineThatFits(t *testing.T) {
 	var got strings.Builder
-	play(&Output{w: &got, width: func() int { return 14 }, colour: true})
+	writeMessages(&Output{w: &got, width: func() int { return 14 }, colour: true})
 	want := strings.Join([]string{"", "- pulling the", `\ pulling the`, "| starting", "\x1b[32mready\x1b[0m\n"}, eraseLine)
 	if got.String() != want {
 		t.Errorf("got %q, want %q", &got, want)

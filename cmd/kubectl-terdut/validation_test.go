@@ -22,10 +22,10 @@ func TestMistakes(t *testing.T) {
 	for document := range strings.SplitSeq(string(content), "---\n") {
 		text, _, _ := strings.Cut(document, "#> ")
 		inDirectory(t, map[string]string{"a.yaml": text})
-		stdout, stderr, refusal := execute("render -f a.yaml")
-		g.Expect(refusal).To(HaveOccurred(), text)
+		stdout, stderr, rejection := execute("render -f a.yaml")
+		g.Expect(rejection).To(HaveOccurred(), text)
 		g.Expect(stdout).To(BeEmpty(), text)
-		for line := range strings.Lines(stderr + "error: " + explain(refusal) + "\n") {
+		for line := range strings.Lines(stderr + "error: " + explain(rejection) + "\n") {
 			text += "#> " + line
 		}
 		documents = append(documents, text)

@@ -18,12 +18,12 @@ func (p *plugin) check(ctx context.Context, m manifest.Manifest) error {
 	return mistakesError(p.printMistakes(m, mistakes))
 }
 
-// explainRefusal prints the validation errors for which the API server rejected a manifest, with the same advice that
+// explainRejection prints the validation errors for which the API server rejected a manifest, with the same advice that
 // the render command gives. If local validation does not explain the rejection, it returns the API server's error
 // unchanged.
-func (p *plugin) explainRefusal(ctx context.Context, m manifest.Manifest, refusal error) error {
+func (p *plugin) explainRejection(ctx context.Context, m manifest.Manifest, rejection error) error {
 	p.stopWaiting()
 	plan.DropServerFields(m.Unstructured)
-	count := p.printMistakes(m, admission.Explain(ctx, m.Unstructured, refusal))
-	return cmp.Or(mistakesError(count), refusal)
+	count := p.printMistakes(m, admission.Explain(ctx, m.Unstructured, rejection))
+	return cmp.Or(mistakesError(count), rejection)
 }
