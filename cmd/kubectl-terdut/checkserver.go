@@ -137,7 +137,8 @@ func readSecret(ctx context.Context, c client.Reader, namespace string, ref *v1a
 		return err
 	}
 	if *into = strings.TrimSpace(string(secret.Data[name])); *into == "" {
-		return fmt.Errorf("there is no %q in Secret %s/%s: see kubectl terdut status, or use --key-file and --ca-file", name, namespace, ref.Name)
+		return fmt.Errorf("there is no %q in Secret %s/%s: see kubectl terdut status, or use --key-file and --ca-file",
+			name, namespace, ref.Name)
 	}
 	return nil
 }
@@ -173,10 +174,11 @@ func confirm(cmd *cobra.Command, url string) bool {
 func (p *plugin) runCheck(cmd *cobra.Command, check *servercheck.Check, e *endpoint) error {
 	ctx, stop := signal.NotifyContext(cmd.Context(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	defer context.AfterFunc(ctx, func() {
+	unregister := context.AfterFunc(ctx, func() {
 		stop()
 		cmd.PrintErrln("cleaning up")
-	})()
+	})
+	defer unregister()
 	// Ignore SIGPIPE, so that the temporary team is still deleted if the output pipe is closed.
 	signal.Ignore(syscall.SIGPIPE)
 	p.waitFor(e.url)

@@ -35,7 +35,8 @@ func (p *plugin) plan() *cobra.Command {
   # In CI: fail for lost data, and for warnings about the manifest
   kubectl terdut plan -k overlays/production --strict=all`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			defer p.holdRemarks()()
+			printRemarks := p.holdRemarks()
+			defer printRemarks()
 			manifests, err := p.read(cmd.Context(), in, p.namespaceOrDefault())
 			if err != nil {
 				return err
@@ -134,7 +135,7 @@ func (p *plugin) planOne(
 	change := plan.Compare(stored, m.Unstructured)
 	p.recordSevere(m.Key(), m.NewNotes(stored)...)
 	p.recordSevere(m.Key(), change.Warnings()...)
-	if !plan.HasChildren(m.Unstructured) || change.IsEmpty() && !hasRemarks(resource.New(stored)) {
+	if !plan.HasChildren(m.Unstructured) || (change.IsEmpty() && !hasRemarks(resource.New(stored))) {
 		return change, nil
 	}
 	var flags *operators.Settings

@@ -37,7 +37,8 @@ func (p *plugin) render() *cobra.Command {
   # In CI: check a kustomization, and fail for warnings too
   kubectl terdut render -k overlays/production --strict=all >/dev/null`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			defer p.holdRemarks()()
+			printRemarks := p.holdRemarks()
+			defer printRemarks()
 			if err := flags.Validate(); err != nil {
 				return err
 			}
@@ -108,14 +109,18 @@ func mistakesError(count int) error {
 
 // renderAll returns the objects that the operator would create for the manifests. It prints the warnings about those
 // objects, and the spec values that the operator would reject.
-func (p *plugin) renderAll(ctx context.Context, flags *operators.Settings, knowsSite bool, manifests []manifest.Manifest) ([]client.Object, error) {
-	objects, nothing, count := []client.Object{}, plan.NewCluster(nil, nil), 0
+func (p *plugin) renderAll(
+	ctx context.Context, flags *operators.Settings, knowsSite bool, manifests []manifest.Manifest,
+) ([]client.Object, error) {
+	objects := []client.Object{}
+	emptyCluster := plan.NewCluster(nil, nil)
+	count := 0
 	for _, m := range manifests {
 		if !plan.HasChildren(m.Unstructured) {
 			p.complain("%s is valid", m.Key())
 			continue
 		}
-		all, err := plan.Children(ctx, nothing, flags, nil, m.Unstructured)
+		all, err := plan.Children(ctx, emptyCluster, flags, nil, m.Unstructured)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", m.Key(), err)
 		}
@@ -136,7 +141,8 @@ func (p *plugin) renderAll(ctx context.Context, flags *operators.Settings, knows
 			p.recordSevere(key, child.Warnings...)
 			// Remove the owner references and the hash of the Secrets, because their values depend on the cluster.
 			child.Object.SetOwnerReferences(nil)
-			unstructured.RemoveNestedField(child.Object.Object, "spec", "template", "metadata", "annotations", v1alpha1.AnnotationSecretsHash)
+			unstructured.RemoveNestedField(child.Object.Object,
+				"spec", "template", "metadata", "annotations", v1alpha1.AnnotationSecretsHash)
 			objects = append(objects, child.Object)
 		}
 	}

@@ -78,18 +78,20 @@ func (p *plugin) restoreCopy(ctx context.Context, live *liveApplication, plan *r
 	restored, err := restorer.Run(ctx)
 	isInterrupted := ctx.Err() != nil
 	stop()
-	switch {
-	case err != nil && isInterrupted:
+	if err != nil && isInterrupted {
 		p.complain("interrupted")
 		os.Exit(exitInterrupted)
-	case err != nil:
-	case plan.Production, p.isForPrograms():
+	}
+	if err != nil {
+		return err
+	}
+	if plan.Production || p.isForPrograms() {
 		err = p.printCopy(restored)
 		p.complain("%s", plan.NextSteps())
-	default:
-		p.say("%s", plan.NextSteps())
+		return err
 	}
-	return err
+	p.say("%s", plan.NextSteps())
+	return nil
 }
 
 func (p *plugin) printCopy(app *steward.Application) error {

@@ -126,11 +126,12 @@ func (p *plugin) announceCutover(notice string) {
 // announceMigration prints the notice that a migration is still running, if there is one. With JSON or YAML output, the
 // notice goes to standard error.
 func (p *plugin) announceMigration(notice string) {
-	switch {
-	case notice == "":
-	case p.isForPrograms():
+	if notice == "" {
+		return
+	}
+	if p.isForPrograms() {
 		p.complain("%s", notice)
-	default:
+	} else {
 		p.say("%s", notice)
 	}
 }

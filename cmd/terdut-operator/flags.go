@@ -126,7 +126,8 @@ func (s settings) namespaces() ([]string, error) {
 		return nil, fmt.Errorf("--watch-namespaces: %w", err)
 	}
 	if s.crds && len(watched) > 0 {
-		return nil, errors.New("--crds-upgrade needs rights in the whole cluster, and --watch-namespaces is for an operator without them: remove one of the two")
+		return nil, errors.New("--crds-upgrade needs rights in the whole cluster, " +
+			"and --watch-namespaces is for an operator without them: remove one of the two")
 	}
 	return watched, nil
 }

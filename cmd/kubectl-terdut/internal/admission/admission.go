@@ -54,7 +54,8 @@ var crdSchemas = sync.OnceValue(func() map[schema.GroupVersionKind]crdSchema {
 		typed := &apiextensionsv1.CustomResourceDefinition{}
 		utilruntime.Must(runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed))
 		for _, version := range typed.Spec.Versions {
-			out[schema.GroupVersionKind{Group: typed.Spec.Group, Version: version.Name, Kind: typed.Spec.Names.Kind}] = newCRDSchema(version.Schema.OpenAPIV3Schema)
+			kind := schema.GroupVersionKind{Group: typed.Spec.Group, Version: version.Name, Kind: typed.Spec.Names.Kind}
+			out[kind] = newCRDSchema(version.Schema.OpenAPIV3Schema)
 		}
 	}
 	return out
@@ -87,13 +88,16 @@ func Admit(ctx context.Context, o *unstructured.Unstructured) field.ErrorList {
 		return field.ErrorList{field.Invalid(field.NewPath("metadata"), field.OmitValueType{}, err.Error())}
 	}
 	written := d.root(o)
-	errs := metavalidation.ValidateObjectMeta(metadata, metadata.Namespace != "", metavalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
-	for _, path := range append(unknown, pruning.PruneWithOptions(o.Object, d.schema, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})...) {
+	isNamespaced := metadata.Namespace != ""
+	errs := metavalidation.ValidateObjectMeta(metadata, isNamespaced, metavalidation.NameIsDNSSubdomain, field.NewPath("metadata"))
+	pruned := pruning.PruneWithOptions(o.Object, d.schema, true, structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true})
+	for _, path := range append(unknown, pruned...) {
 		errs = append(errs, field.Forbidden(field.NewPath(path), ""))
 	}
 	defaulting.PruneNonNullableNullsWithoutDefaults(o.Object, d.schema)
 	defaulting.Default(o.Object, d.schema)
-	errs = slices.Concat(errs, validation.ValidateCustomResource(nil, o.Object, d.validator), listtype.ValidateListSetsAndMaps(nil, d.schema, o.Object))
+	errs = append(errs, validation.ValidateCustomResource(nil, o.Object, d.validator)...)
+	errs = append(errs, listtype.ValidateListSetsAndMaps(nil, d.schema, o.Object)...)
 	errs = withoutContentOfWrongTypes(errs)
 	errs = slices.DeleteFunc(errs, written.isDuplicateWithoutKey)
 	for _, mistake := range errs {
@@ -171,8 +175,8 @@ func withRuleMessage(detail, message string) string {
 // isFollowUp reports whether a validation error is only a consequence of another error: a check failed because the
 // value that it reads is missing or has the wrong type.
 func isFollowUp(err *field.Error) bool {
-	return slices.ContainsFunc([]string{"evaluating rule", "no such overload", "must validate at least one schema", "Checked value must be"},
-		func(text string) bool { return strings.Contains(err.Detail, text) })
+	phrases := []string{"evaluating rule", "no such overload", "must validate at least one schema", "Checked value must be"}
+	return slices.ContainsFunc(phrases, func(text string) bool { return strings.Contains(err.Detail, text) })
 }
 
 // Describe formats a validation error as the field path followed by the problem. It omits the value, which may be a

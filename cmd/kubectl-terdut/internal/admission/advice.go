@@ -82,7 +82,9 @@ func (l *location) wrongType(ctx context.Context) string {
 		}
 	case string:
 		_, err := strconv.Atoi(value)
-		if l.schema.Type == "integer" && err == nil || l.schema.Type == "boolean" && (value == "true" || value == "false") {
+		isQuotedInteger := l.schema.Type == "integer" && err == nil
+		isQuotedBoolean := l.schema.Type == "boolean" && (value == "true" || value == "false")
+		if isQuotedInteger || isQuotedBoolean {
 			return must + ", without quotes"
 		}
 	}
@@ -107,7 +109,7 @@ func (l *location) wrongBlock(ctx context.Context) string {
 // avoid suggesting a correction that would be rejected as well.
 func (l *location) accepts(ctx context.Context, value any) bool {
 	text, isText := value.(string)
-	if isText && (!l.matches(text) || len(l.choices()) > 0 && !slices.Contains(l.choices(), text)) {
+	if isText && (!l.matches(text) || (len(l.choices()) > 0 && !slices.Contains(l.choices(), text))) {
 		return false
 	}
 	if len(l.limits().Required) > 0 || l.limits().MinProperties != nil {

@@ -152,8 +152,10 @@ func forbiddenCharacters(pattern, text string) string {
 	}
 	isPermitted := func(r rune) bool { return permits(parsed, r) }
 	for i, r := range text {
+		if isPermitted(r) {
+			continue
+		}
 		switch {
-		case isPermitted(r):
 		case unicode.IsSpace(r):
 			return "spaces"
 		case r > unicode.MaxASCII:

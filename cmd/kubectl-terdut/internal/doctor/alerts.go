@@ -82,7 +82,8 @@ func (s *cluster) paging() []Finding {
 	// The AlertmanagerConfigs that route alerts to terdut-server require an Alertmanager in this cluster. Other alerts
 	// can also go to an external Alertmanager.
 	mayBeExternal := s.isForbidden("Prometheus") || slices.ContainsFunc(s.others["Prometheus"], hasExternalAlertmanager)
-	if (hasReceivers || hasRules && !mayBeExternal) && !s.mayHaveOtherAlertmanager() {
+	needsAlertmanager := hasReceivers || (hasRules && !mayBeExternal)
+	if needsAlertmanager && !s.mayHaveOtherAlertmanager() {
 		out = require("Alertmanager", alertmanager(s), "alerts page nobody", "kubectl get alertmanager -A"+forPlatform)
 	}
 	if all := s.others["Prometheus"]; hasRules && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) && s.otherRuler() == "" {

@@ -63,7 +63,8 @@ func (s *cluster) reported(r *resource.Resource) []Finding {
 	var reasons []string
 	for _, c := range append([]metav1.Condition{r.Ready()}, r.Conditions...) {
 		command, known := commands[c.Reason]
-		if isGood(r, c) || slices.Contains(reasons, c.Reason) || known && command == "" || s.waits(r, c.Reason) {
+		isHarmless := known && command == ""
+		if isGood(r, c) || slices.Contains(reasons, c.Reason) || isHarmless || s.waits(r, c.Reason) {
 			continue
 		}
 		reasons = append(reasons, c.Reason)
@@ -83,7 +84,7 @@ const (
 
 // isGood reports whether a condition is True, and True indicates a healthy state for that condition.
 func isGood(r *resource.Resource, c metav1.Condition) bool {
-	isBad := c.Type == v1alpha1.ConditionDegraded || c.Type == v1alpha1.ConditionCannotPage && r.CannotPage() != nil
+	isBad := c.Type == v1alpha1.ConditionDegraded || (c.Type == v1alpha1.ConditionCannotPage && r.CannotPage() != nil)
 	return c.Status == metav1.ConditionTrue && !isBad
 }
 

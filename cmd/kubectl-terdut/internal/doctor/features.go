@@ -184,13 +184,13 @@ func image(name string) detector {
 			found = Unknown
 		}
 		for reference, isAvailable := range s.images {
-			switch {
-			case !pattern.MatchString(reference):
-			case isAvailable:
-				return Yes
-			default:
-				found = NotRunning
+			if !pattern.MatchString(reference) {
+				continue
 			}
+			if isAvailable {
+				return Yes
+			}
+			found = NotRunning
 		}
 		return found
 	}

@@ -97,7 +97,15 @@ func observe(ctx context.Context, c client.Client, namespace string) (*cluster, 
 	}
 	s.crds.SetGroupVersionKind(schema.FromAPIVersionAndKind("apiextensions.k8s.io/v1", "CustomResourceDefinitionList"))
 	err = s.tolerate("CustomResourceDefinition", c.List(ctx, &s.crds))
-	return s, errors.Join(err, s.readWorkloads(ctx, c), s.addApp(ctx, c), s.addServers(ctx, c), s.readNodes(ctx, c), s.readRetained(ctx, c))
+	// readNodes uses the operators that readWorkloads finds, so it must run afterwards.
+	return s, errors.Join(
+		err,
+		s.readWorkloads(ctx, c),
+		s.addApp(ctx, c),
+		s.addServers(ctx, c),
+		s.readNodes(ctx, c),
+		s.readRetained(ctx, c),
+	)
 }
 
 // tolerate filters the error from reading a kind. It returns nil if the kind is not installed or the user has no

@@ -69,7 +69,8 @@ func readValues(name string) (*yaml.Node, error) {
 		var document yaml.Node
 		// The document is also decoded into content, because that rejects duplicate keys and excessive use of aliases.
 		var content any
-		switch err = cmp.Or(decoder.Decode(&document), document.Decode(&content)); {
+		parseErr := decoder.Decode(&document)
+		switch err = cmp.Or(parseErr, document.Decode(&content)); {
 		case errors.Is(err, io.EOF):
 			return cmp.Or(values, &yaml.Node{Kind: yaml.MappingNode}), nil
 		case err != nil:
@@ -93,7 +94,8 @@ func (d *Draft) Gaps(ctx context.Context) (out []string) {
 		out = append(out, "spec.image.tag is missing: set the version that runs now, or the operator's default replaces it")
 	}
 	if resource.At(server, "spec", "bootstrap", "adminKeySecretRef") == nil {
-		out = append(out, "spec.bootstrap.adminKeySecretRef is missing: name a Secret with the API key of an administrator, or the operator cannot sign in")
+		out = append(out, "spec.bootstrap.adminKeySecretRef is missing: "+
+			"name a Secret with the API key of an administrator, or the operator cannot sign in")
 	}
 	hostname := resource.Text(server, "spec", "networking", "hostname")
 	if hostname != "" && resource.Text(server, "spec", "networking", "gatewayListener") == "" {
@@ -107,7 +109,12 @@ func (d *Draft) Gaps(ctx context.Context) (out []string) {
 }
 
 // renamed maps keys of the Helm chart to the TerdutServer fields that have a different name.
-var renamed = map[string]string{"listener": "gatewayListener", "passwordSecret": "passwordSecretRef", "tokenSecret": "tokenSecretRef", "clientSecret": "clientSecretRef"}
+var renamed = map[string]string{
+	"listener":       "gatewayListener",
+	"passwordSecret": "passwordSecretRef",
+	"tokenSecret":    "tokenSecretRef",
+	"clientSecret":   "clientSecretRef",
+}
 
 // converter converts Helm values into a TerdutServer spec. It decodes each value into the type that the CRD schema
 // declares for its field.
@@ -152,13 +159,18 @@ func (c *converter) object(path string, node *yaml.Node, s *structural.Structura
 	fields, out := map[string]yaml.Node{}, map[string]any{}
 	c.check(node.Decode(&fields) == nil, path, node, s)
 	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		inner, innerPath, to := fields[name], strings.TrimPrefix(path+"."+name, "."), cmp.Or(renamed[name], name)
+		inner := fields[name]
+		innerPath := strings.TrimPrefix(path+"."+name, ".")
+		to := cmp.Or(renamed[name], name)
+		if inner.ShortTag() == "!!null" {
+			continue
+		}
 		switch property, known := s.Properties[to]; {
-		case inner.ShortTag() == "!!null":
 		case s.AdditionalProperties != nil:
 			out[name] = c.value(innerPath, &inner, s.AdditionalProperties.Structural)
-		// Skip empty placeholders, except inside a list, where a value such as emptyDir: {} is meaningful.
 		case isUnset(to, &inner) && !strings.Contains(path, "["):
+			// Skip empty placeholders, except inside a list, where a value such as emptyDir: {} is meaningful.
+			continue
 		case !known:
 			c.dropped = append(c.dropped, innerPath+" is not converted: see kubectl explain terdutserver.spec")
 		default:
@@ -173,6 +185,9 @@ func (c *converter) object(path string, node *yaml.Node, s *structural.Structura
 
 // isUnset reports whether a Helm value is only a placeholder: an empty value, or a Secret reference without a name.
 func isUnset(field string, node *yaml.Node) bool {
+	if node.Value == "" && len(node.Content) == 0 {
+		return true
+	}
 	var secret struct{ Name string }
-	return node.Value == "" && len(node.Content) == 0 || strings.HasSuffix(field, "SecretRef") && node.Decode(&secret) == nil && secret.Name == ""
+	return strings.HasSuffix(field, "SecretRef") && node.Decode(&secret) == nil && secret.Name == ""
 }

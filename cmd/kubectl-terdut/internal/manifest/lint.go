@@ -116,14 +116,15 @@ func (l *linter) checkUnique(object *yaml.Node, id identity) {
 	if id.Group == tend.Domain {
 		id.namespace = ""
 	}
-	switch first, isRepeated := l.places[id]; {
 	// An object that uses generateName cannot be a duplicate.
-	case id.name == "":
-	case isRepeated:
-		l.warn(object, "%s %s is also at %s, and replaces it: remove or rename one", id.Kind, id.name, first)
-	default:
-		l.places[id] = l.place(object)
+	if id.name == "" {
+		return
 	}
+	if first, isRepeated := l.places[id]; isRepeated {
+		l.warn(object, "%s %s is also at %s, and replaces it: remove or rename one", id.Kind, id.name, first)
+		return
+	}
+	l.places[id] = l.place(object)
 }
 
 // ourWords matches an apiVersion that is probably a misspelling of one of the operator's API groups.
@@ -166,9 +167,11 @@ func required(s *structural.Structural) []string {
 func (l *linter) checkValue(path string, value *yaml.Node, s *structural.Structural) {
 	for _, e := range entries(value) {
 		property, known := s.Properties[e.key.Value]
+		if !known || e.key.Value == "status" {
+			continue
+		}
 		field := path + e.key.Value
 		switch {
-		case !known, e.key.Value == "status":
 		case isNull(e.value):
 			l.checkNull(field, e.key, &property)
 		case e.key.Value == "files":

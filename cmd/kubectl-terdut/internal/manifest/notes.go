@@ -202,7 +202,8 @@ func operatorNotes(field string, words []string) []warning.Warning {
 // passes a script to the image's entrypoint, which may be a shell.
 func hasShell(words []string) bool {
 	isShell := func(word string) bool { return slices.Contains(shells, path.Base(word)) }
-	return slices.ContainsFunc(words, isShell) || len(words) > 0 && (scriptOption.MatchString(words[0]) || words[0] == "CMD-SHELL")
+	passesScript := len(words) > 0 && (scriptOption.MatchString(words[0]) || words[0] == "CMD-SHELL")
+	return slices.ContainsFunc(words, isShell) || passesScript
 }
 
 // programNotes returns a warning if the first item of a command is probably not the name of a program.

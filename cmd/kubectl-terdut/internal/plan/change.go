@@ -147,7 +147,7 @@ func difference(stored, desired *unstructured.Unstructured) (fields []preview.Fi
 	}
 	fields = slices.DeleteFunc(fields, func(f preview.Field) bool {
 		isOurs := strings.HasPrefix(f.Field, annotationPath+stored.GroupVersionKind().Group+"/")
-		return f.Below(annotationPath+corev1.LastAppliedConfigAnnotation) || f.After == nil && !isOurs
+		return f.Below(annotationPath+corev1.LastAppliedConfigAnnotation) || (f.After == nil && !isOurs)
 	})
 	for _, f := range preview.Diff("spec", stored.Object["spec"], desired.Object["spec"]) {
 		if sensitive.MatchString(f.Field) {

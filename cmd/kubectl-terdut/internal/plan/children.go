@@ -38,7 +38,9 @@ func HasChildren(o *unstructured.Unstructured) bool {
 
 // Children predicts what happens to each object that the operator creates for a custom resource when desired is
 // applied. stored is nil for a new resource. flags is nil if the operator's settings are not known.
-func Children(ctx context.Context, cluster *preview.Cluster, flags *operators.Settings, stored, desired *unstructured.Unstructured) ([]preview.Change, error) {
+func Children(
+	ctx context.Context, cluster *preview.Cluster, flags *operators.Settings, stored, desired *unstructured.Unstructured,
+) ([]preview.Change, error) {
 	if desired.GetKind() == "TerdutServer" {
 		before, after, err := decodeBoth[v1alpha1.TerdutServer](stored, desired)
 		if err != nil {

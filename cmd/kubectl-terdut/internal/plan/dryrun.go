@@ -36,7 +36,7 @@ func DryRun(ctx context.Context, c client.Client, o *unstructured.Unstructured) 
 	DropServerFields(o)
 	manifest := o.DeepCopy()
 	outdated := func(err error) bool {
-		return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || apierrors.IsNotFound(err) && stored != nil
+		return apierrors.IsConflict(err) || apierrors.IsAlreadyExists(err) || (apierrors.IsNotFound(err) && stored != nil)
 	}
 	err = retry.OnError(dryRunRetries, outdated, func() error {
 		manifest.DeepCopyInto(o)
@@ -55,7 +55,8 @@ func dryRunOnce(ctx context.Context, c client.Client, o *unstructured.Unstructur
 		return nil, err
 	}
 	if manager := mainManager(stored); manager.Operation == metav1.ManagedFieldsOperationApply {
-		return stored, c.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner(manager.Manager), client.ForceOwnership, client.DryRunAll)
+		config := client.ApplyConfigurationFromUnstructured(o)
+		return stored, c.Apply(ctx, config, client.FieldOwner(manager.Manager), client.ForceOwnership, client.DryRunAll)
 	}
 	if err := mergeClientSide(stored, o); err != nil {
 		return nil, err

@@ -48,8 +48,11 @@ func List(ctx context.Context, c client.Client, namespace string) (all []*Resour
 		if k == App && namespace != "" {
 			continue
 		}
-		switch found, err := k.List(ctx, c, namespace); {
-		case meta.IsNoMatchError(err):
+		found, err := k.List(ctx, c, namespace)
+		if meta.IsNoMatchError(err) {
+			continue // the CRD is not installed
+		}
+		switch {
 		case apierrors.IsForbidden(err):
 			forbiddenErr = cmp.Or(forbiddenErr, err)
 			forbidden = append(forbidden, k.Kind)

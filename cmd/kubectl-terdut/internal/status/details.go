@@ -101,11 +101,12 @@ func heading(r *resource.Resource, style Style) string {
 func parts(r *resource.Resource) []metav1.Condition {
 	var counting, others []metav1.Condition
 	for _, c := range r.Conditions {
-		switch {
-		case slices.Contains(summaries, c.Type):
-		case isAdvisory(c):
+		if slices.Contains(summaries, c.Type) {
+			continue
+		}
+		if isAdvisory(c) {
 			others = append(others, c)
-		default:
+		} else {
 			counting = append(counting, c)
 		}
 	}

@@ -125,7 +125,7 @@ func Load(ctx context.Context, c client.Client, s Selection) (*Report, error) {
 		return nil, err
 	case len(all) == 0:
 		return nil, s.nothing()
-	case len(all) > 1 || len(s.Objects) == 0 && s.Name == "":
+	case len(all) > 1 || (len(s.Objects) == 0 && s.Name == ""):
 		return &Report{Roots: resource.Tree(all), Forbidden: forbidden}, nil
 	}
 	report := &Report{Roots: all, detailed: true}
@@ -154,7 +154,10 @@ func (s Selection) read(ctx context.Context, c client.Client) (all []*resource.R
 }
 
 func (s Selection) excludes(r *resource.Resource) bool {
-	return s.Name != "" && r.Name != s.Name || s.Labels != nil && !s.Labels.Matches(labels.Set(r.Object.GetLabels()))
+	if s.Name != "" && r.Name != s.Name {
+		return true
+	}
+	return s.Labels != nil && !s.Labels.Matches(labels.Set(r.Object.GetLabels()))
 }
 
 // readNamed finds resources by name alone. It returns the first of these that exists:

@@ -46,7 +46,7 @@ func unbreakable(text string) (parts []string) {
 		}
 		inQuotes := strings.Count(parts[len(parts)-1], "'")%2 == 1
 		ends := !inQuotes && strings.TrimRight(word, ".,;") != word
-		inCommand = word == "kubectl" || inCommand && !ends
+		inCommand = word == "kubectl" || (inCommand && !ends)
 	}
 	return parts
 }
