@@ -48,7 +48,8 @@ func rollbackArguments(cmd *cobra.Command, args []string) error {
 	return orKindAndName(cobra.ExactArgs(1))(cmd, args)
 }
 
-// completionTimeout is the API request timeout during shell completion. It is short, because the user is waiting at the prompt.
+// completionTimeout is the API request timeout during shell completion. It is short, because the user is waiting at the
+// prompt.
 const completionTimeout = "2s"
 
 // completeKinds returns a shell completion function that suggests resources of the given kinds as kind/name.

@@ -288,8 +288,8 @@ func (p *plugin) complain(format string, args ...any) {
 var (
 	// usageError matches cobra's error messages for invalid arguments and flags.
 	usageError = regexp.MustCompile("^(accepts|flag needs|required flag|unknown flag|unknown shorthand)")
-	// skippedRulesNotice matches the notice about skipped validation rules that the API server appends to the error for an
-	// invalid field.
+	// skippedRulesNotice matches the notice about skipped validation rules that the API server appends to the error for
+	// an invalid field.
 	skippedRulesNotice = regexp.MustCompile(`, <nil>: Invalid value: "?null"?: some validation rules were not checked [^]]*`)
 )
 

@@ -143,8 +143,8 @@ func (l *location) matches(text string) bool {
 // punctuation matches a short run of punctuation, such as the :// of a URL.
 var punctuation = regexp.MustCompile(`^[[:punct:]]{1,3}`)
 
-// forbiddenCharacters describes the first characters in text that are not allowed anywhere in the pattern, such as "spaces" or
-// "capital letters". It returns "" if it cannot identify any.
+// forbiddenCharacters describes the first characters in text that are not allowed anywhere in the pattern, such as
+// "spaces" or "capital letters". It returns "" if it cannot identify any.
 func forbiddenCharacters(pattern, text string) string {
 	parsed, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil || !strings.HasSuffix(pattern, "$") {

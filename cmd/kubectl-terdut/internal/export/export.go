@@ -40,8 +40,8 @@ type Result struct {
 	Objects []client.Object
 	// Warnings explain what the user needs to know or do before applying the resources.
 	Warnings []string
-	// Incomplete joins an error for each object that was left out because one of its values could not be read. It is nil
-	// if the export is complete.
+	// Incomplete joins an error for each object that was left out because one of its values could not be read. It is
+	// nil if the export is complete.
 	Incomplete error
 }
 

@@ -1,6 +1,6 @@
 // Package helmvalues converts the values of the terdut-server Helm chart into a TerdutServer, for
-// `kubectl terdut import-values`. The CRD schema determines the type of each value, so that a value such as the image tag
-// 0.10 stays exactly as it was written.
+// `kubectl terdut import-values`. The CRD schema determines the type of each value, so that a value such as the image
+// tag 0.10 stays exactly as it was written.
 package helmvalues
 
 import (
