@@ -17,23 +17,25 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// SuspendedMessage returns the message of a part whose pods are stopped on request.
+// SuspendedMessage returns the condition message for a part whose pods were stopped on purpose.
 func SuspendedMessage(app *v1alpha1.Application) string {
 	return "there are no pods, because " + cmp.Or(spec.SandboxStop(app), "spec.suspended is true or spec.workload.replicas is 0")
 }
 
-// Report has what one reconcile has done to the children, and what it has found out about their pods.
+// Report collects the results of one reconcile: what happened to each child object, and what was observed about the
+// pods.
 type Report struct {
 	Results child.Results
-	// Degraded is why a part serves with fewer pods than it should have, or nil.
+	// Degraded describes why a part is running with fewer pods than desired. It is nil if no part is degraded.
 	Degraded *status.Error
-	// Down is true if a part that has served does not.
+	// Down is true if a part that used to work is now unavailable.
 	Down bool
-	// Warnings are rendered or observed, by condition.
+	// Warnings contains the warnings that were found while rendering or observing the children, keyed by condition
+	// type.
 	Warnings map[string][]warning.Warning
 }
 
-// Warn adds warnings to a condition, and skips zero values.
+// Warn adds warnings to the given condition type. It skips empty warnings.
 func (rep *Report) Warn(condition string, warnings ...warning.Warning) {
 	if rep.Warnings == nil {
 		rep.Warnings = map[string][]warning.Warning{}
@@ -45,13 +47,14 @@ func (rep *Report) Warn(condition string, warnings ...warning.Warning) {
 	}
 }
 
-// IsSuspended reports whether the spec stops all processes.
+// IsSuspended reports whether the spec stops all processes of the Application. This is the case if spec.suspended is
+// set, or if the spec stops the workload and there are no workers or jobs.
 func (rep *Report) IsSuspended(app *v1alpha1.Application) bool {
 	hasOnlyWorkload := len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
 	return app.Spec.Suspended || hasOnlyWorkload && rep.StopOf(kinds.Deployment.Named(app.Name)) == child.StopRequested
 }
 
-// StopOf returns why a child should start no pods, or "".
+// StopOf returns the reason why a child object must not start pods. It returns an empty value if the child may run.
 func (rep *Report) StopOf(ref kinds.Ref) child.Stop {
 	if res := rep.Results.Find(ref); res != nil {
 		return res.Stop
@@ -59,13 +62,15 @@ func (rep *Report) StopOf(ref kinds.Ref) child.Stop {
 	return ""
 }
 
-// IsRequestedStop reports whether the reason of a condition only says that the spec or an autoscaler wants no pods.
+// IsRequestedStop reports whether a condition's reason means that the pods were stopped on purpose, either by the spec
+// or by an autoscaler.
 func IsRequestedStop(reason string) bool {
 	return reason == v1alpha1.ReasonSuspended || reason == v1alpha1.ReasonIdle
 }
 
-// FromCondition returns the message or the problem of a child, given the condition that its own operator reports. The
-// condition may be nil. A phase replaces its message.
+// FromCondition translates the readiness condition that a third-party operator reports on a child object. It returns a
+// message if the child is ready, and an error otherwise. The condition argument is nil if nothing has been reported
+// yet. If the phase argument is not empty, the error quotes it instead of the condition's message.
 func FromCondition(
 	app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref, condition *metav1.Condition, phase string,
 ) (string, error) {
@@ -80,18 +85,20 @@ func FromCondition(
 	return ref.String() + " is ready", nil
 }
 
-// NotReady returns the problem of a child that is not ready.
+// NotReady returns the waiting error for a child object that is not ready, with the given explanation.
 func NotReady(app *v1alpha1.Application, ref kinds.Ref, why string) error {
 	return status.Waiting("", UnreadyReason(app), "%s is not ready: %s", ref, status.Shorten(why))
 }
 
-// ClaimGrowth returns a problem while a bound claim has less than the storage of the spec, or nil.
+// ClaimGrowth returns an error while the capacity of a bound PersistentVolumeClaim is smaller than the storage size in
+// the spec. Otherwise it returns nil.
 func (rep *Report) ClaimGrowth(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, storage string) error {
 	claim := snap.Claims[s.Name]
 	if claim == nil {
 		return nil
 	}
-	wanted, _ := resource.ParseQuantity(storage) // admission has checked it
+	// Admission has already validated the quantity.
+	wanted, _ := resource.ParseQuantity(storage)
 	capacity := claim.Status.Capacity.Storage()
 	resizing := claim.Status.AllocatedResourceStatuses[corev1.ResourceStorage]
 	infeasible := resizing == corev1.PersistentVolumeClaimControllerResizeInfeasible ||
@@ -101,7 +108,8 @@ func (rep *Report) ClaimGrowth(app *v1alpha1.Application, snap *live.Snapshot, s
 	case capacity.IsZero(), capacity.Cmp(wanted) >= 0:
 		return nil
 	case infeasible && claim.Status.AllocatedResources.Storage().Cmp(wanted) <= 0:
-		// A larger allocation would belong to a size that was corrected since.
+		// The resize is infeasible for the size in the spec. If the allocated size were larger, the failure would refer
+		// to an earlier size that the user has since corrected.
 		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.storage: %s has %s, and its storage cannot grow it to %s: "+
 			"set a size that it can have, and %s", s.Block, s.Ref, capacity, storage, details)
 	case rep.IsSuspended(app):

@@ -13,32 +13,37 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// A part that lacks pods is in one of three states:
-//
-//	new       it has not had all of them yet     its condition is False
-//	degraded  it has had them, and still serves  its condition is True, and so is Degraded
-//	down      it has had them, and does not      its condition is False, and the phase is Down
+// A part of an Application that is short of ready pods is in one of three states:
+//   - New: it has never had all of its pods. Its condition is False.
+//   - Degraded: it had all of its pods before and still works. Its condition is True, and the Degraded condition is
+//     True as well.
+//   - Down: it had all of its pods before and no longer works. Its condition is False, and the Application's phase is
+//     Down.
 
-// Shortage describes a part that lacks pods.
+// Shortage describes a database, cache or queue that has fewer ready pods than it should have.
 type Shortage struct {
-	// Condition is the type of the part's condition.
+	// Condition is the type of the status condition that reports on the service.
 	Condition string
-	// Serves is true if the part does its work all the same.
+	// Serves is true if the service still works despite the missing pods.
 	Serves bool
-	// Changing is true if it is on its way to a new spec.
+	// Changing is true if the service is in the middle of applying a new spec.
 	Changing bool
-	// Unused is true if it has never had a ready pod, although an earlier object of its name may have.
+	// Unused is true if the service's current object has never had a ready pod, even if an earlier object with the same
+	// name had one.
 	Unused bool
-	// State is a sentence about the part.
+	// State is a sentence that describes the current state of the service, for use in the condition's message.
 	State string
-	// Cause is the problem that its pods show, or nil.
+	// Cause is the problem that was found in the status of the service's pods. It is nil if none was found.
 	Cause *status.Error
 }
 
-// ClassifyShortage returns the message of a degraded part, or the problem of a part that is new or down.
+// ClassifyShortage determines whether a service that is short of ready pods is still starting, degraded or down, and
+// records the last two states in the report. It returns a condition message for a degraded service, and an error in the
+// other two cases.
 func (rep *Report) ClassifyShortage(app *v1alpha1.Application, s Shortage) (string, error) {
 	problem := status.Waiting("", "", "%s", s.State)
-	problem.After = status.PollInterval // pods are not watched
+	// Pods are not watched, so their state has to be polled.
+	problem.After = status.PollInterval
 	if s.Cause != nil {
 		problem.Reason = s.Cause.Reason
 		problem.Message += ": " + s.Cause.Message
@@ -52,27 +57,31 @@ func (rep *Report) ClassifyShortage(app *v1alpha1.Application, s Shortage) (stri
 		rep.degrade(problem)
 		return s.State, nil
 	}
-	if problem.Reason != v1alpha1.ReasonNodeLost { // hasServed remembers it by one of these two
+	// The reason must be NodeLost or NotReady. In the next reconcile, hasServed relies on these two reasons to
+	// recognize a service that is down rather than new.
+	if problem.Reason != v1alpha1.ReasonNodeLost {
 		problem.Reason = v1alpha1.ReasonNotReady
 	}
 	rep.Down = true
 	return "", problem
 }
 
-// degrade records that a part is degraded. The first cause is reported, unless it only says that pods are starting.
+// degrade records that a part of the Application is degraded. If several parts are degraded, the first cause is
+// reported. The exception is a cause with the reason Progressing, which only means that pods are starting and is
+// replaced by the next one.
 func (rep *Report) degrade(problem *status.Error) {
 	if rep.Degraded == nil || rep.Degraded.Reason == v1alpha1.ReasonProgressing {
 		rep.Degraded = problem
 	}
 }
 
-// isApplied reports whether the Application has been Ready with this spec.
+// isApplied reports whether the Application has been Ready at least once with its current spec.
 func isApplied(app *v1alpha1.Application) bool {
 	return app.Status.ObservedGeneration == app.Generation
 }
 
-// UnreadyReason returns the reason for a child that is not ready and gives no cause: Progressing while the spec is new,
-// and NotReady afterwards.
+// UnreadyReason returns the condition reason for a child object that is not ready and reports no specific cause. The
+// reason is Progressing until the Application has been Ready with its current spec, and NotReady after that.
 func UnreadyReason(app *v1alpha1.Application) string {
 	if isApplied(app) {
 		return v1alpha1.ReasonNotReady
@@ -80,7 +89,8 @@ func UnreadyReason(app *v1alpha1.Application) string {
 	return v1alpha1.ReasonProgressing
 }
 
-// hasServed reports whether a part has had all its pods, and was neither changed nor stopped since.
+// hasServed reports whether the part with the given condition type had all of its pods at some point, and has been
+// neither reconfigured nor stopped since then. It infers this from the Application's previous status.
 func hasServed(app *v1alpha1.Application, condition string) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, condition)
 	if c == nil {
@@ -100,7 +110,7 @@ func CountReady(members []corev1.Pod) (ready int) {
 	return ready
 }
 
-// ServesWith returns the sentence that says how many instances of a service are ready.
+// ServesWith returns a message that states how many instances of a data service are ready.
 func ServesWith(name fmt.Stringer, ready, wanted int) string {
 	return fmt.Sprintf("%s serves with %d of %d instances", name, ready, wanted)
 }

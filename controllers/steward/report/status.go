@@ -18,14 +18,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Deployment returns the message or the problem of a Deployment, for the condition of its part.
+// Deployment evaluates a Deployment for the given condition type of the Application. It returns the condition's message
+// if the Deployment is ready or only degraded, and an error otherwise.
 func (rep *Report) Deployment(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, condition string, ref kinds.Ref,
 ) (string, error) {
 	deployment := snap.OwnedDeployment(ref.Name)
 	existing := snap.PodsOf(app, ref)
-	existing.Deployment = deployment // it may have been created since
+	// Use the latest version of the Deployment, which this reconcile may have just created.
+	existing.Deployment = deployment
 	switch {
 	case rep.StopOf(ref) != "":
 		return "", stopProblem(app, existing)
@@ -52,10 +54,13 @@ func (rep *Report) Deployment(
 	return rep.degradedOrDown(ref, deployment, problem)
 }
 
-// PendingRollout describes the rollout of a Deployment for the plugin. It returns "" if all pods are new and ready.
+// PendingRollout describes the unfinished rollout of a Deployment, for display by the kubectl plugin. It returns an
+// empty string if all pods are updated and ready.
 func PendingRollout(ctx context.Context, c client.Reader, d *appsv1.Deployment) string {
 	switch problem, err := pods.Unavailable(ctx, c, d, ""); {
-	case err != nil: // the pods only add a cause, so a wait does not need the right to list them
+	// Listing the pods only adds detail. A failure is reported as text, so that a user can wait for a rollout without
+	// permission to list pods.
+	case err != nil:
 		return fmt.Sprintf("%s is not ready, and the cause is unknown: %v", d.Name, err)
 	case problem != nil:
 		return d.Name + ": " + problem.Message
@@ -63,7 +68,8 @@ func PendingRollout(ctx context.Context, c client.Reader, d *appsv1.Deployment) 
 	return ""
 }
 
-// degradedOrDown reports on a Deployment that has had all its pods, and lacks some outside a rollout.
+// degradedOrDown handles a Deployment that had all of its pods before and is now short of some, although no rollout is
+// in progress. The Deployment is down if no pod is available, and degraded otherwise.
 func (rep *Report) degradedOrDown(ref kinds.Ref, d *appsv1.Deployment, problem *status.Error) (string, error) {
 	if problem.Reason == pods.Starting {
 		problem.Reason = v1alpha1.ReasonProgressing
@@ -76,7 +82,8 @@ func (rep *Report) degradedOrDown(ref kinds.Ref, d *appsv1.Deployment, problem *
 	return fmt.Sprintf("%d of %d pods are ready", d.Status.AvailableReplicas, ptr.Deref(d.Spec.Replicas, 1)), nil
 }
 
-// stopProblem returns how far the stop of a Deployment is, which may not exist.
+// stopProblem returns an error that describes the state of a Deployment that is supposed to be stopped: it has stopped,
+// it is still stopping, or something keeps scaling it up. A Deployment that does not exist counts as stopped.
 func stopProblem(app *v1alpha1.Application, existing live.Pods) error {
 	switch d := existing.Deployment; {
 	case d == nil, existing.HasNoPods():
@@ -92,13 +99,14 @@ func stopProblem(app *v1alpha1.Application, existing live.Pods) error {
 	}
 }
 
-// PauseAdvice says how to keep KEDA from starting the pods of a stopped Deployment.
+// PauseAdvice returns instructions for pausing a KEDA ScaledObject, so that it does not scale up a stopped Deployment.
 func PauseAdvice(app *v1alpha1.Application, scaledObject string) string {
 	return fmt.Sprintf("pause it with kubectl -n %s annotate scaledobject %s autoscaling.keda.sh/paused-replicas=0 "+
 		"--field-manager=terdut-plugin", app.Namespace, scaledObject)
 }
 
-// PrefixProblem puts the name of a Deployment before its problem, which may be nil.
+// PrefixProblem prepends the name of a Deployment to the message of a [status.Error]. It returns nil and other kinds of
+// error unchanged.
 func PrefixProblem(name string, err error) error {
 	if problem, known := errors.AsType[*status.Error](err); known {
 		problem.Message = name + ": " + problem.Message
@@ -106,7 +114,8 @@ func PrefixProblem(name string, err error) error {
 	return err
 }
 
-// SuspendedProvider returns a problem if a secretRef leads to the service of a suspended Application.
+// SuspendedProvider returns an error if the Application uses a data service of a suspended Application through a
+// secretRef. It returns nil if both Applications are suspended.
 func SuspendedProvider(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, serviceOf func(*v1alpha1.Application) spec.DataService,
 ) error {

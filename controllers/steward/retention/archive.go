@@ -16,18 +16,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A deleted Cluster loses its access to the bucket before its pods stop, and so never archives its last WAL file. A Cluster
-// that hibernates does.
+// This file makes sure that a database archives its last WAL file before it is deleted. A deleted CloudNativePG Cluster
+// loses its access to the backup bucket before its pods stop, so it cannot archive that file. A Cluster that shuts down
+// for hibernation still can. The operator therefore hibernates the Cluster first and deletes it afterwards.
 
 const (
-	// annotationArchiving on a Cluster says since when it hibernates for its deletion.
+	// annotationArchiving is set on a CloudNativePG Cluster that is being hibernated in preparation for its deletion.
+	// The value is the time at which hibernation was requested.
 	annotationArchiving = v1alpha1.Domain + "/archiving-since"
-	// archiveTimeout is how long a deletion waits for the last WAL file.
+	// archiveTimeout is how long the deletion of a database waits for its last WAL file to be archived.
 	archiveTimeout = 5 * time.Minute
 )
 
-// completeArchive has a database with backups archive its last WAL, and reports whether the data may be deleted now. If
-// archiving fails, only the deletion of the Application goes on. The database of a removed block is retained.
+// completeArchive hibernates a database that has backups, so that it archives its last WAL file. It reports whether the
+// data can be deleted now, which is always true for other kinds of data.
+//
+// If archiving fails or times out, the outcome depends on why the database is being deleted:
+//   - If the Application itself is being deleted, the deletion continues with a warning.
+//   - If only spec.database was removed, the database is retained instead.
 func (k Keeper) completeArchive(ctx context.Context, s spec.DataService, data client.Object) (bool, error) {
 	if s.Kind != kinds.Cluster {
 		return true, nil
@@ -58,7 +64,8 @@ func (k Keeper) completeArchive(ctx context.Context, s spec.DataService, data cl
 	return false, k.retainInstead(ctx, s, data, reason)
 }
 
-// CancelDeletion wakes a database that hibernates for its deletion. cluster is nil if it does not exist.
+// CancelDeletion resumes a CloudNativePG Cluster that was hibernated in preparation for a deletion that is no longer
+// going to happen. The cluster argument is nil if the Cluster does not exist.
 func (k Keeper) CancelDeletion(ctx context.Context, cluster client.Object) error {
 	if cluster == nil || cluster.GetAnnotations()[annotationArchiving] == "" || cluster.GetDeletionTimestamp() != nil {
 		return nil
@@ -66,13 +73,14 @@ func (k Keeper) CancelDeletion(ctx context.Context, cluster client.Object) error
 	return k.annotate(ctx, cluster, k.wake)
 }
 
-// hibernate sets the annotations that stop a Cluster for its deletion.
+// hibernate sets the annotations that shut down a CloudNativePG Cluster in preparation for its deletion.
 func (k Keeper) hibernate(annotations map[string]string) {
 	annotations[annotationArchiving] = k.Status.Now().UTC().Format(time.RFC3339)
 	annotations[cnpg.AnnotationHibernation] = "on"
 }
 
-// wake undoes hibernate, if that was done. A suspended database stays stopped.
+// wake reverts the annotations that [Keeper.hibernate] has set, if any. If the Application is suspended, the database
+// remains hibernated.
 func (k Keeper) wake(annotations map[string]string) {
 	if annotations[annotationArchiving] != "" && !k.App.Spec.Suspended {
 		annotations[cnpg.AnnotationHibernation] = "off"

@@ -1,5 +1,13 @@
-// Package retention deletes, retains and takes back the data of an Application. Data has no owner
-// reference and is never pruned: this package is the only code that deletes it.
+// Package retention deletes or retains an Application's data when it is removed from the spec or when the Application
+// is deleted. Data means the objects that store it: the CloudNativePG Cluster, the RabbitmqCluster and the
+// PersistentVolumeClaims. Package decide chooses the action, and [Keeper] performs it:
+//   - [Keeper.Delete] deletes the object.
+//   - [Keeper.Retain] keeps the object and annotates it as retained.
+//   - [Keeper.TakeBack] puts a retained object back into use when the spec declares it again.
+//
+// Data objects have no owner reference and are never pruned, so this package is the only code that deletes them. A
+// deletion must never be based on a stale read. It is therefore conditional on the object being unchanged, and it is
+// preceded by a check that the Application is unchanged too.
 package retention
 
 import (
@@ -25,32 +33,37 @@ import (
 
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=applications.platform.steward.sh,verbs=get
 
-// releaseInterval is the time between two looks at the pods of a deleted claim, which are not watched.
+// releaseInterval is how often the operator checks for finished pods that block the deletion of a
+// PersistentVolumeClaim. Polling is needed because these pods are not watched.
 const releaseInterval = 15 * time.Second
 
-// Keeper acts on the data of one Application during one reconcile.
+// Keeper deletes, retains and takes back the data objects of one Application during one reconcile.
 type Keeper struct {
 	App *v1alpha1.Application
-	// Status records Events, and has the clients and the clock.
+	// Status records Events and provides the Kubernetes clients and the clock.
 	Status *status.Writer
 }
 
-// Owns reports whether data belongs to an Application, or did to an earlier one of its name.
+// Owns reports whether a data object belongs to the Application. Ownership is recorded by name, so this is also true
+// for data left behind by a deleted Application with the same name.
 func Owns(app *v1alpha1.Application, data metav1.Object) bool {
 	return data.GetAnnotations()[apply.OwnerAnnotation] == "Application/"+app.Name
 }
 
-// IsRetained reports whether data is marked as retained.
+// IsRetained reports whether a data object is annotated as retained, which means that the operator kept it after its
+// Application stopped using it.
 func IsRetained(data metav1.Object) bool {
 	return data.GetAnnotations()[v1alpha1.AnnotationRetained] != ""
 }
 
-// Deletes reports whether data is deleted once its Application does not want it. users are the others that use it.
+// Deletes reports whether a data object should be deleted, rather than retained, once its Application no longer
+// declares it. This requires the deletion policy Delete. The users parameter lists the Applications that still use the
+// data. They prevent the deletion, unless it has already started.
 func Deletes(s spec.DataService, data metav1.Object, users []string) bool {
 	return s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete && (len(users) == 0 || data.GetDeletionTimestamp() != nil)
 }
 
-// TakeBack removes the mark from retained data that the spec has again.
+// TakeBack removes the retained annotation from a data object that the Application's spec declares again.
 func (k Keeper) TakeBack(ctx context.Context, s spec.DataService, data client.Object) error {
 	if err := k.Status.CheckFresh(ctx); err != nil {
 		return err
@@ -62,7 +75,9 @@ func (k Keeper) TakeBack(ctx context.Context, s spec.DataService, data client.Ob
 	return nil
 }
 
-// Retain marks data that the Application does not want any more. users are those that keep it despite its policy.
+// Retain annotates a data object as retained after the Application has stopped declaring it, and records an Event. If
+// the deletion policy is Delete, the object is kept only because some Applications still use it. The users parameter
+// names those Applications for the Event.
 func (k Keeper) Retain(ctx context.Context, s spec.DataService, data client.Object, users []string) error {
 	if IsRetained(data) {
 		return nil
@@ -83,12 +98,14 @@ func (k Keeper) Retain(ctx context.Context, s spec.DataService, data client.Obje
 func (k Keeper) markRetained(ctx context.Context, data client.Object) error {
 	return k.annotate(ctx, data, func(a map[string]string) {
 		a[v1alpha1.AnnotationRetained] = k.Status.Now().UTC().Format(time.RFC3339)
-		a[v1alpha1.AnnotationDeletionPolicy] = string(v1alpha1.RetentionRetain) // it does not go with its last user
+		// Change the policy to Retain, so that the data is not deleted when the last Application stops using it.
+		a[v1alpha1.AnnotationDeletionPolicy] = string(v1alpha1.RetentionRetain)
 		k.wake(a)
 	})
 }
 
-// retainInstead retains data whose deletion is not safe, and warns of that. reason completes "because".
+// retainInstead retains a data object that should have been deleted but cannot be deleted safely, and records a warning
+// Event. The reason parameter is inserted into the Event's message after the word "because".
 func (k Keeper) retainInstead(ctx context.Context, s spec.DataService, data client.Object, reason string) error {
 	k.App.Status.Retained = append(k.App.Status.Retained, s.String())
 	if IsRetained(data) {
@@ -101,8 +118,8 @@ func (k Keeper) retainInstead(ctx context.Context, s spec.DataService, data clie
 	return nil
 }
 
-// Delete deletes data that the Application does not want any more, unless the CRD of Applications is being deleted.
-// It returns a problem while a database or queue still exists.
+// Delete deletes a data object that the Application no longer declares. If the Application CRD itself is being deleted,
+// the object is retained instead. For a database or a queue, Delete returns a waiting error until the object is gone.
 func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Object) error {
 	waiting := awaitDeletion(s, data)
 	if data.GetDeletionTimestamp() != nil {
@@ -120,15 +137,18 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	if mayDelete, err := k.completeArchive(ctx, s, data); !mayDelete {
 		return err
 	}
-	if err := apply.Delete(ctx, k.Status.Client, data, apply.IfUnchanged(data)); err != nil { // its policy may have changed
+	// Delete only the version that was read, because the object's deletion policy may have changed since then.
+	if err := apply.Delete(ctx, k.Status.Client, data, apply.IfUnchanged(data)); err != nil {
 		return err
 	}
 	k.Status.Event(v1alpha1.EventDataDeleted, "deletes %s with its data, as its deletion policy says", s.Ref)
 	return waiting
 }
 
-// awaitDeletion returns the problem that lasts until deleted data is gone, or nil for a claim. A claim stays as long as its
-// pods, which stay as long as the Application, so that wait would never end.
+// awaitDeletion returns the waiting error to report until a deleted database or queue is gone.
+//
+// It returns nil for a PersistentVolumeClaim, because waiting for a claim would deadlock. The claim exists as long as
+// the pods that mount it, and those pods exist as long as the Application.
 func awaitDeletion(s spec.DataService, data client.Object) error {
 	if s.Kind == kinds.Claim {
 		return nil
@@ -140,8 +160,9 @@ func awaitDeletion(s spec.DataService, data client.Object) error {
 	return waiting
 }
 
-// ReleaseVolume evicts the finished pods that hold a deleted claim, once the spec has no volume or is suspended. Their Jobs
-// stay. claim is nil if it does not exist.
+// ReleaseVolume evicts finished pods that still refer to a deleted PersistentVolumeClaim and so block its removal. The
+// Jobs of these pods are kept. It acts only if the spec no longer declares a volume or the Application is suspended.
+// The claim argument is nil if the claim does not exist.
 func (k Keeper) ReleaseVolume(ctx context.Context, claim client.Object) (errs error) {
 	inUse := k.App.Spec.Volume != nil && !k.App.Spec.Suspended
 	if claim == nil || claim.GetDeletionTimestamp() == nil || inUse || k.Status.Deleting() {
@@ -176,7 +197,8 @@ func (k Keeper) evict(ctx context.Context, pod *corev1.Pod) error {
 	return nil
 }
 
-// Discard deletes a database that has failed to start, and so has no data. It fails if that has changed since it was read.
+// Discard deletes a database that never started and therefore contains no data, so that it can be created again. It
+// returns an error if the object has changed since it was read.
 func (k Keeper) Discard(ctx context.Context, ref kinds.Ref, empty client.Object) error {
 	if err := apply.Delete(ctx, k.Status.Client, empty, apply.IfUnchanged(empty)); err != nil {
 		return err
@@ -185,7 +207,8 @@ func (k Keeper) Discard(ctx context.Context, ref kinds.Ref, empty client.Object)
 	return nil
 }
 
-// annotate changes the annotations of the version that was read, and overwrites data with the result.
+// annotate patches the annotations of a data object by calling the change function on them. The patch fails if the
+// object has changed since it was read. On success, the data argument is updated with the result.
 func (k Keeper) annotate(ctx context.Context, data client.Object, change func(map[string]string)) error {
 	return apply.Patch(ctx, k.Status.Client, data, func(o client.Object) {
 		annotations := o.GetAnnotations()

@@ -8,10 +8,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// AnnotationKeys is a list of annotation keys. A pointer to it is the value of a flag.
+// AnnotationKeys is a list of annotation keys. A pointer to it implements [flag.Value].
 type AnnotationKeys []string
 
-// Set adds keys that are separated by commas.
+// Set appends the keys of a comma-separated list.
 func (k *AnnotationKeys) Set(value string) error {
 	*k = append(*k, strings.FieldsFunc(value, func(r rune) bool { return r == ',' })...)
 	return nil
@@ -20,10 +20,10 @@ func (k *AnnotationKeys) Set(value string) error {
 // String returns the keys, separated by commas.
 func (k *AnnotationKeys) String() string { return strings.Join(*k, ",") }
 
-// Type names the value in the help of the plugin.
+// Type returns the placeholder that the kubectl plugin's help shows for the flag's value.
 func (*AnnotationKeys) Type() string { return "keys" }
 
-// check returns an error for a key that is malformed or reserved.
+// check returns an error if any key is malformed or reserved.
 func (k *AnnotationKeys) check() error {
 	for _, key := range *k {
 		if len(validation.IsQualifiedName(key)) > 0 {
@@ -38,20 +38,22 @@ func (k *AnnotationKeys) check() error {
 	return nil
 }
 
-// IsReservedAnnotation reports whether no site can permit an annotation of an Ingress. These keys hold the operator's state,
-// or choose a class or a certificate, which would bypass the rules for Applications.
+// IsReservedAnnotation reports whether an Ingress annotation is forbidden in Applications, regardless of the site
+// settings. Some reserved keys store the operator's own state. The others select an ingress class or a certificate, and
+// would let a team bypass the rules that apply to Applications.
 func IsReservedAnnotation(key string) bool {
 	domain, _, _ := strings.Cut(key, "/")
 	return slices.Contains([]string{"platform.steward.sh", "terdut.ryuvia.com", "cert-manager.io"}, domain) ||
 		slices.Contains([]string{"kubernetes.io/ingress.class", "kubernetes.io/tls-acme"}, key)
 }
 
-// PermitsAnnotation reports whether a team may set an annotation on its Ingress.
+// PermitsAnnotation reports whether an Application may set the given annotation on its Ingress.
 func (s *Settings) PermitsAnnotation(key string) bool {
 	return slices.Contains(s.RouteAnnotationKeys, key) && !s.SetsAnnotation(key)
 }
 
-// SetsAnnotation reports whether the operator or the site decides the value of an annotation of Ingresses.
+// SetsAnnotation reports whether the value of an Ingress annotation is controlled by the operator or by the site
+// settings, so that an Application cannot set it.
 func (s *Settings) SetsAnnotation(key string) bool {
 	_, isOfSite := s.IngressAnnotations[key]
 	return isOfSite || IsReservedAnnotation(key)

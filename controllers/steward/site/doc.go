@@ -1,2 +1,3 @@
-// Package site has the settings that a platform team chooses for all Applications of a cluster.
+// Package site defines the site settings, which are the options that a platform team configures once for all
+// Applications in a cluster. It also defines and validates the command-line flags for these settings.
 package site

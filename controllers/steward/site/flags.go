@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// AddFlags defines a flag for each setting. The operator and the plugin both have these flags.
+// AddFlags defines a command-line flag for each setting. Both the operator and the kubectl plugin use these flags.
 func (s *Settings) AddFlags(flags *flag.FlagSet) {
 	flags.StringVar(&s.Gateway, "steward-gateway", "",
 		"default Gateway for routes, as namespace/name")
@@ -82,7 +82,7 @@ func (s *Settings) addIngressAnnotation(text string) error {
 	return nil
 }
 
-// Validate returns an error that begins with the flag whose value cannot be used.
+// Validate returns an error if a setting is invalid. The error message begins with the name of that setting's flag.
 func (s *Settings) Validate() error {
 	return cmp.Or(
 		CheckGateway("--steward-gateway", s.Gateway),
@@ -103,7 +103,7 @@ func (s *Settings) Validate() error {
 	)
 }
 
-// CheckGateway returns an error unless the value of a flag is empty or namespace/name.
+// CheckGateway returns an error if the value of a Gateway flag is neither empty nor in the form namespace/name.
 func CheckGateway(flagName, value string) error {
 	if namespace, name, _ := strings.Cut(value, "/"); value != "" && (!isName(namespace) || !isName(name)) {
 		return fmt.Errorf("%s is %q: write namespace/name, such as infra/public", flagName, value)
@@ -127,7 +127,8 @@ func checkImage(flagName, value, example string) error {
 	return nil
 }
 
-// checkServiceAccount refuses a name with a dot too, as CloudNativePG does.
+// checkServiceAccount validates the name of the ServiceAccount for backups. Unlike Kubernetes, it rejects names that
+// contain a dot, because CloudNativePG rejects them.
 func checkServiceAccount(value string) error {
 	if value != "" && len(validation.IsDNS1123Label(value)) > 0 {
 		return fmt.Errorf("--steward-backup-service-account is %q: write a name of up to 63 lowercase letters, digits and dashes", value)

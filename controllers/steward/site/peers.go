@@ -9,10 +9,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// Role is what a program of the site does for Applications. Its value is the key in the chart.
+// Role identifies a kind of infrastructure component that connects to the pods of Applications, such as the gateway or
+// Prometheus. Its value is the corresponding key in the Helm chart's values.
 type Role string
 
-// The programs that connect to the pods of Applications.
+// The roles of the infrastructure components that connect to the pods of Applications.
 const (
 	RoleGateway          Role = "gateway"
 	RolePrometheus       Role = "prometheus"
@@ -21,26 +22,30 @@ const (
 	RoleQueueOperator    Role = "queueOperator"
 )
 
+// Roles lists all roles.
 var Roles = []Role{RoleGateway, RolePrometheus, RoleDatabaseOperator, RoleCacheOperator, RoleQueueOperator}
 
-// Peer are the pods of a program. Labels alone would not do, because each team can set any on its own pods.
+// Peer selects the pods of an infrastructure component by namespace and labels. Labels alone would not be safe, because
+// any team can put any label on its own pods.
 type Peer struct {
 	Namespace string
 	Labels    labels.Set
 }
 
-// Peers has the pods of each role that the site has named. An entry without pods says that none are to be admitted.
-// A pointer to it is the value of a flag that may be repeated.
+// Peers maps each configured role to the pods that NetworkPolicies should admit for it. A role with an empty list was
+// explicitly configured to admit no pods, whereas a missing role is not configured. A pointer to Peers implements
+// [flag.Value] for a repeatable flag.
 type Peers map[Role][]Peer
 
-// noPeers stands for the pods of a role that has none.
+// noPeers is the keyword in the flag's value that configures a role without any pods.
 const noPeers = "none"
 
-// peersUsage describes the flag.
+// peersUsage is the help text of the --steward-peer flag.
 const peersUsage = "pods that may connect to isolated Applications, as role:namespace:label=value,... or role:none; " +
 	"may be repeated. Roles: gateway, prometheus, databaseOperator, cacheOperator, queueOperator"
 
-// AssumedPeers returns peers for a site whose settings are not known. Each role counts as named.
+// AssumedPeers returns a placeholder peer for every role, so that all roles count as configured. A plan uses it when
+// the real site settings are unknown.
 func AssumedPeers() Peers {
 	peers := Peers{}
 	for _, role := range Roles {
@@ -49,7 +54,7 @@ func AssumedPeers() Peers {
 	return peers
 }
 
-// Set adds a value in the format of [peersUsage].
+// Set parses one value of the --steward-peer flag and adds it to the map. [peersUsage] describes the format.
 func (p *Peers) Set(value string) error {
 	name, pods, _ := strings.Cut(value, ":")
 	role := Role(name)
@@ -72,7 +77,7 @@ func (p *Peers) Set(value string) error {
 	return nil
 }
 
-// String returns the values that were set, separated by spaces.
+// String returns the configured peers in the format of the flag, separated by spaces.
 func (p *Peers) String() string {
 	var values []string
 	for _, role := range Roles {
@@ -86,14 +91,14 @@ func (p *Peers) String() string {
 	return strings.Join(values, " ")
 }
 
-// Type names the value in the help of the plugin.
+// Type returns the placeholder that the kubectl plugin's help shows for the flag's value.
 func (*Peers) Type() string { return "peer" }
 
-// Has reports whether the site has named a role, with or without pods.
+// Has reports whether a role is configured. A role that is configured as "none" counts as configured.
 func (p *Peers) Has(role Role) bool {
 	_, found := (*p)[role]
 	return found
 }
 
-// PeersValue is the value of the chart that sets [Settings.Peers].
+// PeersValue is the path of the Helm chart value that sets [Settings.Peers].
 const PeersValue = "modules.steward.site.peers"

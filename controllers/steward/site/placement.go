@@ -11,13 +11,13 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Placement chooses the nodes of a pod. The zero value permits all nodes without taints.
+// Placement restricts the nodes on which a pod can be scheduled. The zero value allows every node that has no taints.
 type Placement struct {
 	NodeSelector map[string]string   `json:"nodeSelector,omitempty"`
 	Tolerations  []corev1.Toleration `json:"tolerations,omitempty"`
 }
 
-// IsEmpty reports whether the placement has neither a selector nor a toleration.
+// IsEmpty reports whether the placement has neither a node selector nor any tolerations.
 func (p Placement) IsEmpty() bool { return len(p.NodeSelector) == 0 && len(p.Tolerations) == 0 }
 
 func (s *Settings) setDataNodes(text string) error {
@@ -29,7 +29,9 @@ func (s *Settings) setDataNodes(text string) error {
 	return nil
 }
 
-// parsePlacement decodes JSON or YAML. It refuses what no pod can have, because data would keep the mistake.
+// parsePlacement decodes a Placement from JSON or YAML, and rejects values that would be invalid in a pod spec. A
+// database, cache or queue keeps the placement that it was created with, so correcting the setting later would not
+// repair it.
 func parsePlacement(text string) (Placement, error) {
 	var p Placement
 	if err := yaml.UnmarshalStrict([]byte(text), &p); err != nil {

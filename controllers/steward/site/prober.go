@@ -12,27 +12,29 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// Prober is the blackbox exporter that checks routes from outside. The zero value checks none.
+// Prober configures the Prometheus blackbox exporter that probes routes from outside. The zero value disables probing.
 type Prober struct {
-	// Address is its host and port.
+	// Address is the host and port of the blackbox exporter.
 	Address string
-	// Module is the entry of its configuration that makes the request.
+	// Module is the name of the blackbox exporter module that performs the probes.
 	Module string
-	// Domains may be probed, with all names below them.
+	// Domains lists the domains that may be probed, including their subdomains.
 	Domains Domains
 
-	// anyDomain is true for [AssumedProber].
+	// anyDomain allows every hostname to be probed, regardless of Domains. Only [AssumedProber] sets it.
 	anyDomain bool
 }
 
-// AssumedProber returns a prober for a site that has one, and whose settings are not known.
+// AssumedProber returns a placeholder Prober that may probe any hostname. A plan uses it when the cluster is known to
+// have a prober, but the real site settings are unknown.
 func AssumedProber() Prober {
 	return Prober{Address: "unknown:9115", Module: "unknown", anyDomain: true}
 }
 
 var moduleName = regexp.MustCompile(`^[\w.-]+$`)
 
-// Check returns an error that begins with the flag whose value cannot be used.
+// Check returns an error if the prober settings are incomplete or invalid. The error message begins with the name of
+// the flag to correct.
 func (p *Prober) Check() error {
 	if p.Address == "" && p.Module == "" && len(p.Domains) == 0 {
 		return nil
@@ -56,37 +58,42 @@ func (p *Prober) Check() error {
 	return nil
 }
 
-// MayProbe reports whether a host is one of the domains, or below one.
+// MayProbe reports whether a hostname is one of the allowed domains or a subdomain of one.
 func (p *Prober) MayProbe(host string) bool {
 	return p.anyDomain || slices.ContainsFunc(p.Domains, func(domain string) bool { return strings.HasSuffix("."+host, "."+domain) })
 }
 
 func isHostAndPort(address string) bool {
 	host, port, err := net.SplitHostPort(address)
-	number, _ := strconv.Atoi(port) // 0 is no port
+	// If parsing fails, the number is 0, which is rejected below as an invalid port.
+	number, _ := strconv.Atoi(port)
 	isHost := net.ParseIP(host) != nil || len(validation.IsDNS1123Subdomain(host)) == 0
 	return err == nil && isHost && len(validation.IsValidPortNum(number)) == 0
 }
 
-// IsOutsideName reports whether a text is a DNS name with a domain, and no wildcard, address or name inside a cluster.
+// IsOutsideName reports whether a string is an external DNS name with at least two labels. It returns false for
+// wildcards, IP addresses and cluster-internal names.
 func IsOutsideName(name string) bool {
 	labels := strings.Split(name, ".")
 	if len(labels) < 2 || len(validation.IsDNS1123Subdomain(name)) > 0 {
 		return false
 	}
 	top := labels[len(labels)-1]
-	if top[0] <= '9' { // resolvers also take 127.1 and 0x7f.0x1 for addresses
+	// Reject any name whose last label starts with a digit. Resolvers also interpret forms such as 127.1 and 0x7f.0x1
+	// as IP addresses.
+	if top[0] <= '9' {
 		return false
 	}
-	// The domain of a cluster can be any, so its names are known by their form: name.namespace.svc.
+	// The cluster domain is configurable, so cluster-internal names are recognized by their form, such as
+	// name.namespace.svc.
 	isInCluster := slices.Contains(labels[2:], "svc") || slices.Contains(labels[2:], "pod")
 	return !isInCluster && !slices.Contains([]string{"svc", "pod", "local", "localhost"}, top)
 }
 
-// Domains is a list of DNS names. A pointer to it is the value of a flag.
+// Domains is a list of DNS names. A pointer to it implements [flag.Value].
 type Domains []string
 
-// Set adds names that are separated by commas.
+// Set appends the names of a comma-separated list.
 func (d *Domains) Set(value string) error {
 	*d = append(*d, strings.FieldsFunc(value, func(r rune) bool { return r == ',' })...)
 	return nil
@@ -95,5 +102,5 @@ func (d *Domains) Set(value string) error {
 // String returns the names, separated by commas.
 func (d *Domains) String() string { return strings.Join(*d, ",") }
 
-// Type names the value in the help of the plugin.
+// Type returns the placeholder that the kubectl plugin's help shows for the flag's value.
 func (*Domains) Type() string { return "domains" }

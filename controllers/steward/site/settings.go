@@ -1,56 +1,68 @@
 package site
 
-// Settings are the settings of a cluster. All are optional.
+// Settings holds the site settings, which apply to all Applications in a cluster. Every field is optional.
 type Settings struct {
-	// Gateway is "namespace/name" of the Gateway for routes that name none.
+	// Gateway is the default Gateway, in the form "namespace/name", for routes that do not specify one.
 	Gateway string
-	// GatewayListener is the listener of that Gateway for routes that name none.
+	// GatewayListener is the default listener for routes that attach to the default Gateway and do not specify a
+	// listener.
 	GatewayListener string
-	// IngressClass makes new routes Ingresses, if neither they nor the site name a Gateway.
+	// IngressClass is the default ingress class. A new route becomes an Ingress of this class if neither the
+	// Application nor the site settings specify a Gateway.
 	IngressClass string
-	// CertificateIssuer is the ClusterIssuer for Ingresses that name none.
+	// CertificateIssuer is the default cert-manager ClusterIssuer for Ingresses whose Application does not specify one.
 	CertificateIssuer string
-	// IngressAnnotations are for the Ingresses of IngressClass, or for all if that is "".
+	// IngressAnnotations are added to the Ingresses that use the default IngressClass. If IngressClass is empty, they
+	// are added to Ingresses of any class.
 	IngressAnnotations map[string]string
-	// RouteAnnotationKeys are the annotations that teams may set on their Ingresses.
+	// RouteAnnotationKeys lists the annotation keys that Applications may set on their Ingresses.
 	RouteAnnotationKeys AnnotationKeys
-	// Peers are the programs that isolated Applications admit.
+	// Peers identifies the infrastructure pods, such as the gateway and Prometheus, that may connect to Applications
+	// that use network isolation.
 	Peers Peers
-	// WaitImage is an image of the operator, with which migrations and jobs wait until NetworkPolicies admit them.
+	// WaitImage is the operator's own image. Migrations and jobs run it as an init container, which waits until
+	// NetworkPolicies admit the new pod.
 	WaitImage string
-	// ImageCatalog is the ClusterImageCatalog for PostgreSQL.
+	// ImageCatalog is the name of the CloudNativePG ClusterImageCatalog that provides the PostgreSQL images.
 	ImageCatalog string
-	// CacheImage is the image of new caches, in place of [DefaultCacheImage].
+	// CacheImage is the Valkey image for new caches. It defaults to [DefaultCacheImage].
 	CacheImage string
-	// RedisOperatorGroup is the OPERATOR_GROUP_ID of the Redis operator, which ignores a RedisFailover without it.
+	// RedisOperatorGroup is the OPERATOR_GROUP_ID of the Redis operator. That operator ignores any RedisFailover that
+	// is not labeled with this ID.
 	RedisOperatorGroup string
-	// BackupStore is the name of the barman-cloud plugin's ObjectStore in each namespace.
+	// BackupStore is the name of the barman-cloud ObjectStore that backups are written to. It is looked up in each
+	// Application's namespace.
 	BackupStore string
-	// BackupServiceAccount is the ServiceAccount in each namespace with which new databases and restic reach the bucket.
+	// BackupServiceAccount is the name of the ServiceAccount that new databases and restic use to access the backup
+	// bucket. It is looked up in each Application's namespace.
 	BackupServiceAccount string
-	// SELinux gives all pods of a volume the same SELinux level.
+	// SELinux makes all pods that mount the same volume run at the same SELinux level.
 	SELinux bool
-	// VolumeBackupSecret is the Secret in each namespace with the password of restic. With it, the tiers back up volumes.
+	// VolumeBackupSecret is the name of the Secret in each namespace that contains the restic password. Setting it
+	// enables the volume backups that an Application's tier prescribes.
 	VolumeBackupSecret string
-	// ResticImage is the image that backs up and restores volumes, in place of [DefaultResticImage].
+	// ResticImage is the image that backs up and restores volumes. It defaults to [DefaultResticImage].
 	ResticImage string
-	// SharedStorageClass is for new shared volumes, in place of StorageClass.
+	// SharedStorageClass is the storage class for new shared (ReadWriteMany) volumes. It defaults to StorageClass.
 	SharedStorageClass string
-	// StorageClass is for new databases and queues.
+	// StorageClass is the storage class for new databases, queues, caches and volumes.
 	StorageClass string
-	// DataNodes is the placement of new databases, caches and queues.
+	// DataNodes is the node selector and the tolerations for new databases, caches and queues.
 	DataNodes Placement
-	// MonitoringLabels are the labels by which Prometheus and Alertmanager select their configuration.
+	// MonitoringLabels are added to the generated monitoring resources, so that Prometheus and Alertmanager select
+	// those resources.
 	MonitoringLabels map[string]string
-	// Prober checks routes from outside.
+	// Prober configures the blackbox exporter that probes routes from outside.
 	Prober Prober
 }
 
 const (
-	// DefaultCacheImage is the image of new caches unless the site has another.
+	// DefaultCacheImage is the image for new caches if [Settings.CacheImage] is empty.
 	DefaultCacheImage = "docker.io/valkey/valkey:9.1"
-	// DefaultResticImage has restic, and the shell and tools of BusyBox.
+	// DefaultResticImage is the image for volume backups and restores if [Settings.ResticImage] is empty. It contains
+	// restic and the BusyBox shell and tools.
 	DefaultResticImage = "docker.io/restic/restic:0.18.1"
-	// ResticPasswordKey is the key of the password in [Settings.VolumeBackupSecret].
+	// ResticPasswordKey is the key under which the Secret named by [Settings.VolumeBackupSecret] stores the restic
+	// password.
 	ResticPasswordKey = "password"
 )

@@ -1,4 +1,9 @@
-// Package traffic decides where requests go while ports and workers change. A path of the route keeps its backend until
-// the new backend serves, and what a route names stays: the port of the Service, the rule of the NetworkPolicy, and the
-// worker. The paths of the route and the existing Services are the only state.
+// Package traffic decides which Service and port each path of an Application's route leads to while a release changes
+// ports or workers. Start reading at [Paths].
+//
+// A backend is a port of the Service of a process. Two rules keep requests from failing:
+//   - A path stays on its old backend until the new backend has enough ready pods.
+//   - Everything that a route still refers to is kept: the Service port, the NetworkPolicy rule and the worker.
+//
+// The package stores no state of its own. It derives everything from the route's paths and the existing Services.
 package traffic

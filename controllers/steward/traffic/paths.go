@@ -18,17 +18,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Result has the paths that the route gets now.
+// Result describes the paths that the route should have in this reconcile.
 type Result struct {
-	// Paths has the workload's path first.
+	// Paths are the paths of the route. The workload's path comes first.
 	Paths []route.Path
-	// Waits has a note on each path that waits for its new backend.
+	// Waits contains a status message for each path that is waiting for the pods of its new backend.
 	Waits []string
-	// Unready is the first Deployment whose path is left to another route until its pods are ready, or "".
+	// Unready is the name of a Deployment whose new path is not added yet, because another route may be serving that
+	// path and the Deployment's pods are not ready. If there are several, it names the first. It is empty if there is
+	// none.
 	Unready string
 }
 
-// Paths returns the paths that the route gets now. contested are the prefixes under which other routes may be serving requests.
+// Paths returns the paths that the route should have in this reconcile. A path whose backend changes stays on the old
+// backend until the new one has enough ready pods.
+//
+// The contested parameter lists the URL prefixes that other routes may currently be serving. A new path under one of
+// these prefixes is added only when its pods are ready, so that it does not take requests away from a working route.
 func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, contested []string) Result {
 	var out Result
 	current := CurrentPaths(snap)
@@ -43,11 +49,13 @@ func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 	for _, path := range all {
 		from := lookup(current, path.Prefix)
 		to := lookup(wanted, path.Prefix)
-		if to.Service == "" { // the Application gives up these requests
+		// No desired path covers this prefix, so the Application stops serving it.
+		if to.Service == "" {
 			continue
 		}
 		target := processOf(running, to)
-		isNew := !hasPrefix(current, path.Prefix) && (!target.IsWorkload() || !hasWorkload) // route.path changes at once
+		// A changed spec.route.path does not count as a new path, so that the change takes effect immediately.
+		isNew := !hasPrefix(current, path.Prefix) && (!target.IsWorkload() || !hasWorkload)
 		isContested := slices.ContainsFunc(contested, func(prefix string) bool { return route.Covers(prefix, path.Prefix) })
 		isEarly := isNew && isContested && !snap.Settled && !takesOver(app, snap, choice, target)
 		if isEarly {
@@ -57,13 +65,16 @@ func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 		case from != to && mayStay(app, snap, from) && !takesOver(app, snap, choice, target) && !turnsBack(app, snap, choice, from, to):
 			out.Waits = append(out.Waits, fmt.Sprintf("%s stays on %s:%d until the pods of %s:%d are ready",
 				path.Prefix, from.Service, from.Port, to.Service, to.Port))
-			if hasPrefix(current, path.Prefix) || lookup(out.Paths, path.Prefix).Service == "" { // else a shorter prefix still covers it
+			// Keep the old backend. No entry is needed if the route does not list this exact prefix yet and a shorter
+			// prefix in the result already covers it.
+			if hasPrefix(current, path.Prefix) || lookup(out.Paths, path.Prefix).Service == "" {
 				out.Paths = append(out.Paths, from)
 			}
 		case !hasPrefix(wanted, path.Prefix):
 		case isEarly:
 			out.Waits = append(out.Waits, fmt.Sprintf("%s is added once the pods of %s:%d are ready", to.Prefix, to.Service, to.Port))
-		// A worker that waits, or whose name is taken, does not hold back the route of the workload.
+		// A worker's path is added only if the worker's Service exists. A worker that is still waiting to be created,
+		// or whose name is taken by another object, therefore does not block the route to the workload.
 		case target.IsWorkload(), snap.PodsOf(app, target.Ref).Service != nil:
 			out.Paths = append(out.Paths, to)
 		}
@@ -71,12 +82,13 @@ func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 	return out
 }
 
-// processOf returns the process behind one of the wanted paths.
+// processOf returns the process that serves the given path. The path must come from [wantedPaths].
 func processOf(running []spec.Process, path route.Path) spec.Process {
 	return running[slices.IndexFunc(running, func(p spec.Process) bool { return p.Name == path.Service })]
 }
 
-// AnyTurnsBack reports whether a path returns to the old pods of a rollout that is about to be undone.
+// AnyTurnsBack reports whether any path of the route is moving back to the port of the old pods, because an unfinished
+// rollout is about to be undone.
 func AnyTurnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) bool {
 	wanted := wantedPaths(running)
 	return slices.ContainsFunc(CurrentPaths(snap), func(from route.Path) bool {
@@ -85,7 +97,8 @@ func AnyTurnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	})
 }
 
-// CurrentPaths returns the paths that the route has, or had before it was deleted.
+// CurrentPaths returns the paths of the existing route. If the route was deleted, it returns the paths that were
+// recorded for it. It returns nil for a plan that treats all rollouts as complete.
 func CurrentPaths(snap *live.Snapshot) []route.Path {
 	if len(snap.Routes) == 0 || snap.Settled {
 		return nil
@@ -93,7 +106,8 @@ func CurrentPaths(snap *live.Snapshot) []route.Path {
 	return snap.Routes[0]
 }
 
-// PathOf returns the prefix that a route should send to a process, or "".
+// PathOf returns the URL prefix that the route should send to a process. It returns an empty string if the process has
+// no path.
 func PathOf(p spec.Process) string {
 	switch {
 	case p.IsWorkload():
@@ -104,8 +118,10 @@ func PathOf(p spec.Process) string {
 	return p.Path
 }
 
-// wantedPaths returns the path of each process, to its first port. A worker of a held revision keeps its path from a
-// successor that has not started.
+// wantedPaths returns the desired path of each process, which leads to the first port of that process.
+//
+// While a release is held, a worker of the earlier revision and a new worker that has not started yet may claim the
+// same prefix. The worker of the earlier revision then keeps the prefix.
 func wantedPaths(running []spec.Process) (paths []route.Path) {
 	for _, p := range running {
 		prefix := PathOf(p)
@@ -123,8 +139,9 @@ func hasPrefix(paths []route.Path, prefix string) bool {
 	return slices.ContainsFunc(paths, func(path route.Path) bool { return path.Prefix == prefix })
 }
 
-// lookup returns a prefix with the backend that the paths give it: the longest match of whole segments. Without a match,
-// the Service is "".
+// lookup finds the backend to which the given paths send requests for a prefix, and returns that backend together with
+// the prefix. The longest path that matches whole segments wins. If no path matches, the Service of the result is
+// empty.
 func lookup(paths []route.Path, prefix string) route.Path {
 	var best route.Path
 	for _, path := range paths {
@@ -139,8 +156,11 @@ func lookup(paths []route.Path, prefix string) route.Path {
 	return best
 }
 
-// takesOver reports whether a process can have its requests: half of its pods are new and ready, or the spec stops it.
-// The first pod alone might be overrun, and a rolling update ends the last old pod soon after the last new one is ready.
+// takesOver reports whether requests can be moved to a process. This is the case when at least half of its pods are
+// updated and ready, or when the spec sets its replicas to zero.
+//
+// The threshold is a compromise. The first ready pod alone might be overloaded. Waiting for all pods would be too late,
+// because a rolling update terminates the last old pod soon after the last new pod becomes ready.
 func takesOver(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	if p.Workload != nil && p.Scaling == nil && ptr.Deref(p.Workload.Replicas, 1) == 0 {
 		return true
@@ -151,12 +171,16 @@ func takesOver(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	if !exposes(existing, port.ContainerPort) || !declares(d, port) || !choice.HasRevision(app, snap, p.Ref, choice.Run) {
 		return false
 	}
-	ready := d.Status.ReadyReplicas - (d.Status.Replicas - d.Status.UpdatedReplicas) // as if all old pods were ready
+	// The status does not count the pods that are both updated and ready. Assuming that all old pods are ready gives a
+	// lower bound.
+	ready := d.Status.ReadyReplicas - (d.Status.Replicas - d.Status.UpdatedReplicas)
 	return isHalf(d, ready)
 }
 
-// turnsBack reports whether the route has followed an unfinished rollout that is about to be undone, while half of the
-// pods are old and ready. The route then returns in the same reconcile, because Kubernetes ends the new pods at once.
+// turnsBack reports whether a path should move back to the port of the old pods. This is the case when the route
+// already leads to the new pods of an unfinished rollout, that rollout is about to be undone, and at least half of the
+// pods are old and ready. The route must change in the same reconcile as the Deployment, because Kubernetes terminates
+// the new pods immediately.
 func turnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, from, to route.Path) bool {
 	ref := kinds.Deployment.Named(to.Service)
 	existing := snap.PodsOf(app, ref)
@@ -169,13 +193,18 @@ func turnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	return len(ports) > 0 && ports[0].ContainerPort == from.Port && isHalf(d, d.Status.ReadyReplicas-d.Status.UpdatedReplicas)
 }
 
-// isHalf reports whether a number from the status of a Deployment is current, and at least half of its pods.
+// isHalf reports whether a pod count, taken from the status of a Deployment, is positive and at least half of the
+// desired replicas. It returns false if the status does not reflect the current generation yet.
 func isHalf(d *appsv1.Deployment, pods int32) bool {
 	return d.Status.ObservedGeneration >= d.Generation && pods > 0 && 2*pods >= ptr.Deref(d.Spec.Replicas, 1)
 }
 
-// mayStay reports whether a backend is ours and may go on serving. It need not be ready: a restart of its pod must not
-// hand its path to a bad release. A worker whose volume is lost has to go, because a new claim would wait for it.
+// mayStay reports whether a backend (a Service port that the route leads to) belongs to the Application and may keep
+// serving its path.
+//
+// The backend's pods do not have to be ready. Otherwise, a restart of the old pod could move the path to a broken
+// release. A worker that mounts the volume may not stay if the volume's PersistentVolumeClaim is lost, because the
+// creation of a new claim would wait for that worker to stop.
 func mayStay(app *v1alpha1.Application, snap *live.Snapshot, backend route.Path) bool {
 	ref := kinds.Deployment.Named(backend.Service)
 	existing := snap.PodsOf(app, ref)
@@ -186,13 +215,14 @@ func mayStay(app *v1alpha1.Application, snap *live.Snapshot, backend route.Path)
 	return !snap.MountsVolumeNow(app, ref) || snap.Claims[spec.Volume(app).Name] != nil
 }
 
-// exposes reports whether a Deployment exists, and its Service has a port.
+// exposes reports whether the Deployment of a process exists and the Service of that process has the given port number.
 func exposes(existing live.Pods, number int32) bool {
 	return existing.Deployment != nil && existing.Service != nil &&
 		slices.ContainsFunc(existing.Service.Spec.Ports, func(port corev1.ServicePort) bool { return port.Port == number })
 }
 
-// Backends returns the sorted Deployments that stay because a route leads to them, whether or not a revision has them.
+// Backends returns the sorted names of the Deployments that must be kept because a route still sends requests to them.
+// This includes workers that are no longer part of any revision.
 func Backends(app *v1alpha1.Application, snap *live.Snapshot) []string {
 	if snap.Settled {
 		return nil

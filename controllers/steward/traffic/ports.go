@@ -15,8 +15,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// KeptPorts returns our ports in the existing Service of a process, while pods or a route may depend on a port that the
-// process no longer has. Afterwards it returns nil.
+// KeptPorts returns the existing Service ports of a process that must be kept during a change of ports. It returns all
+// the ports that the operator manages for as long as old pods or a route may depend on a port that the process no
+// longer declares. After that, it returns nil.
 func KeptPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []corev1.ServicePort {
 	existing := snap.PodsOf(app, p.Ref)
 	d := existing.Deployment
@@ -42,7 +43,7 @@ func KeptPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) [
 	return ours
 }
 
-// RoutedPorts returns the ports in the existing Service of a process that a route leads to.
+// RoutedPorts returns the ports of a process's existing Service to which a route currently sends requests.
 func RoutedPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) []corev1.ServicePort {
 	service := snap.PodsOf(app, p.Ref).Service
 	if snap.Settled || service == nil {
@@ -59,12 +60,13 @@ func isRouted(snap *live.Snapshot, service string, port int32) bool {
 	})
 }
 
-// wasAddedByOthers reports whether a port belongs to another field manager, as in an adopted Service.
+// wasAddedByOthers reports whether a Service port is owned by a field manager other than the operator. This happens,
+// for example, when the operator has adopted an existing Service.
 func wasAddedByOthers(service *corev1.Service, number int32) bool {
 	return apply.SetByOthers(service, "spec", "ports", fieldpath.KeyByFields("port", int(number), "protocol", "TCP"))
 }
 
-// declares reports whether the template of a Deployment has a port with this name and number.
+// declares reports whether the pod template of a Deployment contains a port with the given name and number.
 func declares(d *appsv1.Deployment, port v1alpha1.Port) bool {
 	return slices.Contains(declaredPorts(d), v1alpha1.Port{Name: port.Name, ContainerPort: port.ContainerPort})
 }
