@@ -1,4 +1,5 @@
-// Package cache runs Valkey as one pod, or as a RedisFailover if it is highly available.
+// Package cache provides an Application's Valkey cache. A single cache is a Deployment with one pod. A highly available
+// cache is a RedisFailover, which the third-party Redis operator runs as servers and Sentinels.
 package cache
 
 // +kubebuilder:rbac:groups=apps,resources=deployments,verbs=get;list;watch;create;patch;delete

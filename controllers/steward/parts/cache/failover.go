@@ -20,17 +20,18 @@ import (
 )
 
 const (
-	// failoverSize is the number of pods of a highly available cache: servers and Sentinels.
+	// failoverSize is the total number of pods in a highly available cache, counting both servers and Sentinels.
 	failoverSize = 2 * spec.FailoverInstances
 	sentinelPort = 26379
-	// labelOperatorGroup selects the instance of the Redis operator that runs a RedisFailover. Without it, none does.
+	// labelOperatorGroup is the label that selects which instance of the Redis operator manages a RedisFailover. A
+	// RedisFailover without this label is ignored by all instances.
 	labelOperatorGroup = "redis-failover.freshworks.com/operator-group"
 )
 
-// ExistingFailover is an existing RedisFailover. The kind has no status.
+// ExistingFailover is a RedisFailover as it is read from the cluster. This kind has no status.
 type ExistingFailover = kinds.Object[ExistingFailoverSpec, struct{}]
 
-// ExistingFailoverSpec is the part of a RedisFailover that is read.
+// ExistingFailoverSpec contains the fields of a RedisFailover's spec that the operator reads.
 type ExistingFailoverSpec struct {
 	Redis struct {
 		Image    string                              `json:"image"`
@@ -38,10 +39,11 @@ type ExistingFailoverSpec struct {
 	} `json:"redis"`
 }
 
-// failoverSpec is the part of a RedisFailover that is rendered.
+// failoverSpec contains the fields of a RedisFailover's spec that the operator sets.
 type failoverSpec struct {
 	Engine string `json:"engine"`
-	// LabelWhitelist matches the labels that are copied to the pods. If it is empty, all are.
+	// LabelWhitelist lists regular expressions for the labels that the Redis operator copies from the RedisFailover to
+	// its pods. An empty list copies all labels.
 	LabelWhitelist []string `json:"labelWhitelist"`
 	Auth           struct {
 		Secret string `json:"secretPath"`
@@ -50,7 +52,7 @@ type failoverSpec struct {
 	Sentinel failoverPods `json:"sentinel"`
 }
 
-// failoverPods describes the servers or the Sentinels.
+// failoverPods configures either the server pods or the Sentinel pods of a RedisFailover.
 type failoverPods struct {
 	site.Placement  `json:",inline"`
 	Image           string                                           `json:"image"`
@@ -67,8 +69,9 @@ type failoverPods struct {
 	} `json:"storage,omitzero"`
 }
 
-// renderFailover returns a highly available cache. Its operator can neither stop it nor change its
-// password, so it is deleted for both. The claims are ours, and stay.
+// renderFailover returns the RedisFailover for a highly available cache. The Redis operator can neither stop a
+// RedisFailover nor change its password, so the object is deleted for a suspension and recreated for a new password.
+// The PersistentVolumeClaims are managed by this operator and survive the deletion.
 func renderFailover(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, placement site.Placement) child.Child {
 	image, replace := chooseFailoverImage(app, snap, facts)
 	metadata := failoverMeta(app, snap, facts, image)
@@ -105,11 +108,15 @@ func newFailoverSpec(app *v1alpha1.Application, snap *live.Snapshot, image strin
 	desired.Auth.Secret = spec.Cache(app).Secret
 	desired.Sentinel.Resources = child.FixedResources("64Mi")
 	desired.Redis.Resources = child.FixedResources(spec.Sizes[cache.Size].Memory)
-	// The Redis operator applies customConfig only after the start, which is too late to load the append-only file.
+	// Pass the options on the command line. The Redis operator applies customConfig only after the server has started,
+	// which is too late for loading the append-only file.
 	desired.Redis.Command = append([]string{"valkey-server", "/redis/redis.conf"}, serverOptions(cache)...)
-	desired.Redis.GracePeriod = 60 // a master waits 31 seconds for its successor
+	// A terminating master waits 31 seconds for a replica to take over, so it needs a longer grace period than the
+	// default.
+	desired.Redis.GracePeriod = 60
 	if cache.Storage != "" {
-		claim := volume.ClaimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage) // as the first server has it
+		// Base the claim template on the claim of the first server.
+		claim := volume.ClaimSpec(app, snap, spec.CacheVolumes(app)[1], cache.Storage)
 		desired.Redis.Storage.KeepAfterDeletion = true
 		desired.Redis.Storage.Claim = corev1ac.PersistentVolumeClaimTemplate().WithName(spec.DataVolume).WithSpec(claim)
 	}
@@ -125,17 +132,17 @@ func failoverMeta(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 	return metadata
 }
 
-// failoverLabels returns the labels of the servers and Sentinels of a highly available cache.
+// failoverLabels returns the labels that select the server and Sentinel pods of a highly available cache.
 func failoverLabels(app *v1alpha1.Application) labels.Set {
 	return labels.Set{spec.LabelFailover: v1alpha1.CacheName(app.Name)}
 }
 
-// masterLabels returns the labels of the current master of a highly available cache.
+// masterLabels returns the labels that select the current master pod of a highly available cache.
 func masterLabels(app *v1alpha1.Application) labels.Set {
 	return labels.Merge(failoverLabels(app), labels.Set{"redisfailovers-role": "master"})
 }
 
-// whyNoFailoverPods returns what to do about a RedisFailover that has no pod at all.
+// whyNoFailoverPods returns troubleshooting advice for a RedisFailover that has no pods at all.
 func whyNoFailoverPods(settings site.Settings) string {
 	const chartValue = "modules.steward.site.redisOperatorGroup"
 	if settings.RedisOperatorGroup == "" {

@@ -13,18 +13,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// A cache keeps the image that it was created with: a restart empties it, and an older Valkey cannot read what a newer
-// one has stored.
+// An existing cache keeps the image that it was created with, even if the site settings change. Changing the image
+// restarts the cache, which can empty it, and an older Valkey version cannot read the data that a newer version has
+// stored.
 
 const (
-	// image03 is the image of the caches of release 0.3 and earlier, which have no record of it.
+	// image03 is the image of caches that were created by operator version 0.3 or earlier. These caches have no
+	// annotation that records their image.
 	image03 = "docker.io/valkey/valkey:8.1"
-	// annotationImage records the image of a cache. The live one may have drifted, or have been rewritten by admission.
+	// annotationImage records the image that the operator chose for a cache. The image in the live object is not
+	// reliable, because a user or an admission webhook may have changed it.
 	annotationImage = v1alpha1.Domain + "/cache-image"
 )
 
-// chooseSingleImage returns the image of a single cache. If its pod does not start, it has no keys to lose, and takes the
-// image of the site, which may have been corrected.
+// chooseSingleImage returns the image for a cache that is not highly available. An existing cache normally keeps its
+// image. If its pod cannot start, there are no keys in memory to lose, so the cache switches to the image from the site
+// settings, which may have been corrected in the meantime.
 func chooseSingleImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	deployment := facts.Pods.Deployment
 	if deployment == nil || deployment.Status.ReadyReplicas == 0 && isUnreadyFor(app, pods.ImagePullFailed, pods.RolloutFailed) {
@@ -39,7 +43,8 @@ func chooseSingleImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Fa
 	return keptImage(snap, deployment.Annotations, image)
 }
 
-// chooseFailoverImage returns the image of a highly available cache, and whether the existing one has to be deleted for it.
+// chooseFailoverImage returns the image for a highly available cache. The second result is true if the existing
+// RedisFailover must be deleted and recreated in order to use that image.
 func chooseFailoverImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (image string, replace bool) {
 	existing := facts.Failover
 	if existing == nil {
@@ -47,22 +52,27 @@ func chooseFailoverImage(app *v1alpha1.Application, snap *live.Snapshot, facts *
 	}
 	kept := keptImage(snap, existing.Annotations, existing.Spec.Redis.Image)
 	switch {
-	case isUnreadyFor(app, pods.ImagePullFailed): // its operator replaces no pod while one is pending
+	// The Redis operator does not replace any pod while one is pending, so a different image requires a new
+	// RedisFailover.
+	case isUnreadyFor(app, pods.ImagePullFailed):
 		return siteImage(snap), kept != siteImage(snap)
 	case kept == image03 && isUnreadyFor(app, v1alpha1.ReasonProgressing, v1alpha1.ReasonNotReady):
-		// The probe of its operator passes the password in a variable that valkey-cli reads only from 9.0.
-		// That operator replaces the replicas first, so the keys stay.
+		// The old image may be the reason why the cache is not ready. The Redis operator's probe passes the password in
+		// an environment variable that valkey-cli reads only in version 9.0 and later. Updating the image in place
+		// preserves the keys, because the Redis operator replaces the replicas before the master.
 		return siteImage(snap), false
 	}
 	return kept, false
 }
 
-// siteImage returns the image that the site gives to new caches.
+// siteImage returns the image for new caches: the one from the site settings, or else the default.
 func siteImage(snap *live.Snapshot) string {
 	return cmp.Or(snap.Site.CacheImage, site.DefaultCacheImage)
 }
 
-// keptImage returns the image of an existing cache, given its annotations and the image that it has now.
+// keptImage returns the image that an existing cache should keep, which is the one recorded in its annotations. A cache
+// without that annotation is assumed to date from operator version 0.3 or earlier, unless it already runs the image for
+// new caches.
 func keptImage(snap *live.Snapshot, annotations map[string]string, liveImage string) string {
 	if liveImage == siteImage(snap) {
 		return cmp.Or(annotations[annotationImage], liveImage)
@@ -70,7 +80,8 @@ func keptImage(snap *live.Snapshot, annotations map[string]string, liveImage str
 	return cmp.Or(annotations[annotationImage], image03)
 }
 
-// imageAnnotations returns a new map with the annotation for an image.
+// imageAnnotations returns a new map with the annotation that records a cache's image. The map is empty for the image
+// of operator version 0.3, which is not recorded.
 func imageAnnotations(image string) map[string]string {
 	if image == image03 {
 		return map[string]string{}
@@ -78,7 +89,7 @@ func imageAnnotations(image string) map[string]string {
 	return map[string]string{annotationImage: image}
 }
 
-// isUnreadyFor reports whether the status says that the cache is not ready, for one of the reasons.
+// isUnreadyFor reports whether the Application's CacheReady condition is False with one of the given reasons.
 func isUnreadyFor(app *v1alpha1.Application, reasons ...string) bool {
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionCacheReady)
 	return ready != nil && ready.Status == metav1.ConditionFalse && slices.Contains(reasons, ready.Reason)

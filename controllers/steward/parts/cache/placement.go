@@ -14,12 +14,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// annotationPlacement records the placement of a cache as JSON, on the cache and on its claims. The claims outlive the cache, as
-// in a suspension, and the placement in a live spec may come from admission or from an edit.
+// annotationPlacement records a cache's node selector and tolerations as JSON. The values in the live spec are not
+// reliable, because a user or an admission webhook may have changed them. The annotation is also set on the cache's
+// PersistentVolumeClaims, because they outlive the cache, for example during a suspension.
 const annotationPlacement = v1alpha1.Domain + "/placement"
 
-// choosePlacement returns the placement of a managed cache. Its claims decide first, because their disks may be bound to nodes.
-// Only a cache of which nothing exists gets the site's placement.
+// choosePlacement returns the node selector and tolerations for a cache. The placement recorded on its
+// PersistentVolumeClaims takes precedence, because their disks may be bound to specific nodes. Next comes the placement
+// recorded on the existing RedisFailover or Deployment. Only an entirely new cache uses the site settings.
 func choosePlacement(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) site.Placement {
 	if app.Spec.Cache.Storage != "" {
 		for _, storage := range spec.CacheVolumes(app) {
@@ -37,7 +39,8 @@ func choosePlacement(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 	return snap.DataNodes()
 }
 
-// recordedPlacement returns the placement in the annotations of a cache or a claim. It is empty without a readable record.
+// recordedPlacement returns the placement that is recorded in the annotations of a cache or of its
+// PersistentVolumeClaim. It returns an empty placement if the annotation is missing or malformed.
 func recordedPlacement(annotations map[string]string) site.Placement {
 	record := annotations[annotationPlacement]
 	if record == "" {
@@ -50,17 +53,19 @@ func recordedPlacement(annotations map[string]string) site.Placement {
 	return placement
 }
 
-// placementAnnotations returns the record of a placement, or nil for an empty one.
+// placementAnnotations returns the annotation that records a placement. It returns nil for an empty placement.
 func placementAnnotations(placement site.Placement) map[string]string {
 	if placement.IsEmpty() {
 		return nil
 	}
-	record, _ := json.Marshal(placement) // it has only strings and numbers
+	// A Placement contains only strings and numbers, so marshaling cannot fail.
+	record, _ := json.Marshal(placement)
 	return map[string]string{annotationPlacement: string(record)}
 }
 
-// serverAffinity returns the affinity that spreads all servers of a highly available cache over nodes. With the default of the
-// Redis operator, a replica does not avoid the master. It returns nil for an existing cache without it, which would restart.
+// serverAffinity returns the anti-affinity that spreads all servers of a highly available cache across nodes. The Redis
+// operator's default is not sufficient, because it does not keep a replica away from the master's node. The result is
+// nil for an existing cache that lacks this rule, because adding the rule would restart its pods.
 func serverAffinity(app *v1alpha1.Application, existing *ExistingFailover) *corev1ac.AffinityApplyConfiguration {
 	servers := failoverLabels(app)
 	servers["app.kubernetes.io/component"] = "redis"

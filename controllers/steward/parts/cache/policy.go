@@ -14,7 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// renderPolicy returns the NetworkPolicy of a managed cache. It exists with and without spec.network.
+// renderPolicy returns the NetworkPolicy that protects the cache. It is created even if spec.network is not set.
 func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) child.Child {
 	service := spec.Cache(app)
 	policy := child.Child{Ref: spec.NetworkPolicyOf(app, service), Needs: []kinds.Ref{service.Ref}}
@@ -34,7 +34,8 @@ func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 	}
 	var operator *child.IngressRule
 	switch {
-	case snap.Network.Sandbox: // its class says who may enter
+	// In a sandbox, the AppClass determines which outside pods may connect.
+	case snap.Network.Sandbox:
 	case snap.Site.Peers.Has(site.RoleCacheOperator):
 		ports := child.PortNumbers(spec.CachePort, sentinelPort)
 		operator = child.Admit(child.SitePeers(snap, site.RoleCacheOperator), ports...)
@@ -46,8 +47,9 @@ func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 	return policy
 }
 
-// keepsAnyOperator reports whether a highly available cache has the policy of release 0.3, which admits its operator from
-// every namespace, and the site has not said where that runs. A sandbox never keeps it.
+// keepsAnyOperator reports whether a highly available cache keeps its NetworkPolicy from operator version 0.3, which
+// admits the Redis operator's pods from every namespace. The old policy is kept until the site settings specify where
+// the Redis operator runs. It is never kept in a sandbox.
 func keepsAnyOperator(snap *live.Snapshot, facts *Facts) bool {
 	policy := facts.Policy
 	isOld := facts.Failover != nil && policy != nil && policy.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
@@ -59,8 +61,9 @@ func operatorWarning(predicate string) warning.Warning {
 		predicate, site.PeersValue, site.RoleCacheOperator)
 }
 
-// admitClients returns the rule that admits the Applications that use the cache to its servers and Sentinels. It always
-// covers all their processes, because even an Application without workers and jobs runs one-off commands.
+// admitClients returns the ingress rule that lets the owning Application, and other Applications that use the cache,
+// connect to its servers and Sentinels. The rule always covers all of their processes, because even an Application
+// without workers or jobs can run one-off commands.
 func admitClients(app *v1alpha1.Application, snap *live.Snapshot) *child.IngressRule {
 	others := snap.Network.Clients[spec.NetworkPolicyOf(app, spec.Cache(app)).Name]
 	return child.AdmitAll(child.PodsOfApplications(append([]string{app.Name}, others...)...)...)

@@ -11,17 +11,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Facts holds what is read only for the cache.
+// Facts holds the cluster state that only the cache needs.
 type Facts struct {
-	// Pods has the Deployment of a single cache, and the hash of the password.
+	// Pods contains the Deployment of a cache that is not highly available, and the hash of the cache's password.
 	Pods live.Pods
-	// Failover is the highly available cache, or nil.
+	// Failover is the existing RedisFailover of a highly available cache, or nil if there is none.
 	Failover *ExistingFailover
-	// Policy has the metadata of the NetworkPolicy, or is nil if there is none.
+	// Policy is the metadata of the cache's NetworkPolicy, or nil if the policy does not exist.
 	Policy metav1.Object
 }
 
-// Read fills in the facts, and adds the keys of the cache's Secret to the snapshot.
+// Read fills in the facts about the cache, and records in the snapshot which keys the cache's Secret contains.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	service := spec.Cache(app)
 	hash, err := reader.HashValues(ctx, app, snap, spec.CacheUses(app), service.Name)

@@ -11,11 +11,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 )
 
-// tmpVolume shows that we have made a cache read-only. Its security context does not, because admission may have set that.
+// tmpVolume is the name of the volume that the operator adds to a cache with a read-only root file system. Its presence
+// shows that the operator made the cache read-only. The security context cannot show this, because an admission webhook
+// may have set it.
 var tmpVolume = child.TmpVolume(containerName)
 
-// isReadOnly reports whether a single cache has a read-only root file system. A restart may empty a cache, so it follows the
-// workload only if it is new, or if the cluster refuses its pod. existing may be nil.
+// isReadOnly reports whether the pod of a single-instance cache should have a read-only root file system. The existing
+// Deployment may be nil.
+//
+// A new cache follows the workload's setting. An existing cache keeps its current setting, because a restart may empty
+// it. The exception is a cache whose pod the API server rejects, which follows the workload's setting too.
 func isReadOnly(app *v1alpha1.Application, existing *appsv1.Deployment) bool {
 	if existing == nil || existing.Status.Replicas == 0 && pods.IsRefused(existing) {
 		return child.HasReadOnlyRoot(app)

@@ -22,7 +22,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// NoEviction is the eviction policy under which a full cache refuses writes.
+// NoEviction is the Valkey eviction policy under which a full cache rejects writes instead of evicting keys.
 const NoEviction = "noeviction"
 
 const (
@@ -31,7 +31,8 @@ const (
 	passwordLength = 26
 )
 
-// Render returns the claims of a managed cache, its Secret, its servers, its NetworkPolicy and its Service.
+// Render returns the objects that make up the cache: its PersistentVolumeClaims, Secret, Deployment or RedisFailover,
+// NetworkPolicy and Service.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	if app.Spec.Cache == nil {
 		return nil
@@ -79,7 +80,8 @@ func renderClaims(app *v1alpha1.Application, snap *live.Snapshot, placement site
 
 func renderSecret(app *v1alpha1.Application, name string) child.Child {
 	host := name + "." + app.Namespace + ".svc"
-	uri := fmt.Sprintf("redis://default:%s@%s:%d", child.Random, host, spec.CachePort) // valkey-cli needs the user
+	// The URI includes the user name "default", because valkey-cli requires one.
+	uri := fmt.Sprintf("redis://default:%s@%s:%d", child.Random, host, spec.CachePort)
 	secret := corev1ac.Secret(name, app.Namespace).
 		WithLabels(child.Labels(app)).
 		WithOwnerReferences(apply.ControllerRef(app, v1alpha1.SchemeGroupVersion.WithKind("Application"))).
@@ -125,7 +127,8 @@ func podTemplate(
 	if cache.Storage != "" {
 		child.AddClaim(template, service.Name, valkeyUser)
 		template.Spec.Containers[0].WithVolumeMounts(corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data"))
-	} else if d.LeavesLostNode() { // it can start anywhere
+	} else if d.LeavesLostNode() {
+		// A cache without storage can run on any node, so it should leave a failed node quickly.
 		template.Spec.WithTolerations(pods.LeaveLostNode(placement.Tolerations)...)
 	}
 	if isReadOnly(app, facts.Pods.Deployment) {
@@ -134,7 +137,7 @@ func podTemplate(
 	return template
 }
 
-// serverOptions returns the arguments of Valkey for memory and storage.
+// serverOptions returns the Valkey command-line options that configure memory usage and persistence.
 func serverOptions(cache *v1alpha1.Cache) []string {
 	options := []string{"--maxmemory", fmt.Sprint(Capacity(cache)), "--maxmemory-policy", EvictionPolicy(cache)}
 	if cache.Storage != "" {
@@ -143,7 +146,8 @@ func serverOptions(cache *v1alpha1.Cache) []string {
 	return options
 }
 
-// EvictionPolicy returns the maxmemory-policy of a cache. By default, a cache with storage evicts nothing.
+// EvictionPolicy returns the Valkey maxmemory-policy for a cache. Unless the spec sets a policy, a cache with storage
+// never evicts keys, and a cache without storage evicts the least recently used ones.
 func EvictionPolicy(cache *v1alpha1.Cache) string {
 	if cache.Storage != "" {
 		return cmp.Or(cache.EvictionPolicy, NoEviction)
@@ -151,7 +155,8 @@ func EvictionPolicy(cache *v1alpha1.Cache) string {
 	return cmp.Or(cache.EvictionPolicy, "allkeys-lru")
 }
 
-// Capacity returns the bytes that keys may take. The rest of the memory is for buffers, and for rewriting the log.
+// Capacity returns the number of bytes that a cache may use for keys, which is three quarters of its memory. The rest
+// is reserved for buffers and for rewriting the append-only file.
 func Capacity(cache *v1alpha1.Cache) int64 {
 	return spec.QuantityBytes(spec.Sizes[cache.Size].Memory) * 3 / 4
 }

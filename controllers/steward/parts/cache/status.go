@@ -16,7 +16,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Status returns the message of the condition CacheReady, or why the cache is not ready.
+// Status returns the message for the CacheReady condition, or an error that explains why the cache is not ready.
 func Status(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, rep *report.Report,
@@ -48,7 +48,8 @@ func serversStatus(
 	}
 }
 
-// failoverStatus judges a RedisFailover by its pods, because the kind has no status.
+// failoverStatus determines the status of a highly available cache from its pods, because a RedisFailover has no status
+// of its own.
 func failoverStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	rep *report.Report, ref kinds.Ref,

@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// OwnerOfPod returns the Application whose highly available cache a pod belongs to.
+// OwnerOfPod maps a pod of a highly available cache to a reconcile request for its Application. It returns nil for
+// other pods.
 func OwnerOfPod(_ context.Context, pod client.Object) []reconcile.Request {
 	if app, found := strings.CutSuffix(pod.GetLabels()[spec.LabelFailover], v1alpha1.CacheName("")); found {
 		return live.RequestsFor(pod.GetNamespace(), app)

@@ -20,8 +20,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read adds to the snapshot which other Applications use each data service that has a policy. It reads only from the
-// cache.
+// Read finds the other Applications that use each of this Application's data services, and adds their names to the
+// snapshot. It skips services that have no NetworkPolicy, and reads only from the cache.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	snap.Network.Clients = map[string][]string{}
 	for _, service := range spec.DataServices(app) {
@@ -38,8 +38,12 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return nil
 }
 
-// clientsOf returns the sorted names of the other Applications whose pods may use a service: by their spec, by the
-// revision that they run, or because the rollout that ends their use is not complete.
+// clientsOf returns the sorted names of the other Applications whose pods may connect to a data service. An Application
+// is included in these cases:
+//   - Its spec refers to the service.
+//   - One of its existing Deployments or CronJobs reads the service's Secret.
+//   - The NetworkPolicy already admits it, and it has an unfinished rollout, so that its old pods may still use the
+//     service.
 func clientsOf(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService,
 ) ([]string, error) {
@@ -69,7 +73,8 @@ func clientsOf(
 	return sets.List(clients.Delete(app.Name)), nil
 }
 
-// ownersOf returns the names of the Applications that control the objects with an indexed value.
+// ownersOf lists the objects in a namespace that match a cache index, and returns the names of the Applications that
+// control them.
 func ownersOf(
 	ctx context.Context, reader *live.Reader, list client.ObjectList, namespace string, index client.MatchingFields,
 ) ([]string, error) {
@@ -86,7 +91,8 @@ func ownersOf(
 	return names, err
 }
 
-// ownerName returns the name of the Application that controls an object, or "".
+// ownerName returns the name of the Application that controls an object. It returns an empty string if no Application
+// controls it.
 func ownerName(o client.Object) string {
 	if live.ControllerOf(o) == nil {
 		return ""
@@ -94,7 +100,8 @@ func ownerName(o client.Object) string {
 	return metav1.GetControllerOfNoCopy(o).Name
 }
 
-// isRollingOut reports whether another Application may still have pods of an earlier template.
+// isRollingOut reports whether the named Application has a Deployment with an unfinished rollout, so that pods of an
+// earlier template may still be running.
 func isRollingOut(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, name string) (bool, error) {
 	other := &v1alpha1.Application{}
 	err := reader.Cached.Get(ctx, live.Key(app, name), other)

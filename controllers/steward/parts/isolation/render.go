@@ -20,7 +20,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
-// The ports of CloudNativePG's instances and of RabbitMQ.
+// The ports on which CloudNativePG instances and RabbitMQ listen.
 const (
 	postgresMetricsPort  = 9187
 	amqpTLSPort          = 5671
@@ -30,24 +30,28 @@ const (
 	rabbitMetricsTLSPort = 15691
 )
 
-// isolatedPods describes one NetworkPolicy: the pods that it selects, and whom they admit.
+// isolatedPods describes one NetworkPolicy: the pods that it selects, and the clients that may connect to them.
 type isolatedPods struct {
 	kinds.Ref
 	members map[string]string
-	// rules admit Applications and the members themselves.
+	// rules are the ingress rules that admit traffic from Applications and between the selected pods.
 	rules []*child.IngressRule
-	// sitePorts has the ports that each program of the site connects to.
+	// sitePorts lists the ports that each infrastructure component, such as the gateway or Prometheus, needs to connect
+	// to.
 	sitePorts map[site.Role][]intstr.IntOrString
-	// after are the policies that must be applied first.
+	// after lists the NetworkPolicies that must be applied before this one.
 	after []kinds.Ref
 }
 
 func (i isolatedPods) needs(role site.Role) bool { return len(i.sitePorts[role]) > 0 }
 
-// Render returns the NetworkPolicies of spec.network. Each admits all that its pods need, so that a missing
-// policy cuts nothing off. Their names have a dot, so they cannot collide with the name of a worker or Application.
+// Render returns the NetworkPolicies that implement spec.network. Each policy admits all the traffic that its pods
+// need, so that no connection is blocked if another policy is missing. The policy names contain a dot, so they cannot
+// collide with the name of a worker or an Application.
 //
-// While the site has not named all peers, no policy is created, and policies that need a missing peer stay as they are.
+// The policies must admit infrastructure components such as the gateway, whose pods are identified by the peers in the
+// site settings. If a required peer is not configured, no new policy is created, and the existing policies that need
+// that peer are left unchanged.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
 	if !snap.Isolates(app) {
 		return nil
@@ -77,7 +81,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Proce
 	return children
 }
 
-// missingPeers returns the roles that the Application needs and the site has not named.
+// missingPeers returns the infrastructure roles that must be able to connect to the Application's pods, but that are
+// not configured in the site settings.
 func missingPeers(app *v1alpha1.Application, snap *live.Snapshot, all []isolatedPods) []site.Role {
 	cache := spec.Cache(app)
 	return slices.DeleteFunc(slices.Clone(site.Roles), func(role site.Role) bool {
@@ -98,7 +103,7 @@ func peersUnknown(missing []site.Role) *status.Error {
 		strings.Join(names, ", "), site.PeersValue)
 }
 
-// allowedPeers returns the pods of the Applications in allowFrom.
+// allowedPeers returns the NetworkPolicy peers for the Applications listed in spec.network.allowFrom.
 func allowedPeers(app *v1alpha1.Application) (peers []*child.PolicyPeer) {
 	for _, allowed := range app.Spec.Network.AllowFrom {
 		for _, pods := range child.PodsOfApplications(allowed.Application) {
@@ -108,8 +113,9 @@ func allowedPeers(app *v1alpha1.Application) (peers []*child.PolicyPeer) {
 	return peers
 }
 
-// isolatedProcesses returns the workload and each worker with ports, as the revision that runs has them. Then come all
-// processes but the workload, of any revision.
+// isolatedProcesses describes the NetworkPolicies for an Application's processes. There is one policy for the workload
+// and one for each worker that has ports, based on the running revision. A final catch-all policy selects all processes
+// except the workload, whichever revision they belong to.
 func isolatedProcesses(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (all []isolatedPods) {
 	if len(running) == 0 {
 		return nil
@@ -133,20 +139,23 @@ func isolatedProcesses(app *v1alpha1.Application, snap *live.Snapshot, running [
 				site.RoleGateway: withTargets(routedPort(app, p), traffic.RoutedPorts(app, snap, p)),
 			},
 		}
-		// No alert reads the metrics of a worker, so its policy does not wait for the site to name Prometheus.
+		// A worker's policy admits Prometheus only if that peer is configured. No alert depends on the metrics of a
+		// worker, so a missing peer should not block the policy.
 		if p.IsWorkload() || snap.Site.Peers.Has(site.RolePrometheus) {
 			pods.sitePorts[site.RolePrometheus] = scrapedPort(app, p)
 		}
 		if !p.IsWorkload() {
 			pods.Name = app.Name + ".worker" + strings.TrimPrefix(p.Label, app.Name)
-			rest.after = append(rest.after, pods.Ref) // alone, it would close the ports of the worker
+			// Apply the worker's policy first. On its own, the catch-all policy would block the worker's ports.
+			rest.after = append(rest.after, pods.Ref)
 		}
 		all = append(all, pods)
 	}
 	return append(all, rest)
 }
 
-// withRoutedWorkers adds the workers that no revision runs any more, and that a route still leads to.
+// withRoutedWorkers returns the running processes, plus the workers that are no longer part of the running revision but
+// still receive requests from a route.
 func withRoutedWorkers(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) []spec.Process {
 	all := slices.Clip(running)
 	for _, name := range traffic.Backends(app, snap) {
@@ -158,7 +167,8 @@ func withRoutedWorkers(app *v1alpha1.Application, snap *live.Snapshot, running [
 	return all
 }
 
-// withTargets adds what the ports of a Service target, now or once they are renamed.
+// withTargets appends the target ports of the given Service ports to a list, skipping duplicates. For a named target
+// port, it also appends the port number, which still matches after the port has been renamed.
 func withTargets(ports []intstr.IntOrString, ofService []corev1.ServicePort) []intstr.IntOrString {
 	for _, port := range ofService {
 		targets := []intstr.IntOrString{port.TargetPort}
@@ -174,8 +184,8 @@ func withTargets(ports []intstr.IntOrString, ofService []corev1.ServicePort) []i
 	return ports
 }
 
-// byNameAndNumber returns ports as a Service may target them. While a rollout changes one of the two, old pods match
-// the other.
+// byNameAndNumber returns both the name and the number of each port, because a Service may target either. If a rollout
+// changes the name, the old pods still match by number, and vice versa.
 func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 	for _, port := range ports {
 		all = append(all, intstr.FromString(port.Name), intstr.FromInt32(port.ContainerPort))
@@ -183,7 +193,8 @@ func byNameAndNumber(ports ...v1alpha1.Port) (all []intstr.IntOrString) {
 	return all
 }
 
-// routedPort returns the port of a process that the route should lead to, or nil.
+// routedPort returns the name and number of the port to which the route should send a process's requests. It returns
+// nil if the route does not lead to the process.
 func routedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString {
 	ports := spec.PortsOf(p)
 	if app.Spec.Route == nil || len(ports) == 0 || traffic.PathOf(p) == "" {
@@ -192,7 +203,8 @@ func routedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString 
 	return byNameAndNumber(ports[0])
 }
 
-// scrapedPort returns the port of a process that its monitor names, or nil.
+// scrapedPort returns the name and number of the port from which Prometheus scrapes a process's metrics. It returns nil
+// if the process is not scraped.
 func scrapedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString {
 	target := monitoring.ScrapeEndpoint(app, p)
 	for _, port := range spec.PortsOf(p) {
@@ -203,8 +215,8 @@ func scrapedPort(app *v1alpha1.Application, p spec.Process) []intstr.IntOrString
 	return nil
 }
 
-// isolatedDatabase returns the instances of the database and their Jobs. A database that the spec has dropped stays
-// isolated while it exists.
+// isolatedDatabase describes the NetworkPolicy for the pods of the CloudNativePG Cluster, including the pods of its
+// Jobs. A database that was removed from the spec stays isolated for as long as it exists.
 func isolatedDatabase(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPods {
 	database := spec.Database(app)
 	if !snap.Manages(database) && snap.Database == nil {
@@ -226,7 +238,8 @@ func isolatedDatabase(app *v1alpha1.Application, snap *live.Snapshot) []isolated
 	}}
 }
 
-// isolatedQueue returns the instances of the queue, while it is wanted or exists. Its own Application may also use the
+// isolatedQueue describes the NetworkPolicy for the RabbitMQ pods, as long as the queue is in the spec or still exists.
+// Other Applications may use only the AMQP ports. The queue's own Application may use all ports, including the
 // management API and the protocols of plugins.
 func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPods {
 	queue := spec.Queue(app)
@@ -247,12 +260,14 @@ func isolatedQueue(app *v1alpha1.Application, snap *live.Snapshot) []isolatedPod
 	}}
 }
 
-// otherClients returns the pods of the Applications that use the Secret of a service, and of those in allowFrom.
+// otherClients returns the NetworkPolicy peers for the other Applications that may connect to a data service: those
+// that use the service's Secret, and those listed in spec.network.allowFrom.
 func otherClients(app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService) []*child.PolicyPeer {
 	return append(child.PodsOfApplications(snap.Network.Clients[spec.NetworkPolicyOf(app, service).Name]...), allowedPeers(app)...)
 }
 
-// isolatedDrill returns the copy of the database that a restore drill makes. Its policy exists before each drill.
+// isolatedDrill describes the NetworkPolicy for the temporary database into which a restore drill restores the backups.
+// The policy is rendered whenever drills are enabled, so it already exists when a drill starts.
 func isolatedDrill(app *v1alpha1.Application) []isolatedPods {
 	if !spec.HasDrill(app) {
 		return nil

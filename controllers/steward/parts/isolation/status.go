@@ -7,8 +7,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/report"
 )
 
-// Status returns the message of the condition NetworkReady. Whether the network plugin enforces policies cannot be
-// observed.
+// Status returns the message for the NetworkReady condition. The message only confirms that the NetworkPolicies exist,
+// because the operator cannot observe whether the network plugin enforces them.
 func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	switch policies := rep.Results.Of(v1alpha1.ConditionNetworkReady, kinds.NetworkPolicy); {
 	case app.Spec.Network == nil:

@@ -25,13 +25,16 @@ import (
 )
 
 const (
-	// BySharedSecret finds the Deployments and CronJobs that read the credentials of another Application's service.
+	// BySharedSecret is the name of the cache index that finds Deployments and CronJobs by the Secrets that they read.
+	// It covers only Secrets with the credentials of another Application's database, cache or queue.
 	BySharedSecret = "steward.shared-secret"
-	// byClient finds the NetworkPolicies that admit an Application as a user of their service.
+	// byClient is the name of the cache index that finds the NetworkPolicies of data services by the name of a client
+	// Application that they admit.
 	byClient = "steward.client"
 )
 
-// SharedSecretsOf returns the Secrets of other Applications' services that a Deployment or CronJob reads.
+// SharedSecretsOf returns the keys of a Deployment or CronJob in the [BySharedSecret] index. These are the names of the
+// Secrets that its pods read and that belong to another Application's database, cache or queue.
 func SharedSecretsOf(o client.Object) (names []string) {
 	var pod *corev1.PodSpec
 	switch process := o.(type) {
@@ -50,7 +53,8 @@ func SharedSecretsOf(o client.Object) (names []string) {
 	return names
 }
 
-// WatchClients reconciles an Application when a process of another begins or ceases to use its services.
+// WatchClients sets up the indexes and watches that reconcile an Application when another Application's Deployment or
+// CronJob starts or stops using its database, cache or queue.
 func WatchClients(ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller) error {
 	admitted := func(o client.Object) []string { return child.ClientsOf(o) }
 	err := mgr.GetFieldIndexer().IndexField(ctx, live.MetadataOf(kinds.NetworkPolicy), byClient, admitted)
@@ -64,14 +68,17 @@ func WatchClients(ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c 
 	return err
 }
 
-// changesPods reports whether a Deployment or CronJob has a new spec, or a rollout has ended.
+// changesPods reports whether an update event changes the spec of a Deployment or CronJob, or marks the start or the
+// end of a Deployment's rollout.
 func changesPods(e event.UpdateEvent) bool {
 	before, isDeployment := e.ObjectOld.(*appsv1.Deployment)
 	return e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() ||
 		isDeployment && pods.RolledOut(before) != pods.RolledOut(e.ObjectNew.(*appsv1.Deployment))
 }
 
-// providersOf returns the Applications whose services a process uses, and those whose policies admit it as a user.
+// providersOf maps a Deployment or CronJob to reconcile requests for the Applications whose data services it uses. It
+// also includes the Applications whose NetworkPolicies currently admit the object's owner, because the owner may have
+// stopped using their services.
 func providersOf(ctx context.Context, reader *live.Reader, process client.Object) []reconcile.Request {
 	owner := ownerName(process)
 	if owner == "" {

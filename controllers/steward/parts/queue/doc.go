@@ -1,4 +1,5 @@
-// Package queue runs RabbitMQ as a RabbitmqCluster.
+// Package queue provides an Application's message queue. It renders a RabbitmqCluster, which the RabbitMQ cluster
+// operator runs, and reports its status.
 package queue
 
 // +kubebuilder:rbac:groups=rabbitmq.com,resources=rabbitmqclusters,verbs=get;list;watch;create;patch;delete

@@ -10,8 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// setPlacement adds the node affinity and the tolerations to a spec that has an affinity. An existing queue keeps its own,
-// because its disks may be bound to their nodes.
+// setPlacement sets the node affinity and the tolerations in the desired RabbitmqCluster spec, whose Affinity field
+// must not be nil. An existing queue keeps its current placement, because its disks may be bound to specific nodes.
 func setPlacement(snap *live.Snapshot, facts *Facts, desired, previous *live.RabbitmqSpec) {
 	if snap.Queue != nil {
 		desired.Tolerations = previous.Tolerations
@@ -28,7 +28,8 @@ func setPlacement(snap *live.Snapshot, facts *Facts, desired, previous *live.Rab
 	desired.Affinity.NodeAffinity = nodeAffinity(placement.NodeSelector)
 }
 
-// nodeAffinity returns the equivalent of a node selector, for which a RabbitmqCluster has no field. It is nil for an empty one.
+// nodeAffinity converts a node selector to the equivalent node affinity, because a RabbitmqCluster has no nodeSelector
+// field. It returns nil for an empty selector.
 func nodeAffinity(selector map[string]string) *corev1ac.NodeAffinityApplyConfiguration {
 	if len(selector) == 0 {
 		return nil

@@ -13,13 +13,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Facts holds what is read only for the queue.
+// Facts holds the cluster state that only the queue needs.
 type Facts struct {
-	// HasClaims is true if the queue is about to be created on existing claims. It is read only if the site has nodes for data.
+	// HasClaims is true if the RabbitmqCluster does not exist yet, but PersistentVolumeClaims for its pods already do.
+	// It is read only if the site settings reserve nodes for data services.
 	HasClaims bool
 }
 
-// Read fills in the facts. It sends no request once the queue exists.
+// Read fills in the facts about the queue. Once the RabbitmqCluster exists, it makes no API requests.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if snap.Queue != nil || snap.DataNodes().IsEmpty() || !snap.Manages(spec.Queue(app)) {
 		return nil

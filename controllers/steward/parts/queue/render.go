@@ -20,16 +20,18 @@ import (
 
 const (
 	storageSize = "10Gi"
-	// gracePeriodSeconds replaces the default of the RabbitMQ operator, which is a week.
+	// gracePeriodSeconds is the termination grace period of the RabbitMQ pods. It replaces the RabbitMQ operator's
+	// default of one week.
 	gracePeriodSeconds = 600
 )
 
-// defaultSizeWarning is for a highly available queue, whose clients must use quorum queues. These keep up to 512 MiB of their
-// log in memory, and RabbitMQ blocks publishers at half of the memory of an instance.
+// defaultSizeWarning is the warning for a highly available queue that uses the default size. Its clients must use
+// quorum queues, which keep up to 512 MiB of their log in memory. RabbitMQ blocks publishers once an instance uses half
+// of its memory, so the default size reaches that limit early.
 const defaultSizeWarning = "spec.queue.size is not set, and the default small blocks all publishers once about 200 MB wait in " +
 	"quorum queues: set it to medium, which restarts the queue, or to small to accept that"
 
-// Render returns the RabbitmqCluster, and a PodDisruptionBudget if it has several instances.
+// Render returns the RabbitmqCluster for spec.queue, and a PodDisruptionBudget if the queue has more than one instance.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
 	service := spec.Queue(app)
 	if !service.Managed {
@@ -50,7 +52,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []chil
 	}
 	d := defaults.ForData(app, existing.ObjectMeta, previous.Resources, desired.Resources)
 	if d.SpreadsPods() {
-		// The RabbitMQ operator spreads over zones only. A single instance gets this too, so adding two restarts nothing.
+		// Spread the pods across nodes, because the RabbitMQ operator only spreads them across zones. A single instance
+		// gets the same rule, so that scaling up later does not restart it.
 		byNode := child.ApartBy(corev1.LabelHostname, spec.QueuePods(app))
 		desired.Affinity = corev1ac.Affinity().WithPodAntiAffinity(child.PreferApart(byNode))
 		setPlacement(snap, facts, &desired, &previous)
@@ -70,15 +73,19 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []chil
 	if problem := nameProblem(app); problem != "" {
 		queue.Warnings = append(queue.Warnings, warning.Mistake("%s", problem))
 	}
-	// An older queue may have a budget that was made by hand, and a pod with two cannot be evicted.
+	// Queues that were created by an older operator version do not get a PodDisruptionBudget. A user may have created
+	// one manually, and a pod that matches two budgets cannot be evicted.
 	if desired.Replicas == 1 || !d.HasQueueBudget() {
 		return []child.Child{queue}
 	}
 	return []child.Child{queue, child.DisruptionBudget(app, service.Ref, spec.QueuePods(app))}
 }
 
-// nameProblem returns why the name of an Application may keep its queue from getting pods, or "". They have a label with
-// the name of their StatefulSet and a hash. That is sometimes short enough, so admission must not refuse the name.
+// nameProblem returns a message if the Application's name is so long that Kubernetes may reject the queue's pods.
+// Otherwise it returns an empty string.
+//
+// Each pod has a label that consists of the StatefulSet's name and a hash, and label values are limited to 63
+// characters. The length of the hash varies and the value sometimes fits, so admission must not reject such names.
 func nameProblem(app *v1alpha1.Application) string {
 	longest := validation.LabelValueMaxLength - len(v1alpha1.QueueName("")+"-server-0123456789")
 	if len(app.Name) <= longest {

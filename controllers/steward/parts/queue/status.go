@@ -16,12 +16,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// GrowAdvice says how to replicate the quorum queues from before a queue became highly available. Neither RabbitMQ nor its
-// operator adds members to them, and no Kubernetes object shows their members.
+// GrowAdvice tells the user how to replicate the quorum queues that were declared before RabbitMQ was scaled to several
+// instances. Neither RabbitMQ nor its operator adds members to existing quorum queues. No Kubernetes object lists their
+// members, so this operator cannot check whether the advice is needed.
 const GrowAdvice = "quorum queues that were declared on a single instance keep one member: " +
 	`to replicate them, run rabbitmq-queues grow "$RABBITMQ_NODENAME" all in each pod of the queue`
 
-// Status returns the message of the condition QueueReady, or why the queue is not ready.
+// Status returns the message for the QueueReady condition, or an error that explains why the queue is not ready.
 func Status(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report,
 ) (string, error) {
@@ -48,7 +49,8 @@ func Status(
 	return message, err
 }
 
-// instancesStatus reports a queue that lacks ready instances as degraded, down or new.
+// instancesStatus evaluates a RabbitmqCluster whose instances are not all ready, and reports it as still starting,
+// degraded or down.
 func instancesStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	rep *report.Report, queue *live.Queue, allReady *metav1.Condition,
@@ -71,7 +73,8 @@ func instancesStatus(
 	if shortage.Serves {
 		shortage.State = report.ServesWith(service.Ref, ready, wanted)
 	}
-	if len(members) < wanted { // only the Events of the StatefulSet show that a quota or a policy rejects a pod
+	// If a quota or an admission policy rejects a pod, that is visible only in the Events of the StatefulSet.
+	if len(members) < wanted {
 		shortage.State += fmt.Sprintf("; if a pod stays missing, see kubectl -n %s describe statefulset %s-server",
 			app.Namespace, service.Name)
 	}
@@ -81,9 +84,11 @@ func instancesStatus(
 	return rep.ClassifyShortage(app, shortage)
 }
 
-// isBehind reports whether the RabbitMQ operator has yet to observe the spec as this reconcile has left it.
+// isBehind reports whether the RabbitMQ operator has not yet observed the latest generation of the RabbitmqCluster,
+// including any change that this reconcile has just applied.
 func isBehind(app *v1alpha1.Application, snap *live.Snapshot, queue *live.Queue) bool {
 	written := snap.Owned(spec.Queue(app).Ref)
-	observed := queue.Status.ObservedGeneration // it is 0 until its operator has finished once
+	// observedGeneration is 0 until the RabbitMQ operator has completed its first reconcile.
+	observed := queue.Status.ObservedGeneration
 	return written != nil && observed > 0 && observed < written.GetGeneration()
 }

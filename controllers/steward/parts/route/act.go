@@ -22,8 +22,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// Remember stores the record of the route on the Service of the workload. It runs before the route is written or replaced,
-// so that a crash cannot forget what the route keeps.
+// Remember stores the route's paths and protection in an annotation of the workload's Service. It must run before the
+// route is written or replaced. Otherwise, a crash could lose the paths and filters that the route still needs but that
+// are no longer in the spec.
 func Remember(ctx context.Context, w *status.Writer, snap *live.Snapshot, d *Decision) error {
 	if d.AwaitsSibling {
 		w.RequeueAfter(status.PollInterval)
@@ -36,7 +37,9 @@ func Remember(ctx context.Context, w *status.Writer, snap *live.Snapshot, d *Dec
 	if err := w.CheckFresh(ctx); err != nil {
 		return err
 	}
-	if d.EarlyEnd.Text != "" { // before the write, so that a crash cannot lose it
+	// Record the warning before the write. The warning is not produced again after the write, so a crash in between
+	// would lose it.
+	if d.EarlyEnd.Text != "" {
 		w.Warning(v1alpha1.EventSpecWarning, "%s", d.EarlyEnd)
 	}
 	return client.IgnoreNotFound(apply.Patch(ctx, w.Client, service.DeepCopy(), func(o *corev1.Service) {
@@ -47,8 +50,9 @@ func Remember(ctx context.Context, w *status.Writer, snap *live.Snapshot, d *Dec
 	}))
 }
 
-// Tighten makes the changes that never wait in each route that was not applied, because it waits, is stalled or is being
-// replaced. It removes the hostnames that the spec no longer has, and adds the protection that the route can have.
+// Tighten makes the security-relevant changes to each existing route that was not applied in this reconcile, for
+// example because it is waiting, stalled or about to be replaced. It removes the hostnames that are no longer in the
+// spec, and adds those of the spec's filters or annotations that the route can carry.
 func Tighten(
 	ctx context.Context, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, done child.Results,
 ) error {
@@ -73,8 +77,9 @@ func Tighten(
 	return nil
 }
 
-// patchSpec removes all other hostnames from a route, and adds the wanted filters to an HTTPRoute. It returns the route
-// afterwards, or nil if it has deleted a route without hostnames.
+// patchSpec removes the hostnames that are not in the Application's spec from an existing route, and adds the spec's
+// filters if the route is an HTTPRoute. It returns the updated route. If no hostname would remain, it deletes the route
+// and returns nil.
 func patchSpec(ctx context.Context, w *status.Writer, existing client.Object, wanted *v1alpha1.Route) (client.Object, error) {
 	next := existing.DeepCopyObject().(client.Object)
 	isRemoved := func(hostname string) bool { return !slices.Contains(wanted.Hostnames, hostname) }
@@ -98,8 +103,12 @@ func patchSpec(ctx context.Context, w *status.Writer, existing client.Object, wa
 	return next, apply.PatchFrom(ctx, w.Client, existing, next)
 }
 
-// tightenedAnnotations returns the team's annotations for an Ingress that is not applied: those that it has, and the
-// permitted ones of the spec. A stalled spec changes no value, because the new value may rely on the key that is refused.
+// tightenedAnnotations returns the user-defined annotations for an existing Ingress that is not applied in this
+// reconcile. The result contains the ones that the Ingress already has, plus the permitted ones from
+// spec.route.annotations.
+//
+// If the spec's filters or annotations are rejected, existing values are left unchanged, because a new value might
+// depend on the annotation that was rejected.
 func tightenedAnnotations(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) map[string]string {
 	annotations := teamAnnotations(facts.Ingress)
 	isStalled := protectionProblem(app, snap, facts) != nil
@@ -112,8 +121,8 @@ func tightenedAnnotations(app *v1alpha1.Application, snap *live.Snapshot, facts 
 	return annotations
 }
 
-// setAnnotations gives an Ingress the annotations of its team, and changes nothing else. It applies them, because a later
-// apply would not remove a key that a patch has added.
+// setAnnotations sets the user-defined annotations of an Ingress and leaves everything else unchanged. It uses
+// server-side apply rather than a patch, because a later apply would not remove a key that a patch had added.
 func setAnnotations(ctx context.Context, w *status.Writer, ingress *networkingv1.Ingress, annotations map[string]string) error {
 	if maps.Equal(teamAnnotations(ingress), annotations) {
 		return nil
@@ -126,7 +135,8 @@ func setAnnotations(ctx context.Context, w *status.Writer, ingress *networkingv1
 		return err
 	}
 	config.WithUID(ingress.UID).WithResourceVersion(ingress.ResourceVersion).WithAnnotations(withKeyList(annotations))
-	config.WithAnnotations(map[string]string{apply.HashAnnotation: "partial"}) // no rendering may count as applied
+	// Invalidate the stored hash, so that the next reconcile does not skip the full apply.
+	config.WithAnnotations(map[string]string{apply.HashAnnotation: "partial"})
 	//nolint:forbidigo // the engine applies only whole renderings
 	return w.Client.Apply(ctx, config, client.FieldOwner(apply.FieldManager), client.ForceOwnership)
 }

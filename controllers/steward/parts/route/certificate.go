@@ -13,14 +13,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// cert-manager notes on the Secret of a certificate its DNS names, separated by commas, and who has issued it.
+// The annotations that cert-manager sets on the Secret of a certificate. They contain the certificate's DNS names,
+// separated by commas, and the name of its issuer.
 const (
 	annotationAltNames   = "cert-manager.io/alt-names"
 	annotationIssuerName = "cert-manager.io/issuer-name"
 )
 
-// CachedAnnotations returns the annotations that the cache of all Secrets has to keep: the names and the issuer of a route's
-// certificate. For other objects it returns nil.
+// CachedAnnotations returns the annotations that the operator's cluster-wide Secret cache must preserve for an object.
+// For the TLS Secret of a route, these are cert-manager's annotations with the DNS names and the issuer. For any other
+// object, it returns nil.
 func CachedAnnotations(o metav1.Object) map[string]string {
 	if o.GetAnnotations()[annotationAltNames] == "" || !strings.HasSuffix(o.GetName(), v1alpha1.CertificateSecretName("")) {
 		return nil
@@ -30,8 +32,9 @@ func CachedAnnotations(o metav1.Object) map[string]string {
 	return kept
 }
 
-// issuerWarning returns a warning if the certificate of an Ingress is known to come from another issuer than the wanted one.
-// cert-manager keeps such a certificate until the wanted issuer answers, and no longer asks the other one.
+// issuerWarning returns a warning if the current certificate of an Ingress is known to come from a different issuer
+// than the configured one. cert-manager leaves the old certificate in place until the configured issuer provides a new
+// one, and does not renew it with the old issuer in the meantime.
 func issuerWarning(app *v1alpha1.Application, settings site.Settings, facts *Facts) warning.Warning {
 	wanted := certificateIssuer(app, settings)
 	if wanted == "" || facts.CertificateIssuer == "" || facts.CertificateIssuer == wanted {
@@ -42,7 +45,8 @@ func issuerWarning(app *v1alpha1.Application, settings site.Settings, facts *Fac
 		status.Shorten(facts.CertificateIssuer), wanted, app.Namespace)
 }
 
-// certificateWarning returns a warning if the certificate of an Ingress is known to lack a hostname.
+// certificateWarning returns a warning if the certificate of an Ingress is known not to cover all hostnames in the
+// spec.
 func certificateWarning(app *v1alpha1.Application, facts *Facts) warning.Warning {
 	if facts.CertificateNames == "" {
 		return warning.Warning{}

@@ -19,51 +19,67 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// overlap is how long a route outlives the acceptance of its successor. Controllers report acceptance
-// before their proxies serve the route.
+// overlap is how long an old route is kept after the route that replaces it has been accepted. The delay is needed
+// because controllers report a route as accepted before their proxies actually serve it.
 const overlap = 30 * time.Second
 
-// Decision is what the route has now. The hostnames are always those of the spec.
+// Decision describes the route that an Application should have in this reconcile. It does not include the hostnames,
+// which always come directly from the spec.
 type Decision struct {
-	// Record has the paths and the protection.
+	// Record contains the paths, filters and annotations to render.
 	Record
-	// Stored is the record to store. It differs from Record while the route is not applied.
+	// Stored is the Record to save on the workload's Service. It differs from the embedded Record only while the route
+	// cannot be applied.
 	Stored Record
-	// Proxy is that of the spec, unless a change of kind waits.
+	// Proxy is the Gateway or ingress class to use. It is the one that the spec selects, unless a change between
+	// HTTPRoute and Ingress has been postponed.
 	Proxy route.Proxy
-	// KindWaits is true if the route keeps its kind, because the other kind cannot have the protection that it keeps.
+	// KindWaits is true if a change between HTTPRoute and Ingress has been postponed. This happens while the route must
+	// keep a removed filter or annotation that the other kind cannot carry.
 	KindWaits bool
-	// AwaitsSibling is true if a path or its protection waits for another Application, whose status is not watched.
+	// AwaitsSibling is true if a path or its protection is kept until another Application takes over that path. The
+	// other Application's status is not watched, so the operator has to poll.
 	AwaitsSibling bool
-	// Former is what happens to a route of the other kind.
+	// Former determines what happens to the old route after a change between HTTPRoute and Ingress.
 	Former Former
-	// Blocked is why the route is not applied, or nil. Existing routes go on serving.
+	// Blocked, if not nil, is the reason why the route cannot be applied. Existing routes keep serving requests.
 	Blocked *status.Error
-	// Incomplete is why the route lacks a path of the spec, or nil.
+	// Incomplete, if not nil, is the reason why a path from the spec has not been added to the route yet.
 	Incomplete *status.Error
-	// EarlyEnd warns of protection that ends now without its release, if any. The next decision no longer knows of it.
+	// EarlyEnd, if not empty, warns that a filter or annotation is being removed before the pending release has
+	// succeeded. The warning is produced only once, because the next decision no longer sees the removed entry.
 	EarlyEnd warning.Warning
-	// Notes say what waits, and Warnings which protection has ended before its release.
-	Notes    []string
+	// Notes are status messages about the changes to the route that have been postponed.
+	Notes []string
+	// Warnings report the filters and annotations that were replaced or changed while a release is still in progress.
 	Warnings []warning.Warning
 }
 
-// Former is what happens to a route of the kind that is no longer wanted.
+// Former describes what happens to the old route when an Application changes from an HTTPRoute to an Ingress or vice
+// versa.
 type Former int
 
 const (
-	// FormerEnds means that it is deleted, because its successor serves.
+	// FormerEnds means that the old route is deleted, because the new route is serving requests.
 	FormerEnds Former = iota
-	// FormerServes means that it stays until its successor has been ready for long enough.
+	// FormerServes means that the old route is kept until the new route has been ready for long enough.
 	FormerServes
-	// FormerIsOpen means that it is deleted at once: it has no protection, so requests could go around its successor.
+	// FormerIsOpen means that the old route is deleted immediately. The new route is protected and the old one is not,
+	// so requests could use the old route to bypass the protection.
 	FormerIsOpen
 )
 
-// Decide returns what the route of an Application has now. It is empty without spec.route.
+// Decide determines the route that an Application should have in this reconcile. The result is empty if spec.route is
+// not set.
 //
-// Three things wait: a path for its pods, a dropped path for the Application that takes it over, and the removal of
-// protection for the release or the handover that it came with. Added protection and removed hostnames never wait.
+// Three kinds of change are postponed:
+//   - A path moves to a new backend only when the pods of that backend are ready.
+//   - A path that was removed from the spec, and that another Application declares, stays until that Application serves
+//     it.
+//   - A filter or annotation that was removed together with a release, or together with the move of a path to another
+//     Application, stays until that release or move has finished.
+//
+// Adding protection and removing hostnames are never postponed.
 func Decide(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts) *Decision {
 	d := &Decision{}
 	if app.Spec.Route == nil {
@@ -79,13 +95,15 @@ func Decide(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	d.Stored = d.Record
 	if len(d.Paths) == 0 {
 		d.Blocked = cmp.Or(d.Blocked, d.Incomplete)
-		d.Paths = traffic.Paths(app, snap, choice, running, nil).Paths // a route without paths cannot be rendered
+		// A route cannot be rendered without paths, so compute them again as if no other route were serving them.
+		d.Paths = traffic.Paths(app, snap, choice, running, nil).Paths
 	}
 	if problem := specProblem(app, snap, facts); problem != nil {
 		d.Proxy = wantedProxy(app, snap, facts)
 		d.KindWaits = false
 		d.Blocked = problem
-		// Nothing is removed from a stalled route, so the edit that ends the stall counts as the one that removes it.
+		// A stalled route is not applied, so it loses none of its filters or annotations. Keep the previous record, so
+		// that any removal is attributed to the later edit that resolves the stall.
 		d.Stored = had
 		d.Stored.Protection = had.Protection.union(facts.protection(d.Proxy))
 	}
@@ -94,7 +112,8 @@ func Decide(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	return d
 }
 
-// decidePaths sets the paths. It returns the handover that removed protection has to wait for, or nil.
+// decidePaths sets the paths of the route. If a path is being moved to another Application, and removed filters or
+// annotations must stay until that move has finished, it returns that move. Otherwise it returns nil.
 func (d *Decision) decidePaths(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
 ) (pending *handover) {
@@ -109,7 +128,8 @@ func (d *Decision) decidePaths(
 	for _, h := range facts.handovers(app) {
 		i := indexOfPrefix(current, h.prefix)
 		switch {
-		case h.isServed || i < 0: // also the worker of an earlier revision leaves the path to its successor
+		// Leave the path to the other Application, even if a worker of an earlier revision still declares it.
+		case h.isServed || i < 0:
 			d.Paths = slices.DeleteFunc(d.Paths, func(path route.Path) bool { return route.SamePrefix(path.Prefix, h.prefix) })
 		case indexOfPrefix(d.Paths, h.prefix) < 0 && slices.Contains(traffic.Backends(app, snap), current[i].Service):
 			path := current[i]
@@ -127,13 +147,17 @@ func (d *Decision) decidePaths(
 	return pending
 }
 
-// decideKind keeps the kind of the route while it keeps protection that only this kind can have.
+// decideKind postpones a change between HTTPRoute and Ingress while the route must keep a removed filter or annotation.
+// Only an HTTPRoute can carry filters, and only an Ingress can carry annotations.
 func (d *Decision) decideKind(facts *Facts) {
 	if !slices.ContainsFunc(d.Protection, func(s Safeguard) bool { return s.IsKept && !s.fits(d.Proxy) }) {
 		return
 	}
 	existing, exists := facts.proxyOfOtherKind(d.Proxy)
-	if !exists { // the record does not name the proxy: a team could write another, and so go around the site's rules
+	// The old route was deleted and cannot be recreated, because the record does not store its Gateway or ingress
+	// class. That is deliberate: a team can edit the record, and could otherwise select a proxy that the cluster's
+	// rules forbid.
+	if !exists {
 		d.Blocked = spec.Progressing("the release or the handover, because the protected route of the former kind was deleted: " +
 			"to bring it back now, put its gateway or ingressClass back into spec.route")
 		return
@@ -144,7 +168,9 @@ func (d *Decision) decideKind(facts *Facts) {
 	d.Notes = append(d.Notes, fmt.Sprintf("until then, the route stays on %s", existing))
 }
 
-// checkKeptAnnotations blocks the route if the record has an annotation that neither the site nor the existing Ingress vouches for.
+// checkKeptAnnotations blocks the route if it would have to keep a removed annotation that cannot be trusted. Removed
+// annotations come from the record on the Service, which teams can edit. They are therefore accepted only if the site
+// settings permit the key, or if the existing Ingress already has the same key and value.
 func (d *Decision) checkKeptAnnotations(snap *live.Snapshot, facts *Facts) {
 	existing := teamAnnotations(facts.Ingress)
 	for _, s := range d.Protection {
@@ -156,7 +182,7 @@ func (d *Decision) checkKeptAnnotations(snap *live.Snapshot, facts *Facts) {
 	}
 }
 
-// decideFormer returns what happens to a route of the other kind.
+// decideFormer determines what happens to the old route after a change between HTTPRoute and Ingress.
 func (d *Decision) decideFormer(app *v1alpha1.Application, now time.Time, facts *Facts) Former {
 	_, exists := facts.proxyOfOtherKind(d.Proxy)
 	isStalled := d.Blocked != nil && d.Blocked.Stalled
@@ -170,20 +196,24 @@ func (d *Decision) decideFormer(app *v1alpha1.Application, now time.Time, facts 
 	return FormerEnds
 }
 
-// hasBeenReady reports whether the route of an Application has been ready for long enough that proxies serve it.
+// hasBeenReady reports whether an Application's route has been ready for long enough that the proxies can be assumed to
+// serve it. The created parameter is the route's creation time.
 func hasBeenReady(app *v1alpha1.Application, created, now time.Time) bool {
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionRouteReady)
 	if ready == nil || ready.Status != metav1.ConditionTrue || ready.ObservedGeneration != app.Generation {
 		return false
 	}
 	since := ready.LastTransitionTime.Time
-	if created.After(since) { // the reconcile that created it may have ended before the condition became False
+	// The RouteReady condition may still describe the previous route, if the reconcile that created this route was
+	// interrupted before it set the condition to False.
+	if created.After(since) {
 		since = created
 	}
 	return !now.Before(since.Add(overlap))
 }
 
-// indexOfPrefix returns the index of the path that has a prefix, with or without a final slash, or -1.
+// indexOfPrefix returns the index of the path with the given prefix, ignoring a trailing slash. It returns -1 if there
+// is no such path.
 func indexOfPrefix(paths []route.Path, prefix string) int {
 	return slices.IndexFunc(paths, func(path route.Path) bool { return route.SamePrefix(path.Prefix, prefix) })
 }

@@ -14,34 +14,40 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Neighbour is a route of somebody else that has one of the hostnames.
+// Neighbour describes an HTTPRoute or Ingress that does not belong to this Application but uses one of its hostnames.
 type Neighbour struct {
-	// Name and Kind are empty for a route of another namespace, which is no business of this one.
+	// Name and Kind identify the other route. They are empty if it is in another namespace, so that they are not
+	// disclosed to this one.
 	Name, Kind string
-	// IsOfApplication is true if it belongs to the Application of the same name in this namespace.
+	// IsOfApplication is true if the other route is in the same namespace and is controlled by an Application. That
+	// Application has the same name as the route.
 	IsOfApplication bool
-	// Hostname is the shared hostname. A route with several is listed for each.
+	// Hostname is the hostname that both routes use. A route that shares several hostnames is listed once for each of
+	// them.
 	Hostname string
 	Proxies  []route.Proxy
-	// Prefixes are those that lead to a backend.
+	// Prefixes are the URL prefixes that the other route forwards to a backend.
 	Prefixes   []string
 	IsAccepted bool
 }
 
-// competes reports whether a proxy has accepted the route, and may get the same requests as another proxy.
+// competes reports whether the other route has been accepted and may receive the same requests as a route on the given
+// Gateway or ingress class.
 func (n *Neighbour) competes(proxy route.Proxy) bool {
 	return n.IsAccepted && slices.ContainsFunc(n.Proxies, proxy.MayOverlap)
 }
 
-// Sibling is another Application of the namespace that has one of the hostnames.
+// Sibling describes another Application in the same namespace that uses one of this Application's hostnames.
 type Sibling struct {
 	Name string
-	// Claims are the prefixes in its spec, and Serves those that its route has served for long enough.
+	// Claims are the URL prefixes that the other Application declares in its spec. Serves are the prefixes for which
+	// its route has been ready for long enough to receive requests.
 	Claims, Serves []string
-	IsProtected    bool
+	// IsProtected is true if the other Application's spec sets filters or annotations on its route.
+	IsProtected bool
 }
 
-// claimsOf returns the prefixes that the spec of an Application has, for its workload and its workers.
+// claimsOf returns the URL prefixes that an Application declares in its spec for its workload and its workers.
 func claimsOf(app *v1alpha1.Application) []string {
 	prefixes := []string{spec.RoutePath(app)}
 	for _, worker := range app.Spec.GetWorkers() {
@@ -56,10 +62,12 @@ func hasPrefix(prefixes []string, prefix string) bool {
 	return slices.ContainsFunc(prefixes, func(other string) bool { return route.SamePrefix(other, prefix) })
 }
 
-// handover is a prefix that a sibling has in its spec, and this Application does not.
+// handover describes a URL prefix that may be moving to another Application, the successor. The successor shares a
+// hostname with this Application and declares the prefix in its spec, while this Application does not declare it.
 type handover struct {
 	prefix, successor string
-	// isServed is true once some sibling serves the prefix, and isProtected if the successor asks for protection.
+	// isServed is true once any other Application on the shared hostnames serves the prefix. isProtected is true if the
+	// successor's spec sets filters or annotations on its route.
 	isServed, isProtected bool
 }
 
@@ -76,14 +84,18 @@ func (facts *Facts) handovers(app *v1alpha1.Application) (all []handover) {
 	return all
 }
 
-// contestedPrefixes returns the prefixes under which other routes may be serving requests that a route on a proxy would take.
+// contestedPrefixes returns the URL prefixes that other routes may currently be serving, and whose requests this
+// Application's route could take away if it used the given Gateway or ingress class.
 func (facts *Facts) contestedPrefixes(app *v1alpha1.Application, proxy route.Proxy) (prefixes []string) {
 	sharesHostname := spec.RoutePath(app) != "/"
-	if sharesHostname && proxy.IsIngress() { // the cache has no Ingress that a team has written itself
+	// The cache contains only the Ingresses of Applications. An Ingress that a team created manually could be serving
+	// any path, so treat all paths as contested.
+	if sharesHostname && proxy.IsIngress() {
 		return []string{"/"}
 	}
 	for _, n := range facts.Neighbours {
-		// An Application hands its paths over to any proxy, once the route of its successor is ready.
+		// Another Application's route counts even if it uses a different proxy, because that Application gives up its
+		// path as soon as this route is ready.
 		if n.IsOfApplication || n.competes(proxy) && (n.Name != "" || sharesHostname) {
 			prefixes = append(prefixes, n.Prefixes...)
 		}
@@ -91,7 +103,8 @@ func (facts *Facts) contestedPrefixes(app *v1alpha1.Application, proxy route.Pro
 	return prefixes
 }
 
-// otherProxyWarning returns a warning if a route of the namespace serves one of the hostnames on another proxy, or "".
+// otherProxyWarning returns a warning if another route in the same namespace serves one of the hostnames through a
+// different Gateway or ingress class. Otherwise it returns an empty string.
 func (facts *Facts) otherProxyWarning(proxy route.Proxy) string {
 	for _, n := range facts.Neighbours {
 		if n.Name != "" && len(n.Prefixes) > 0 && len(n.Proxies) > 0 && !slices.ContainsFunc(n.Proxies, proxy.HasAddressOf) {
@@ -102,8 +115,9 @@ func (facts *Facts) otherProxyWarning(proxy route.Proxy) string {
 	return ""
 }
 
-// rivalWarning returns a warning if another namespace or Application competes for the requests of a route.
-// Applications of one namespace compete only for equal paths, and the routes that its team has written do not count.
+// rivalWarning returns a warning if another route competes with this one for the same requests. A route in another
+// namespace competes as soon as it shares a hostname. Within the namespace, another Application competes only if it has
+// an identical path, and manually created routes are ignored.
 func (facts *Facts) rivalWarning(d *Decision) warning.Warning {
 	var shared []string
 	rivals := sets.New[string]()

@@ -11,20 +11,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// AssumeRecord gives a plan the protection of the stored spec, if its user can read neither the record nor a route.
-// revision is the ID of the stored revision.
+// AssumeRecord reconstructs the route's record for a plan whose user may read neither the workload's Service nor the
+// route. It assumes that the route has the filters and annotations of the spec that is currently stored in the cluster.
+// The revision parameter is the revision ID of that spec.
 func (facts *Facts) AssumeRecord(stored *v1alpha1.Route, revision string) {
 	if stored != nil && facts.Record == nil && !facts.HasHTTPRoute && facts.Ingress == nil {
 		facts.Record = &Record{Protection: protectionOf(stored), Revision: revision}
 	}
 }
 
-// EndsProtection reports whether a decision takes protection from the route now.
+// EndsProtection reports whether a decision removes a filter or an annotation from the route in this reconcile.
 func (facts *Facts) EndsProtection(d *Decision) bool {
 	return slices.ContainsFunc(facts.lastRecord(d.Proxy).Protection, func(s Safeguard) bool { return d.Stored.Protection.find(s) == nil })
 }
 
-// ProtectionWarnings says for a plan which filters and annotations a route loses, now or after a wait.
+// ProtectionWarnings returns the warnings that a plan shows for filters and annotations that are removed or changed,
+// whether that happens immediately or after a release.
 func ProtectionWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) (warnings []warning.Warning) {
 	wanted := protectionOf(app.Spec.Route)
 	proxy := wantedProxy(app, snap, facts)
@@ -44,7 +46,8 @@ func ProtectionWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *F
 	return warnings
 }
 
-// PathNote says for the plan of a release that a changed spec.route.path does not wait for it. It is "" if the path stays.
+// PathNote returns a note for the plan of a release that also changes spec.route.path. The note explains that the path
+// changes immediately, without waiting for the new pods. It is empty if the path does not change.
 func PathNote(stored, app *v1alpha1.Application) string {
 	if stored.Spec.Route == nil || route.SamePrefix(spec.RoutePath(stored), spec.RoutePath(app)) {
 		return ""

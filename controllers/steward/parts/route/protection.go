@@ -16,18 +16,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Safeguard is a filter of an HTTPRoute, or an annotation that a team has given an Ingress.
+// Safeguard is a single setting that may protect a route: either a filter of an HTTPRoute, or a user-defined annotation
+// (Key and Value) of an Ingress.
 type Safeguard struct {
 	Filter route.Filter `json:"filter,omitzero"`
 	Key    string       `json:"key,omitempty"`
 	Value  string       `json:"value,omitempty"`
-	// IsKept is true if the spec no longer has it.
+	// IsKept is true if the safeguard has been removed from the spec but is still kept on the route.
 	IsKept bool `json:"kept,omitempty"`
-	// Until is the revision that was released together with its removal, or 0.
+	// Until is the number of the revision whose release was part of the same edit as the removal of the safeguard. The
+	// safeguard is tracked until that release has finished. It is 0 if no such release is pending.
 	Until int64 `json:"until,omitempty"`
 }
 
-// String names a safeguard without its value, which may be secret.
+// String returns the name of the filter or annotation. It omits the annotation's value, which may be confidential.
 func (s Safeguard) String() string {
 	if s.Key != "" {
 		return "the annotation " + s.Key
@@ -35,10 +37,12 @@ func (s Safeguard) String() string {
 	return s.Filter.Kind + " " + s.Filter.Name
 }
 
-// fits reports whether a route on a proxy can have the safeguard.
+// fits reports whether a route on the given proxy can carry the safeguard. Annotations require an Ingress, and filters
+// require an HTTPRoute.
 func (s Safeguard) fits(proxy route.Proxy) bool { return (s.Key != "") == proxy.IsIngress() }
 
-// Protection has the safeguards of a route, with the filters in their order.
+// Protection is the list of the filters and user-defined annotations of a route. Filters are listed in the order in
+// which they apply.
 type Protection []Safeguard
 
 func newProtection(filters []route.Filter, annotations map[string]string) (p Protection) {
@@ -51,7 +55,7 @@ func newProtection(filters []route.Filter, annotations map[string]string) (p Pro
 	return p
 }
 
-// protectionOf returns the protection that a spec asks for.
+// protectionOf returns the filters and annotations that spec.route declares.
 func protectionOf(wanted *v1alpha1.Route) Protection {
 	var filters []route.Filter
 	for _, filter := range wanted.Filters {
@@ -60,7 +64,7 @@ func protectionOf(wanted *v1alpha1.Route) Protection {
 	return newProtection(filters, wanted.Annotations)
 }
 
-// find returns the same filter, or the annotation with the same key, or nil.
+// find returns the entry for the same filter, or for the annotation with the same key. It returns nil if there is none.
 func (p Protection) find(s Safeguard) *Safeguard {
 	if i := slices.IndexFunc(p, func(other Safeguard) bool { return other.Filter == s.Filter && other.Key == s.Key }); i >= 0 {
 		return &p[i]
@@ -68,7 +72,7 @@ func (p Protection) find(s Safeguard) *Safeguard {
 	return nil
 }
 
-// union returns p with the safeguards that only other has.
+// union returns a copy of the list, extended by the entries of the other list that it does not contain yet.
 func (p Protection) union(other Protection) Protection {
 	all := slices.Clone(p)
 	for _, s := range other {
@@ -98,7 +102,7 @@ func (p Protection) annotations() map[string]string {
 	return annotations
 }
 
-// String lists the names.
+// String returns the names of the filters and annotations, separated by commas and shortened for use in a message.
 func (p Protection) String() string {
 	var names []string
 	for _, s := range p {
@@ -107,17 +111,20 @@ func (p Protection) String() string {
 	return status.Shorten(strings.Join(names, ", "))
 }
 
-// PutBackAdvice returns a sentence on how to give up a release without losing the protection that waits for it.
+// PutBackAdvice returns advice for a user who abandons a release by restoring the previous image in the manifest. The
+// user must also restore these filters and annotations, which the route keeps only while the release is pending.
 func (p Protection) PutBackAdvice() string {
 	return fmt.Sprintf("If you put the good image back into the manifest, put %s back too, or that version loses its protection", p)
 }
 
-// decideProtection sets the protection of the spec, and adds the safeguards whose removal waits.
+// decideProtection sets the filters and annotations of the route. They are the ones in the spec, plus the removed ones
+// that must stay until a release has finished or until another Application has taken over a path. The had parameter is
+// the route's record from before this reconcile.
 func (d *Decision) decideProtection(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, had Record, awaitsHandover bool,
 ) {
 	wanted := protectionOf(app.Spec.Route)
-	// pending returns the number of a revision while its release is under way, and otherwise 0.
+	// pending returns the given revision number while the release of that revision is unfinished, and 0 otherwise.
 	pending := func(number int64) int64 {
 		if number == 0 || isReleased(app, snap, choice, number) {
 			return 0
@@ -125,7 +132,9 @@ func (d *Decision) decideProtection(
 		return number
 	}
 	addsFilter := slices.ContainsFunc(wanted.filters(), func(f route.Filter) bool { return !slices.Contains(had.Protection.filters(), f) })
-	var release int64 // the revision that has come with this edit
+	// release is the number of the new revision that this edit of the spec introduced, or 0 if the edit did not
+	// introduce one.
+	var release int64
 	if had.Revision != choice.Wanted.ID {
 		release = choice.Wanted.Number
 	}
@@ -137,7 +146,9 @@ func (d *Decision) decideProtection(
 	for i, s := range had.Protection {
 		inSpec := wanted.find(s)
 		isRemoved := inSpec == nil
-		if isRemoved && s.Until == 0 && !addsFilter { // two logins must not stack
+		// If the edit also adds a filter, treat it as a replacement and do not keep the removed one. Otherwise requests
+		// could have to pass two logins.
+		if isRemoved && s.Until == 0 && !addsFilter {
 			s.Until = release
 		}
 		s.Until = pending(s.Until)
@@ -154,8 +165,9 @@ func (d *Decision) decideProtection(
 	}
 }
 
-// explainProtection says what the kept safeguards wait for, and warns of the safeguards that have ended before their release.
-// awaited is nil if no handover is pending.
+// explainProtection adds status notes that explain why removed filters and annotations are still on the route. It also
+// warns about those that were replaced or changed before the release finished. The awaited parameter is the pending
+// move of a path to another Application, or nil if there is none.
 func (d *Decision) explainProtection(wantedRevision int64, awaited *handover) {
 	var forRelease, forHandover Protection
 	for _, s := range d.Protection {
@@ -182,8 +194,11 @@ func (d *Decision) explainProtection(wantedRevision int64, awaited *handover) {
 	}
 }
 
-// earlyEndWarning returns a warning if this decision ends safeguards although the release that they waited for, or the release
-// under way, has not served. A later revision may be the old program under any tag, so it counts too.
+// earlyEndWarning returns a warning if this decision removes a filter or annotation that the old version of the service
+// may still need. There are two cases:
+//   - The safeguard was kept for a release that has been superseded without ever serving. The warning is given even if
+//     a later revision has served, because that revision might be the old program under a different tag.
+//   - The safeguard is removed by a separate edit while a release is still in progress.
 func (d *Decision) earlyEndWarning(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, had Record) warning.Warning {
 	history := snap.Revisions.History
 	var lost Protection
@@ -206,9 +221,12 @@ func (d *Decision) earlyEndWarning(app *v1alpha1.Application, snap *live.Snapsho
 		"if the running version needs that protection, put it back into spec.route", lost, unserved)
 }
 
-// isReleased reports whether the pods from before a revision need their protection no longer: that revision or a later one
-// has served, or the spec is back at the running revision. Pods that are stopped count as replaced only once new pods have
-// run, because a rollback could still bring them back.
+// isReleased reports whether the release of the given revision number is over, so that filters and annotations no
+// longer have to be kept for the pods of earlier revisions. This is the case if that revision or a later one has
+// served, or if the spec has been reverted to the running revision.
+//
+// Stopping the old pods is not enough, because a rollback could start them again. They count as replaced only after new
+// pods have run.
 func isReleased(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, number int64) bool {
 	history := snap.Revisions.History
 	var running int64

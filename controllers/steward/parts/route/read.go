@@ -17,30 +17,41 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// Facts describe the existing routes of an Application.
+// Facts describes the existing routes of an Application, and the other routes and Applications that share its
+// hostnames.
 type Facts struct {
-	// HasHTTPRoute is true if the Application has one. Ingress is nil if it has none.
+	// HasHTTPRoute is true if the Application has an HTTPRoute.
 	HasHTTPRoute bool
-	Ingress      *networkingv1.Ingress
-	// Gateway is the proxy of the HTTPRoute, and Filters are those on all its rules.
+	// Ingress is the Application's Ingress, or nil if it has none.
+	Ingress *networkingv1.Ingress
+	// Gateway is the Gateway and listener that the existing HTTPRoute is attached to.
 	Gateway route.Proxy
+	// Filters are the filters that are present in every rule of the existing HTTPRoute.
 	Filters []route.Filter
-	// Record is nil if the Service of the workload has none.
+	// Record is the route state that is stored on the workload's Service. It is nil if there is none.
 	Record *Record
-	// Created is when the newer of the two was created.
+	// Created is the creation time of the route. If both an HTTPRoute and an Ingress exist, it is the later of their
+	// creation times.
 	Created time.Time
-	// HasCertificate is true if the Secret of [v1alpha1.CertificateSecretName] exists. It is read only for an Ingress.
+	// HasCertificate is true if the TLS Secret named by [v1alpha1.CertificateSecretName] exists. The Secret is read
+	// only if the route is an Ingress.
 	HasCertificate bool
-	// CertificateNames are the DNS names that cert-manager has noted on that Secret, separated by commas, or "".
+	// CertificateNames is the comma-separated list of DNS names from cert-manager's annotation on the TLS Secret. It is
+	// empty if the annotation is missing.
 	CertificateNames string
-	// CertificateIssuer is the issuer that cert-manager has noted there, or "".
+	// CertificateIssuer is the issuer name from cert-manager's annotation on the TLS Secret. It is empty if the
+	// annotation is missing.
 	CertificateIssuer string
-	Neighbours        []Neighbour
-	Siblings          []Sibling
+	// Neighbours are the other routes that use one of the Application's hostnames.
+	Neighbours []Neighbour
+	// Siblings are the other Applications in the namespace that use one of the Application's hostnames.
+	Siblings []Sibling
 }
 
-// Read reads the routes of both kinds from the cache. They decide which kind is wanted, and only that one is read live
-// if it is missing.
+// Read fills in the facts, and adds the Application's routes and their paths to the snapshot.
+//
+// It first reads both the HTTPRoute and the Ingress from the cache, because the existing routes influence which kind
+// the Application should have. If the route of that kind is not in the cache, it is read from the API server.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if app.Spec.Route == nil {
 		return nil
@@ -86,7 +97,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return nil
 }
 
-// existingPaths returns the paths of each loaded route, the wanted kind first.
+// existingPaths returns the paths of each of the Application's routes in the snapshot. The route of the desired kind
+// comes first.
 func existingPaths(app *v1alpha1.Application, snap *live.Snapshot, wanted *kinds.Kind) (all [][]route.Path) {
 	for _, kind := range kinds.Routes {
 		switch existing := snap.Owned(kind.Named(app.Name)); {
@@ -100,7 +112,8 @@ func existingPaths(app *v1alpha1.Application, snap *live.Snapshot, wanted *kinds
 	return all
 }
 
-// load adds the route of a kind to the snapshot, and to the facts if it is ours.
+// load reads the HTTPRoute or Ingress that has the Application's name and adds it to the snapshot. If the route belongs
+// to the Application, it also updates the facts.
 func load(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	facts *Facts, kind *kinds.Kind, source client.Reader,

@@ -16,10 +16,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// readNeighbours reads the routes and Applications that share a hostname with an Application, from the cache.
+// readNeighbours reads the other routes and Applications that share a hostname with the Application. It reads only from
+// the cache.
 func readNeighbours(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, now time.Time, facts *Facts) error {
 	for _, hostname := range app.Spec.Route.Hostnames {
-		// The user of a plan may be able to list only this namespace.
+		// List the Application's namespace separately, because a user who runs a plan may not have permission to list
+		// routes in all namespaces.
 		nearby, err := routesOf(ctx, reader, hostname, client.InNamespace(app.Namespace))
 		if err != nil {
 			return err
@@ -48,7 +50,8 @@ func readNeighbours(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 			}
 		}
 	}
-	// The cache lists in any order, and messages name the first.
+	// The cache returns objects in no particular order. Sort them, because status messages name the first one and
+	// should be stable.
 	slices.SortStableFunc(facts.Siblings, func(a, b Sibling) int { return strings.Compare(a.Name, b.Name) })
 	slices.SortStableFunc(facts.Neighbours, func(a, b Neighbour) int { return strings.Compare(a.Hostname+a.Name, b.Hostname+b.Name) })
 	return nil
@@ -75,7 +78,9 @@ func neighbourOf(app *v1alpha1.Application, hostname string, other client.Object
 
 func siblingOf(other *v1alpha1.Application, routes []client.Object, now time.Time) Sibling {
 	sibling := Sibling{Name: other.Name, Claims: claimsOf(other), IsProtected: len(protectionOf(other.Spec.Route)) > 0}
-	if other.Spec.Suspended { // it keeps its paths, and nobody waits for it
+	// A suspended Application counts as serving all of its paths. It keeps those paths, and no other Application waits
+	// for it to become ready.
+	if other.Spec.Suspended {
 		sibling.Serves = sibling.Claims
 		return sibling
 	}

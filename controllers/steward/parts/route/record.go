@@ -14,25 +14,30 @@ import (
 )
 
 const (
-	// annotationRecord is on the Service of the workload, and has the [Record] as JSON.
+	// annotationRecord is the annotation on the workload's Service that stores the route's [Record] as JSON.
 	annotationRecord = v1alpha1.Domain + "/route"
-	// annotationTeamKeys lists the annotations of an Ingress that come from spec.route.annotations, separated by commas.
+	// annotationTeamKeys is set on an Ingress. Its value is the comma-separated list of the annotation keys that were
+	// copied from spec.route.annotations.
 	annotationTeamKeys = v1alpha1.Domain + "/route-annotations"
 )
 
-// Record is what a route has. It is stored beside the route, so that a deleted route returns as it was. Teams can write
-// it, so it grants nothing that their spec could not.
+// Record stores the paths, filters and annotations of a route. It is saved on the workload's Service rather than on the
+// route itself, so that a deleted route can be recreated as it was. Teams can edit that Service, so a Record must never
+// allow anything that the Application's spec could not.
 type Record struct {
 	Paths      []route.Path `json:"paths,omitempty"`
 	Protection Protection   `json:"protection,omitempty"`
-	// Revision is the ID of the wanted revision, which tells an edit with a release from an edit without. It is "" for
-	// a route without protection.
+	// Revision is the ID of the revision that the spec described when the record was written. Comparing it with the
+	// current ID shows whether an edit of the spec also starts a release. It is empty if the route has no filters or
+	// annotations.
 	Revision string `json:"revision,omitempty"`
-	// Ended has the safeguards that were replaced or changed at once, while their release is under way. They have no values.
+	// Ended lists the filters and annotations that were replaced or changed together with a release, for as long as
+	// that release is in progress. Such changes take effect immediately and cause a warning. Annotation values are not
+	// stored.
 	Ended Protection `json:"ended,omitempty"`
 }
 
-// parseRecord returns the record in an annotation, or nil if there is none that can be read.
+// parseRecord decodes a Record from the value of its annotation. It returns nil if the value is empty or malformed.
 func parseRecord(text string) *Record {
 	record := &Record{}
 	if json.Unmarshal([]byte(text), record) != nil {
@@ -42,7 +47,8 @@ func parseRecord(text string) *Record {
 	return record
 }
 
-// KeptForRelease returns the safeguards whose removal waits for a release, from the record on the Service of the workload.
+// KeptForRelease returns the filters and annotations that were removed from the spec but stay on the route until a
+// release has finished. It reads them from the record on the workload's Service.
 func KeptForRelease(service *corev1.Service) Protection {
 	record := parseRecord(service.Annotations[annotationRecord])
 	if record == nil {
@@ -51,17 +57,20 @@ func KeptForRelease(service *corev1.Service) Protection {
 	return slices.DeleteFunc(record.Protection, func(s Safeguard) bool { return s.Until == 0 })
 }
 
-// text returns the value of the annotation, or "" for a route that has never had a path.
+// text encodes the record as the value of its annotation. It returns an empty string if the record contains neither
+// paths nor protection.
 func (r *Record) text() string {
 	if len(r.Paths) == 0 && len(r.Protection) == 0 {
 		return ""
 	}
-	text, _ := json.Marshal(r) // it has nothing that fails
+	// A Record contains only types that can always be marshaled.
+	text, _ := json.Marshal(r)
 	return string(text)
 }
 
-// lastRecord returns what the route had before this reconcile. Without a record, the existing route says so, and each
-// removal counts as a part of any release that is under way.
+// lastRecord returns the state of the route before this reconcile. If no record is stored, it uses the filters or
+// annotations of the existing route. The result then has no revision ID, so any removal is treated as part of the
+// release that is in progress.
 func (facts *Facts) lastRecord(wanted route.Proxy) Record {
 	if facts.Record != nil {
 		return *facts.Record
@@ -69,7 +78,8 @@ func (facts *Facts) lastRecord(wanted route.Proxy) Record {
 	return Record{Protection: facts.protection(wanted)}
 }
 
-// protection returns the protection of the route of a proxy's kind, or else of the route of the other kind.
+// protection returns the filters or annotations of the existing route. It prefers the kind of route that the given
+// proxy uses, and falls back to the other kind if no such route exists.
 func (facts *Facts) protection(proxy route.Proxy) Protection {
 	isIngress := proxy.IsIngress()
 	if !facts.hasKind(isIngress) {
@@ -92,7 +102,8 @@ func (facts *Facts) hasKind(isIngress bool) bool {
 	return facts.HasHTTPRoute
 }
 
-// proxyOfOtherKind returns the proxy of the existing route that has another kind than a proxy.
+// proxyOfOtherKind returns the Gateway of the existing HTTPRoute if the given proxy is an ingress class, and the class
+// of the existing Ingress if the given proxy is a Gateway. The second result reports whether that route exists.
 func (facts *Facts) proxyOfOtherKind(proxy route.Proxy) (other route.Proxy, exists bool) {
 	if proxy.IsIngress() {
 		return facts.Gateway, facts.HasHTTPRoute
@@ -100,7 +111,8 @@ func (facts *Facts) proxyOfOtherKind(proxy route.Proxy) (other route.Proxy, exis
 	return route.Proxy{IngressClass: classOf(facts.Ingress)}, facts.Ingress != nil
 }
 
-// teamAnnotations returns the annotations that an Ingress has from spec.route.annotations. The Ingress may be nil.
+// teamAnnotations returns the annotations of an Ingress that were copied from spec.route.annotations. The Ingress may
+// be nil.
 func teamAnnotations(ingress *networkingv1.Ingress) map[string]string {
 	annotations := map[string]string{}
 	if ingress == nil {
@@ -114,7 +126,8 @@ func teamAnnotations(ingress *networkingv1.Ingress) map[string]string {
 	return annotations
 }
 
-// withKeyList returns the annotations of a team together with the annotation that lists them.
+// withKeyList returns a copy of the user-defined annotations, with an additional annotation that lists their keys. It
+// returns nil if there are no annotations.
 func withKeyList(annotations map[string]string) map[string]string {
 	if len(annotations) == 0 {
 		return nil

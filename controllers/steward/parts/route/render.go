@@ -18,7 +18,8 @@ import (
 
 const annotationIssuer = "cert-manager.io/cluster-issuer"
 
-// Render returns the HTTPRoute or the Ingress, which leads to the workload and to each worker with a path.
+// Render returns the Application's HTTPRoute or Ingress, which sends requests to the workload and to each worker that
+// has a path.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts) []child.Child {
 	if app.Spec.Route == nil {
 		return nil
@@ -40,7 +41,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		ingress := renderIngress(app, snap, facts, d, config)
 		c.Object = ingress
 		c.Warnings = lossWarnings(app.Spec.Route, facts.Ingress, ingress)
-		// Without a new Ingress, the address of the former controller would count for the new controller.
+		// Recreate the Ingress when its class changes. Otherwise the address that the previous controller wrote to its
+		// status would make it look as if the new controller had accepted it.
 		c.Obsolete = d.Blocked == nil && cmp.Or(classOf(facts.Ingress), d.Proxy.IngressClass) != d.Proxy.IngressClass
 	} else {
 		c.Object = route.Render(config)
@@ -53,8 +55,10 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	return []child.Child{c}
 }
 
-// TurnBackFirst moves the route ahead of the Deployments if it returns to their old pods, because undoing a rollout ends the
-// new pods at once. The Deployments do not wait for the route, so a refused route holds back no rollback.
+// TurnBackFirst reorders the children so that the route is applied before the Deployments when an unfinished rollout is
+// being undone and the route moves back to the old pods. The order matters because Kubernetes terminates the new pods
+// immediately. The Deployments are applied even if applying the route fails, so a rejected route does not block a
+// rollback.
 func TurnBackFirst(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, children []child.Child,
 ) []child.Child {
@@ -64,7 +68,8 @@ func TurnBackFirst(
 		return children
 	}
 	moved := children[from]
-	moved.After = nil // the Service still has the old port
+	// The route does not have to wait for the Service, which still has the old port.
+	moved.After = nil
 	return slices.Insert(slices.Delete(children, from, from+1), to, moved)
 }
 
@@ -74,7 +79,8 @@ func renderIngress(
 	class := d.Proxy.IngressClass
 	isSiteDefault := app.Spec.Route.IngressClass == ""
 	issuer := certificateIssuer(app, snap.Site)
-	if d.KindWaits { // the spec describes an HTTPRoute
+	// The spec already describes an HTTPRoute, so take these settings from the existing Ingress.
+	if d.KindWaits {
 		isSiteDefault = facts.Ingress.Annotations[annotationSiteDefault] == "true"
 		issuer = facts.Ingress.Annotations[annotationIssuer]
 	}

@@ -11,15 +11,21 @@ import (
 )
 
 const (
-	// annotationSiteDefault is "true" on an Ingress whose spec names no kind of route. Such a route keeps its kind
-	// and class when the site changes.
+	// annotationSiteDefault is "true" on an Ingress that was chosen by the site settings, because the Application
+	// specifies neither a Gateway nor an ingress class. The route then remains an Ingress of the same class even if the
+	// site settings change.
 	annotationSiteDefault = v1alpha1.Domain + "/site-default"
-	// annotationSiteHadClass is "true" on any other Ingress that has existed while the site had a default class.
+	// annotationSiteHadClass is "true" on an Ingress whose class is set in the Application's spec, if the site settings
+	// had a default ingress class at any time during the life of that Ingress.
 	annotationSiteHadClass = v1alpha1.Domain + "/site-had-class"
 )
 
-// siteAnnotations returns the site's annotations for the Ingress of a class. They are meant for the default class, and could make
-// another class public, so an Ingress of another class only keeps what it has. The existing Ingress may be nil.
+// siteAnnotations returns the annotations from the site settings that an Ingress of the given class should have. The
+// existing Ingress may be nil.
+//
+// These annotations are intended for the default ingress class, and could make an Ingress of another class publicly
+// reachable. If there is or was a default class, an Ingress of another class therefore keeps only the ones that it
+// already has.
 func siteAnnotations(settings *site.Settings, class string, existing *networkingv1.Ingress) map[string]string {
 	switch {
 	case class == settings.IngressClass, !siteHadClass(settings, class, existing):
@@ -30,7 +36,8 @@ func siteAnnotations(settings *site.Settings, class string, existing *networking
 	return nil
 }
 
-// siteHadClass reports whether the site has a default class, or had one during the life of the Ingress of a class.
+// siteHadClass reports whether the site settings have a default ingress class. It also returns true if they had one
+// earlier in the life of the existing Ingress, provided that the Ingress uses the given class.
 func siteHadClass(settings *site.Settings, class string, existing *networkingv1.Ingress) bool {
 	if settings.IngressClass != "" {
 		return true
@@ -39,8 +46,9 @@ func siteHadClass(settings *site.Settings, class string, existing *networkingv1.
 		(existing.Annotations[annotationSiteDefault] == "true" || existing.Annotations[annotationSiteHadClass] == "true")
 }
 
-// appliedSiteAnnotations returns the annotations that the operator has given an Ingress from the site's settings. An annotation
-// that a person has changed since belongs to that person, and stays without being rendered.
+// appliedSiteAnnotations returns the annotations that the operator previously copied from the site settings to an
+// Ingress. It omits annotations that a user has changed since then. Those are owned by the user's field manager, so
+// they stay on the Ingress without being rendered.
 func appliedSiteAnnotations(ingress *networkingv1.Ingress) map[string]string {
 	ofTeam := teamAnnotations(ingress)
 	applied := map[string]string{}

@@ -17,8 +17,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// Status returns the message or the problem of the condition RouteReady. It adds new warnings about hostnames to the
-// report.
+// Status returns the message for the RouteReady condition, or an error if the route is not ready. For a ready route, it
+// also adds warnings about competing routes and about the certificate to the report.
 func Status(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts, rep *report.Report) (string, error) {
 	if app.Spec.Route == nil {
 		return "", nil
@@ -39,13 +39,17 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	return strings.Join(append(d.Notes, message), "; ") + formerRouteNote(app, snap, d) + uncheckedNote(app.Spec.Route), nil
 }
 
-// hostnames lists the hostnames, but leaves room in a condition for its notes and warnings.
+// hostnames returns the route's hostnames for use in a condition message. A long list is shortened, to leave room for
+// notes and warnings.
 func hostnames(app *v1alpha1.Application) string {
 	return status.Shorten(strings.Join(app.Spec.Route.Hostnames, ", "))
 }
 
-// uncheckedNote returns a suffix for the condition's message if the route has filters or annotations, or "". Traefik accepts
-// a route whose Middleware is missing and then drops it, and no Ingress controller reports on annotations in the status.
+// uncheckedNote returns a suffix for the RouteReady message, which tells the user that the route's filters or
+// annotations are not verified. It is empty if the route has none.
+//
+// The operator cannot verify them. Traefik reports a route with a missing Middleware as accepted but does not serve it,
+// and Ingress controllers do not report on annotations in the status.
 func uncheckedNote(wanted *v1alpha1.Route) string {
 	const note = "; spec.route.%s are not checked, and a wrong name can leave the route open or unreachable: test with a request"
 	switch {
@@ -57,7 +61,8 @@ func uncheckedNote(wanted *v1alpha1.Route) string {
 	return ""
 }
 
-// formerRouteNote returns a suffix for the condition's message while a route of the other kind is kept, or "".
+// formerRouteNote returns a suffix for the RouteReady message while the old route is still kept after a change between
+// HTTPRoute and Ingress. Otherwise it returns an empty string.
 func formerRouteNote(app *v1alpha1.Application, snap *live.Snapshot, d *Decision) string {
 	for _, kind := range kinds.Routes {
 		if ref := kind.Named(app.Name); kind != kindOf(d.Proxy) && snap.Existing.Has(ref) && d.Former == FormerServes {

@@ -19,9 +19,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// This file says what the spec and the site ask for, and why that cannot be had.
+// This file derives the desired route from the Application's spec and the site settings, and detects configurations
+// that cannot be applied.
 
-// wantedProxy returns the proxy of an Application with a route. It is empty if neither the spec nor the site names one.
+// wantedProxy returns the Gateway or ingress class that the Application's route should use. The result is empty if
+// neither the spec nor the site settings specify one. spec.route must be set.
 func wantedProxy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) route.Proxy {
 	if class := ingressClass(app, snap, facts); class != "" {
 		return route.Proxy{IngressClass: class}
@@ -29,7 +31,7 @@ func wantedProxy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) r
 	return route.Proxy{Gateway: gateway(app, snap.Site), Listener: listener(app, snap.Site)}
 }
 
-// kindOf returns the kind of the routes of a proxy.
+// kindOf returns the kind of route that a proxy serves: Ingress for an ingress class, and HTTPRoute for a Gateway.
 func kindOf(proxy route.Proxy) *kinds.Kind {
 	if proxy.IsIngress() {
 		return kinds.Ingress
@@ -37,7 +39,9 @@ func kindOf(proxy route.Proxy) *kinds.Kind {
 	return kinds.HTTPRoute
 }
 
-// ingressClass returns the class of a route that is an Ingress, or "". The site chooses kind and class of a new route only.
+// ingressClass returns the class that the route should use if it is an Ingress, and an empty string if it is an
+// HTTPRoute. The site settings determine the kind and the class only for a new route, so changing them does not move
+// existing routes.
 func ingressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	wanted := app.Spec.Route
 	switch existing := facts.Ingress; {
@@ -53,7 +57,7 @@ func ingressClass(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 	return snap.Site.IngressClass
 }
 
-// classOf returns the class of an Ingress, or "". The Ingress may be nil.
+// classOf returns the class of an Ingress. It returns an empty string if the Ingress is nil or has no class.
 func classOf(ingress *networkingv1.Ingress) string {
 	if ingress == nil {
 		return ""
@@ -61,7 +65,8 @@ func classOf(ingress *networkingv1.Ingress) string {
 	return ptr.Deref(ingress.Spec.IngressClassName, "")
 }
 
-// certificateIssuer returns the ClusterIssuer of a route that is an Ingress, or "" if it asks for no certificate.
+// certificateIssuer returns the name of the cert-manager ClusterIssuer for the Application's Ingress. It returns an
+// empty string if no certificate should be requested.
 func certificateIssuer(app *v1alpha1.Application, settings site.Settings) string {
 	if issuer := cmp.Or(app.Spec.Route.CertificateIssuer, settings.CertificateIssuer); issuer != v1alpha1.NoCertificateIssuer {
 		return issuer
@@ -69,12 +74,14 @@ func certificateIssuer(app *v1alpha1.Application, settings site.Settings) string
 	return ""
 }
 
-// hasTLS reports whether an Ingress names a certificate, which cert-manager issues or the team has put into its Secret.
+// hasTLS reports whether the Application's Ingress uses TLS. This is the case if an issuer is configured, or if the TLS
+// Secret exists, for example because the team created it.
 func hasTLS(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) bool {
 	return facts.HasCertificate || certificateIssuer(app, snap.Site) != ""
 }
 
-// gateway returns the Gateway of an Application with a route. Its name is "" if there is none.
+// gateway returns the Gateway from spec.route, or else the default Gateway from the site settings. The name in the
+// result is empty if neither is set.
 func gateway(app *v1alpha1.Application, settings site.Settings) types.NamespacedName {
 	if g := app.Spec.Route.Gateway; g != nil {
 		return types.NamespacedName{Namespace: cmp.Or(g.Namespace, app.Namespace), Name: g.Name}
@@ -83,7 +90,7 @@ func gateway(app *v1alpha1.Application, settings site.Settings) types.Namespaced
 	return types.NamespacedName{Namespace: namespace, Name: name}
 }
 
-// listener returns the listener that a route joins, or "" for all.
+// listener returns the name of the Gateway listener that the route attaches to. An empty string means all listeners.
 func listener(app *v1alpha1.Application, settings site.Settings) string {
 	if gateway(app, settings).String() == settings.Gateway {
 		return cmp.Or(app.Spec.Route.Listener, settings.GatewayListener)
@@ -91,8 +98,9 @@ func listener(app *v1alpha1.Application, settings site.Settings) string {
 	return app.Spec.Route.Listener
 }
 
-// URL returns the address of the workload under the first hostname that is no wildcard, or "". It assumes TLS at a Gateway,
-// unless the listener is named http.
+// URL returns the external URL of the workload, using the first hostname that is not a wildcard. It returns an empty
+// string if there is no such hostname. For an HTTPRoute, the scheme is assumed to be https unless the listener is named
+// "http".
 func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	if app.Spec.Route == nil {
 		return ""
@@ -117,7 +125,8 @@ func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	return ""
 }
 
-// specProblem returns why the route cannot be as the spec asks, or nil. Existing routes then go on serving.
+// specProblem returns an error if the route cannot be configured as the spec describes it, and nil otherwise. While
+// there is such an error, existing routes keep serving requests.
 func specProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
 	if problem := cmp.Or(pathProblem(app), protectionProblem(app, snap, facts)); problem != nil {
 		if facts.HasHTTPRoute || facts.Ingress != nil {
@@ -132,7 +141,7 @@ func specProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *
 	return nil
 }
 
-// pathProblem returns a problem if a worker has the path of the workload, or nil.
+// pathProblem returns an error if a worker declares the same path as the workload, and nil otherwise.
 func pathProblem(app *v1alpha1.Application) *status.Error {
 	for _, worker := range app.Spec.GetWorkers() {
 		if worker.Path != "" && route.SamePrefix(worker.Path, spec.RoutePath(app)) {
@@ -143,8 +152,9 @@ func pathProblem(app *v1alpha1.Application) *status.Error {
 	return nil
 }
 
-// protectionProblem returns why the route cannot have its filters and annotations, or nil. A mistake that no site could
-// accept has the reason Invalid, and so is found without a cluster.
+// protectionProblem returns an error if the filters or annotations in spec.route cannot be applied, and nil otherwise.
+// A mistake that does not depend on the site settings has the reason Invalid, which allows it to be reported without
+// access to a cluster.
 func protectionProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
 	wanted := app.Spec.Route
 	hasFilters := len(wanted.Filters) > 0
@@ -168,7 +178,8 @@ func protectionProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Fa
 	return annotationsProblem(wanted.Annotations, &snap.Site)
 }
 
-// annotationsProblem returns a problem for the first key that a team may not set, or nil. Values may be secret.
+// annotationsProblem returns an error for the first annotation key that an Application may not set, and nil if all keys
+// are permitted. The message never includes annotation values, which may be confidential.
 func annotationsProblem(annotations map[string]string, settings *site.Settings) *status.Error {
 	for _, key := range slices.Sorted(maps.Keys(annotations)) {
 		switch {

@@ -19,8 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// lossWarnings returns a warning for the certificate and for the annotations of the site that an existing Ingress, which may
-// be nil, loses with the next apply.
+// lossWarnings returns warnings if the next apply removes the certificate, the issuer, or annotations from the site
+// settings from an existing Ingress. The existing Ingress may be nil.
 func lossWarnings(
 	wanted *v1alpha1.Route, existing *networkingv1.Ingress, next *networkingv1ac.IngressApplyConfiguration,
 ) (warnings []warning.Warning) {
@@ -33,7 +33,8 @@ func lossWarnings(
 		return exists && !stays && apply.Owns(existing, "metadata", "annotations", key)
 	}
 	switch {
-	case wanted.CertificateIssuer == v1alpha1.NoCertificateIssuer && isLost(annotationIssuer): // the spec asks for that
+	// The spec explicitly removes the issuer, so no warning is needed.
+	case wanted.CertificateIssuer == v1alpha1.NoCertificateIssuer && isLost(annotationIssuer):
 	case len(existing.Spec.TLS) > 0 && len(next.Spec.TLS) == 0:
 		warnings = append(warnings, warning.Data(
 			"the Ingress loses its certificate, because it has no issuer and Secret %s is missing: "+
@@ -56,7 +57,8 @@ func lossWarnings(
 	return warnings
 }
 
-// specWarnings returns a warning for each field that a route on a proxy cannot express, and for what its author may not expect.
+// specWarnings returns a warning for each field of spec.route that has no effect on the given Gateway or ingress class.
+// It also warns about configurations that may not behave as the user expects.
 func specWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, proxy route.Proxy) (warnings []warning.Warning) {
 	wanted := app.Spec.Route
 	if text := facts.otherProxyWarning(proxy); text != "" {
@@ -89,7 +91,8 @@ func specWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 	return warnings
 }
 
-// metricsWarnings returns a warning for each process of the spec whose path leads to a port named metrics.
+// metricsWarnings returns a warning for each process in the spec whose path leads to a port named "metrics", because
+// the route then publishes the metrics.
 func metricsWarnings(running []spec.Process) (warnings []warning.Warning) {
 	for _, p := range running {
 		if p.Workload != nil && len(p.Ports) > 0 && p.Ports[0].Name == "metrics" && traffic.PathOf(p) != "" {

@@ -20,11 +20,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// ByHostname is the index that finds Applications and routes by a hostname. The cache has all HTTPRoutes, and the Ingresses
-// of Applications.
+// ByHostname is the name of the cache index that finds Applications and routes by hostname. The cache contains all
+// HTTPRoutes, but only those Ingresses that belong to Applications.
 const ByHostname = "steward.hostname"
 
-// HostnamesOf returns the keys of an Application or a route in the index [ByHostname].
+// HostnamesOf returns the hostnames of an Application or a route, which are its keys in the [ByHostname] index.
 func HostnamesOf(o client.Object) []string {
 	if app, isApplication := o.(*v1alpha1.Application); isApplication && app.Spec.Route != nil {
 		return app.Spec.Route.Hostnames
@@ -32,7 +32,8 @@ func HostnamesOf(o client.Object) []string {
 	return route.Hostnames(o)
 }
 
-// WatchHostnames has an Application reconciled when a rival of a kind takes or leaves one of its hostnames.
+// WatchHostnames indexes the routes of the given kind by hostname and watches them. An Application is then reconciled
+// whenever another route starts or stops using one of its hostnames.
 func WatchHostnames(
 	ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c controller.Controller, kind *kinds.Kind,
 ) error {
@@ -46,7 +47,8 @@ func WatchHostnames(
 	return c.Watch(source.Kind(mgr.GetCache(), o, handler.EnqueueRequestsFromMapFunc(rivals)))
 }
 
-// sharingHostnames returns the Applications whose routes have a hostname of a route.
+// sharingHostnames returns a reconcile request for each Application whose route shares a hostname with the changed
+// route.
 func sharingHostnames(ctx context.Context, reader *live.Reader, changed client.Object) (requests []reconcile.Request) {
 	for _, hostname := range route.Hostnames(changed) {
 		others, err := routesOf(ctx, reader, hostname)
@@ -60,7 +62,8 @@ func sharingHostnames(ctx context.Context, reader *live.Reader, changed client.O
 	return requests
 }
 
-// routesOf returns the routes of the watched kinds that have a hostname. They belong to the cache.
+// routesOf returns the HTTPRoutes and Ingresses that use the given hostname, skipping kinds that are not watched. The
+// returned objects are shared with the cache and must not be modified.
 func routesOf(
 	ctx context.Context, reader *live.Reader, hostname string, options ...client.ListOption,
 ) (routes []client.Object, err error) {
@@ -74,7 +77,8 @@ func routesOf(
 		if err != nil {
 			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
 		}
-		items, _ := meta.ExtractList(list) // it is a list
+		// ExtractList fails only for objects that are not lists.
+		items, _ := meta.ExtractList(list)
 		for _, item := range items {
 			routes = append(routes, item.(client.Object))
 		}
@@ -82,7 +86,8 @@ func routesOf(
 	return routes, nil
 }
 
-// OwnerOfCertificate returns the Application whose Ingress takes its certificate from a Secret.
+// OwnerOfCertificate maps the TLS Secret of an Ingress to a reconcile request for its Application. It returns nil for
+// other Secrets.
 func OwnerOfCertificate(_ context.Context, secret client.Object) []reconcile.Request {
 	if app, found := strings.CutSuffix(secret.GetName(), v1alpha1.CertificateSecretName("")); found {
 		return live.RequestsFor(secret.GetNamespace(), app)

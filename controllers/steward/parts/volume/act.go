@@ -17,11 +17,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Reschedule evicts pending pods whose affinity points to pods of the volume that have gone since.
+// Reschedule evicts pending pods that are stuck because their pod affinity referred to other pods of the volume that no
+// longer exist.
 //
-// In a drain, a replacement is created while its predecessor still runs on the cordoned node, and cannot be
-// scheduled. The scheduler does not try again when a pod goes that an affinity had pointed to, except every five minutes.
-// An eviction gives it a new pod, and does not count as a failure of a Job.
+// This happens during a node drain. The replacement pod is created while the old pod is still running on the cordoned
+// node, so its affinity cannot be satisfied. When the old pod disappears, the scheduler does not retry until its
+// periodic attempt, which can take five minutes. Evicting the pending pod causes a new one to be created and scheduled,
+// and does not count as a failure of a Job.
 func Reschedule(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 ) error {
@@ -47,7 +49,8 @@ func Reschedule(
 	return nil
 }
 
-// lacksPods reports whether a Deployment or the migration mounts the volume, and has a pod that does not run.
+// lacksPods reports whether a pod that needs the volume is not running. This is the case if the migration's pod cannot
+// start, or if a Deployment that mounts the volume has fewer ready pods than desired.
 func lacksPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if app.Spec.Volume != nil && snap.Migration.Stuck != nil {
 		return true
@@ -58,7 +61,8 @@ func lacksPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	})
 }
 
-// strandedPods returns the pods that their affinity has kept from all nodes. It returns none while a pod holds the volume.
+// strandedPods returns the pods that cannot be scheduled because of their affinity to other pods of the volume. It
+// returns nil if any unfinished pod of the volume is assigned to a node, because the affinity then still has a target.
 func strandedPods(members []corev1.Pod) (waiting []*corev1.Pod) {
 	for i := range members {
 		pod := &members[i]
@@ -73,8 +77,9 @@ func strandedPods(members []corev1.Pod) (waiting []*corev1.Pod) {
 	return waiting
 }
 
-// waitsForVolume reports whether the scheduler has refused a pod for its affinity. With an affinity that
-// admission has added, a new pod might fare no better.
+// waitsForVolume reports whether a pod is unschedulable because of its affinity to other pods of the volume. It returns
+// false if the pod has additional required affinity terms, which an admission webhook may have added, because a
+// replacement pod might be just as unschedulable.
 func waitsForVolume(pod *corev1.Pod) bool {
 	scheduled := pods.Condition(pod, corev1.PodScheduled)
 	if scheduled.Status != corev1.ConditionFalse || !strings.Contains(scheduled.Message, "didn't match pod affinity rules") {

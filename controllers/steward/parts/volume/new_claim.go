@@ -17,7 +17,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// StopForNewVolume stops the processes that would mount the claim before it is prepared. The others go on serving.
+// StopForNewVolume stops the processes that would mount a new PersistentVolumeClaim before a restore or a migration has
+// prepared it. Processes that do not use the volume keep running.
 func StopForNewVolume(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, children []child.Child,
 ) []child.Child {
@@ -36,7 +37,8 @@ func StopForNewVolume(
 				c.Stop = child.StopForVolume
 			}
 			c.SkipApply = cmp.Or(c.SkipApply, guard.VolumeRestoreProblem(app, snap))
-			if c.SkipApply == nil && usesVolume(app, snap, c.Ref) { // an apply would end the stop
+			// Applying the process would undo its stop and let its pods mount the claim.
+			if c.SkipApply == nil && usesVolume(app, snap, c.Ref) {
 				c.SkipApply = spec.Progressing("%s", spec.Volume(app).Ref)
 			}
 		}
@@ -44,7 +46,9 @@ func StopForNewVolume(
 	return children
 }
 
-// cannotCreateClaim returns what a claim that does not exist has to wait for, or nil.
+// cannotCreateClaim returns the reason why the volume's PersistentVolumeClaim cannot be created yet, for example
+// because pods that used the previous claim still exist. It returns nil if the claim already exists or can be created
+// now.
 func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) *status.Error {
 	if snap.Claims[spec.Volume(app).Name] != nil {
 		return nil
@@ -63,13 +67,16 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 	return awaitPodsEnded(app, startsPods, snap.Volume.Pods)
 }
 
-// preparesVolume reports whether a restore or a migration has to work on a new claim before any process mounts it.
+// preparesVolume reports whether a restore or a migration must run on a new PersistentVolumeClaim before any other
+// process mounts it.
 func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	isNew := snap.Claims[spec.Volume(app).Name] == nil
 	return guard.RestoresVolume(app, snap) || isNew && choice.NeedsMigratedVolume(app, snap)
 }
 
-// awaitPodsEnded returns what to wait for if something can still start pods on the claim or a pod has not ended, or nil.
+// awaitPodsEnded returns a waiting error if any of the given pods has not finished, and nil otherwise. It also returns
+// an error if the startsPods parameter is true, which means that a Deployment, Job or CronJob can still create pods
+// that mount the volume.
 func awaitPodsEnded(app *v1alpha1.Application, startsPods bool, members []corev1.Pod) *status.Error {
 	problem := spec.Progressing("the users of the previous %s to stop", spec.Volume(app).Ref)
 	if i := slices.IndexFunc(members, func(pod corev1.Pod) bool { return !pods.HasEnded(&pod) }); i >= 0 {
@@ -82,7 +89,8 @@ func awaitPodsEnded(app *v1alpha1.Application, startsPods bool, members []corev1
 	return problem
 }
 
-// usesVolume reports whether an existing process mounts the claim in its template, or in pods of an old template.
+// usesVolume reports whether an existing process mounts the volume, either in its current pod template or in pods that
+// remain from an earlier template.
 func usesVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	process := snap.PodsOf(app, ref)
 	if process.Object() == nil {
@@ -92,7 +100,7 @@ func usesVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) b
 	return live.HasVolume(process.Template()) || len(snap.Volume.PodsWithLabel(v1alpha1.LabelApplication, label)) > 0
 }
 
-// startsPodsOnVolume reports whether an existing process has or may get pods that mount the claim.
+// startsPodsOnVolume reports whether an existing process has pods that mount the volume, or can still create such pods.
 func startsPodsOnVolume(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	return usesVolume(app, snap, ref) && !snap.PodsOf(app, ref).HasStopped()
 }

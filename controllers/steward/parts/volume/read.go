@@ -19,8 +19,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read adds the store, the LimitRanges, and the Jobs that back up and restore the volume to the snapshot. Between two backups
-// it sends no request.
+// Read adds the objects that volume backups and restores depend on to the snapshot: the ObjectStore, the LimitRanges,
+// the backup CronJob, and the backup and restore Jobs. In the steady state between two backups, it reads only from the
+// cache.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if app.Spec.Volume == nil {
 		return nil
@@ -41,7 +42,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	var errs error
 	load := func(ref kinds.Ref, wanted bool) client.Object {
 		switch {
-		case wanted: // the cache lacks new objects
+		// The object is expected to exist. Fall back to the API server, because the cache may not contain a newly
+		// created object yet.
+		case wanted:
 			errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.Cached, reader.API))
 		case backsUp, snap.Existing.Has(ref):
 			errs = errors.Join(errs, reader.Load(ctx, app, snap, ref, reader.Cached))
@@ -61,8 +64,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return errs
 }
 
-// confirmPendingRestore checks with the API server that a cached claim still awaits its restore. A stale claim would be
-// filled a second time.
+// confirmPendingRestore returns [status.ErrStale] if the cached PersistentVolumeClaim is waiting for a restore but
+// differs from the version on the API server. Acting on an outdated claim could restore the files a second time.
 func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	ref := spec.Volume(app).Ref
 	cached := snap.Owned(ref)
@@ -76,7 +79,8 @@ func confirmPendingRestore(ctx context.Context, reader *live.Reader, app *v1alph
 	return err
 }
 
-// readStore reads where the bucket is, and whether there is a password.
+// readStore adds the bucket configuration of the ObjectStore to the snapshot, and records whether the restic password
+// exists.
 func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
 	settings := snap.VolumeSite()
 	if settings.BackupStore == "" || settings.VolumeBackupSecret == "" {
@@ -95,7 +99,7 @@ func readStore(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	return err
 }
 
-// decodeStore returns what the content of an ObjectStore says about its bucket.
+// decodeStore extracts the bucket configuration from the unstructured content of an ObjectStore.
 func decodeStore(name string, content map[string]any) (*restic.Store, error) {
 	configuration, _, _ := unstructured.NestedMap(content, "spec", "configuration")
 	store := &restic.Store{}
@@ -105,14 +109,15 @@ func decodeStore(name string, content map[string]any) (*restic.Store, error) {
 	return store, nil
 }
 
-// readLimitRanges reads the rules that the resources of restic's pods have to meet.
+// readLimitRanges adds the namespace's LimitRanges to the snapshot. The resource requests and limits of the restic pods
+// must satisfy them.
 func readLimitRanges(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
 	snap.Volume.LimitRanges, err = reader.LimitRanges(ctx, app)
 	snap.Volume.LimitRangesHidden = reader.Watches.IsRefused(kinds.LimitRange)
 	return err
 }
 
-// ReadPods adds the pods that name the claim to the snapshot.
+// ReadPods adds the pods that use the volume's PersistentVolumeClaim to the snapshot.
 func ReadPods(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
 	snap.Volume.Pods, err = live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
 	return err

@@ -19,8 +19,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// keepSettings fills in an empty backupStore or volumeBackupSecret from the schedule of the volume, while the ObjectStore
-// or the Secret exists. A setting is easily left out of an upgrade, so a site that retires its backups deletes those too.
+// keepSettings keeps existing volume backups running when the backupStore or volumeBackupSecret site setting is empty.
+// It recovers the missing values from the volume's backup CronJob, provided that the ObjectStore and the Secret still
+// exist.
+//
+// A setting is easily omitted by accident during an upgrade of the operator, so omitting it does not end the backups.
+// To end them on purpose, the platform team also deletes the ObjectStore or the Secret.
 func keepSettings(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	schedule, _ := snap.Children[spec.VolumeBackupCronJob(app)].(*batchv1.CronJob)
 	lacksStore := reader.Site.BackupStore == ""
@@ -48,8 +52,9 @@ func keepSettings(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 	return nil
 }
 
-// keepPodSettings fills in the settings of restic's pod, which were probably left out together with the others. Without
-// them, restic might not start, not reach the bucket, or lock the workload out of the volume.
+// keepPodSettings recovers the restic image, the backup ServiceAccount and the SELinux setting from the pod template of
+// the backup CronJob. It is called when other backup settings are missing, in which case these were probably omitted
+// too. Without them, restic might fail to start, fail to access the bucket, or lock the workload out of the volume.
 func keepPodSettings(app *v1alpha1.Application, settings *site.Settings, template *corev1.PodTemplateSpec) {
 	settings.ResticImage = cmp.Or(settings.ResticImage, resticContainer(template).Image)
 	if account := template.Spec.ServiceAccountName; account != app.Name {
@@ -61,7 +66,8 @@ func keepPodSettings(app *v1alpha1.Application, settings *site.Settings, templat
 	}
 }
 
-// hasPassword reports whether a Secret exists and has the password of restic. The name may be "".
+// hasPassword reports whether the named Secret exists and contains the restic password. It returns false for an empty
+// name.
 func hasPassword(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, name string) (bool, error) {
 	if name == "" {
 		return false, nil
@@ -73,8 +79,11 @@ func hasPassword(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	return secret.Filled[site.ResticPasswordKey], nil
 }
 
-// findStore returns the name of the ObjectStore that a schedule writes to, or "" if that is gone. Until the schedule has
-// [AnnotationStore], the store is known by its address and its access key.
+// findStore returns the name of the ObjectStore that the volume's backup CronJob writes to. It returns an empty string
+// if that ObjectStore no longer exists.
+//
+// The name is taken from the CronJob's [AnnotationStore] annotation. Until that annotation is set, the ObjectStore is
+// identified by comparing its bucket address and access key Secret with the CronJob's environment variables.
 func findStore(ctx context.Context, reader *live.Reader, schedule *batchv1.CronJob) (string, error) {
 	if installed, err := reader.Watches.Ensure(ctx, kinds.ObjectStore); !installed {
 		return "", err
@@ -106,7 +115,7 @@ func findStore(ctx context.Context, reader *live.Reader, schedule *batchv1.CronJ
 	return slices.Min(matches), nil
 }
 
-// variable returns a variable of a container, or an empty one.
+// variable returns the named environment variable of a container. It returns the zero value if the variable is not set.
 func variable(container *corev1.Container, name string) corev1.EnvVar {
 	for _, env := range container.Env {
 		if env.Name == name {
@@ -116,7 +125,8 @@ func variable(container *corev1.Container, name string) corev1.EnvVar {
 	return corev1.EnvVar{}
 }
 
-// secretOf returns the name of the Secret that a variable of a container comes from, or "".
+// secretOf returns the name of the Secret from which a container reads the named environment variable. It returns an
+// empty string if the variable does not come from a Secret.
 func secretOf(container *corev1.Container, name string) string {
 	source := variable(container, name).ValueFrom
 	if source == nil || source.SecretKeyRef == nil {

@@ -19,7 +19,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Render returns the claim of the volume.
+// Render returns the PersistentVolumeClaim for spec.volume. It returns nil if the Application has no volume.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) []child.Child {
 	volume := spec.Volume(app)
 	if !volume.Managed {
@@ -39,7 +39,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	return []child.Child{claim}
 }
 
-// Claim returns a PersistentVolumeClaim that holds data.
+// Claim renders the PersistentVolumeClaim of a volume or a cache. The claim holds data, so it is never pruned.
 func Claim(
 	app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService, storage string, annotations map[string]string,
 ) child.Child {
@@ -59,11 +59,14 @@ func Claim(
 	}
 }
 
-// ClaimSpec returns the spec of a claim. An existing one keeps its class, which a restore may have changed.
+// ClaimSpec returns the desired spec of a PersistentVolumeClaim. An existing claim keeps its access modes and its
+// current storage class. That class may differ from the one that was originally applied if the claim has been restored
+// from a backup.
 func ClaimSpec(
 	app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService, storage string,
 ) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
-	size, _ := resource.ParseQuantity(storage) // admission has checked it
+	// Admission has already validated the quantity.
+	size, _ := resource.ParseQuantity(storage)
 	mode := corev1.ReadWriteOnce
 	class := snap.Site.StorageClass
 	if service.Ref == spec.Volume(app).Ref && app.Spec.Volume.Shared {
@@ -84,8 +87,11 @@ func ClaimSpec(
 	return desired.WithResources(corev1ac.VolumeResourceRequirements().WithRequests(requests))
 }
 
-// nextSize returns the wanted size if the API server accepts it for a claim, and otherwise the size that it asks for now.
-// Only a bound claim can change: it can grow, and a growth that has not happened can be lowered.
+// nextSize returns the storage size to request for an existing PersistentVolumeClaim. This is the desired size if the
+// API server would accept the change, and otherwise the claim's current request.
+//
+// Only a bound claim can be resized. Its request can be raised, and it can be lowered again as long as it stays above
+// the actual capacity.
 func nextSize(claim *live.Claim, wanted resource.Quantity) resource.Quantity {
 	requested := claim.Spec.Resources.Requests.Storage()
 	capacity := claim.Status.Capacity.Storage()
@@ -96,7 +102,8 @@ func nextSize(claim *live.Claim, wanted resource.Quantity) resource.Quantity {
 	return *requested
 }
 
-// claimWarnings returns a warning if a claim asks for more than the spec does.
+// claimWarnings returns a warning if a PersistentVolumeClaim has to keep a larger storage request than the spec
+// declares.
 func claimWarnings(snap *live.Snapshot, service spec.DataService, size *resource.Quantity, storage string) []warning.Warning {
 	claim := snap.ClaimOrEmpty(service)
 	switch capacity := claim.Status.Capacity.Storage(); {

@@ -9,15 +9,20 @@ import (
 )
 
 const (
-	// repositoryPrefix lets a lifecycle rule tell repositories from archives. An archive begins with its namespace, which
-	// has no underscore.
+	// repositoryPrefix starts the names of restic repositories, so that a bucket's lifecycle rule can distinguish them
+	// from database WAL archives. The name of an archive starts with a namespace, which cannot contain an underscore.
 	repositoryPrefix = "restic_"
-	// annotationPrefixed is "true" on the claims that were created after release 0.4. Older claims keep their repository.
+	// annotationPrefixed is "true" on PersistentVolumeClaims whose restic repository name starts with repositoryPrefix.
+	// Claims that were created by operator version 0.4 or earlier lack the annotation and keep their unprefixed
+	// repository.
 	annotationPrefixed = v1alpha1.Domain + "/prefixed-repository"
 )
 
-// Repository returns the name of the repository of a claim. It follows from the claim alone, so a recreated or copied
-// claim gets a new repository, and a retained claim keeps its own. Each move of its backups begins a new repository.
+// Repository returns the name of the restic repository that stores the backups of a PersistentVolumeClaim.
+//
+// The name is derived only from the claim, including its UID. A recreated or copied claim therefore uses a new
+// repository, while a retained claim keeps the one it had. The name also changes whenever the backups are moved to
+// another store or bucket.
 func Repository(app *v1alpha1.Application, claim *live.Claim) string {
 	name := spec.FolderName04(app.Namespace, claim.Name)
 	if claim.Annotations[annotationPrefixed] == "true" {

@@ -15,17 +15,21 @@ import (
 )
 
 var (
-	// resticMemory is the lowest limit that restic gets, unless a LimitRange permits less.
+	// resticMemory is the minimum memory limit for restic. A lower limit is used only if a LimitRange requires it.
 	resticMemory = resource.MustParse("1Gi")
-	// guessedCPU is restic's request where the LimitRanges are unknown. Most of them admit it.
+	// guessedCPU is the CPU request for restic when the operator cannot read the namespace's LimitRanges. Most
+	// LimitRanges allow this value.
 	guessedCPU = resource.MustParse("100m")
 )
 
-// resticResources returns the smallest requests that the namespace admits, because the pod must fit on the node of the volume,
-// however full that is. It sets limits where the workload has them: a quota may ask for those.
+// resticResources returns the resource requests and limits for the restic container.
+//
+// The requests are as small as the namespace allows, because the pod must fit on the node to which the volume is
+// attached, even if that node is almost full. A CPU or memory limit is set if the workload has one, because a
+// ResourceQuota may require it.
 func resticResources(app *v1alpha1.Application, snap *live.Snapshot) *corev1ac.ResourceRequirementsApplyConfiguration {
 	resources := corev1.ResourceRequirements{
-		// Without an explicit 0, a quota would refuse the pod.
+		// Request 0 CPU explicitly, because a ResourceQuota on CPU would reject a pod without a request.
 		Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("0"), corev1.ResourceMemory: resource.MustParse("128Mi")},
 		Limits:   corev1.ResourceList{},
 	}

@@ -28,17 +28,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// AnnotationStore is on the schedule of a volume while the operator has no backupStore, and names its ObjectStore.
+// AnnotationStore records the name of the ObjectStore on a volume's backup CronJob. It is set only while the
+// backupStore site setting is empty, so that the existing backups can continue.
 const AnnotationStore = v1alpha1.Domain + "/backup-store"
 
-// The variables of restic that show which settings a schedule was rendered with.
+// The names of restic's environment variables from which the operator can recover the settings that an existing backup
+// CronJob was rendered with.
 const (
 	envPassword   = "RESTIC_PASSWORD"
 	envRepository = "RESTIC_REPOSITORY"
 	envAccessKey  = "AWS_ACCESS_KEY_ID"
 )
 
-// LacksStore returns why restic cannot run in the namespace, or nil. consequence begins the message.
+// LacksStore returns an error if restic cannot run in the Application's namespace because there is no usable
+// ObjectStore or password. Otherwise it returns nil. The consequence parameter becomes the beginning of the error
+// message.
 func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
 	var cause string
 	switch settings := snap.VolumeSite(); {
@@ -56,7 +60,8 @@ func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "%s, because %s: ask the platform team", consequence, cause)
 }
 
-// ResticJob returns a Job that runs a script on the volume. A pod that is evicted is replaced after it has ended.
+// ResticJob returns the spec of a Job that runs a restic script with the volume mounted. If the Job's pod is evicted, a
+// replacement is created only after the evicted pod has terminated.
 func ResticJob(
 	app *v1alpha1.Application, snap *live.Snapshot, label, script, repository string, variables map[string]string,
 ) *batchv1ac.JobSpecApplyConfiguration {
@@ -73,7 +78,7 @@ func ResticJob(
 			corev1ac.VolumeMount().WithName(spec.DataVolume).WithMountPath("/data").WithReadOnly(script == restic.BackupScript),
 			corev1ac.VolumeMount().WithName("tmp").WithMountPath("/tmp"))
 
-	// The proxy of a service mesh would keep the Job from ending.
+	// Disable service mesh injection, because the proxy sidecar would prevent the Job from completing.
 	template := child.Pod(app, snap, label, container, child.ProfileRestricted, defaults.Latest).
 		WithLabels(map[string]string{"sidecar.istio.io/inject": "false"}).
 		WithAnnotations(map[string]string{"linkerd.io/inject": "disabled", spec.AnnotationMadeFor: repository})
@@ -105,7 +110,9 @@ func ResticJob(
 	return batchv1ac.JobSpec().WithTemplate(template).WithPodFailurePolicy(child.IgnoreEvictions())
 }
 
-// resticUser returns the user that restic runs as. Only root can read all files and restore their owners.
+// resticUser returns the user ID that restic runs as. It is root where possible, because only root can read all files
+// and restore their ownership. A non-root user is returned if the namespace is restricted, or if the workload uses the
+// restricted profile and sets runAsUser.
 func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	workload := app.Spec.Workload
 	if snap.Restricted || workload.SecurityProfile == child.ProfileRestricted && workload.RunAsUser != 0 {
@@ -114,7 +121,8 @@ func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	return 0
 }
 
-// ResticWarnings returns a warning if restic runs neither as root nor as the user of the workload, and if its resources are a guess.
+// ResticWarnings returns a warning if restic runs neither as root nor as the workload's user. It returns another
+// warning if restic's resource requests had to be guessed because the operator cannot read LimitRanges.
 func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []warning.Warning) {
 	if user := resticUser(app, snap); user != 0 && user != app.Spec.Workload.RunAsUser {
 		warnings = append(warnings, warning.Data("the namespace admits no root, so files are read and restored as user %d: "+
@@ -127,7 +135,8 @@ func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []
 	return warnings
 }
 
-// resticEnv returns the credentials and the address of a repository, and the variables of a script.
+// resticEnv returns the environment variables for the restic container: the credentials, the address of the repository,
+// and the given script-specific variables.
 func resticEnv(
 	snap *live.Snapshot, store restic.Store, repository string, variables map[string]string,
 ) []*corev1ac.EnvVarApplyConfiguration {
@@ -152,7 +161,8 @@ func resticEnv(
 		"TMPDIR":      "/tmp",
 		"PATIENCE":    "30",
 		"REPORT":      corev1.TerminationMessagePathDefault,
-		"GOMAXPROCS":  "2", // restic's memory grows with the cores that it uses
+		// Limit the number of cores, because restic's memory usage grows with it.
+		"GOMAXPROCS": "2",
 	}
 	maps.Copy(values, variables)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
@@ -161,13 +171,17 @@ func resticEnv(
 	return env
 }
 
-// OneShotJob returns a Job that runs once for a subject. The existing Job, which may be nil, is replaced if it was made
-// for another subject, if its settings have changed before it succeeded, or if it has failed and a retry is asked for.
+// OneShotJob returns a restic Job that runs only once for a given subject. The subject parameter identifies the task,
+// for example the UID of the claim to restore. The existing Job may be nil. It is replaced in these cases:
+//   - It was created for a different subject.
+//   - Its settings have changed and it has not succeeded yet, unless [mayFinish] allows it to continue.
+//   - It has failed, and the user has requested a retry.
 func OneShotJob(
 	app *v1alpha1.Application, snap *live.Snapshot,
 	ref kinds.Ref, subject string, desired *batchv1ac.JobSpecApplyConfiguration, existing *batchv1.Job,
 ) child.Child {
-	content, _ := json.Marshal(desired) // an apply configuration has nothing that fails
+	// Marshaling an apply configuration cannot fail.
+	content, _ := json.Marshal(desired)
 	hash := spec.Digest(content)
 	object := batchv1ac.Job(ref.Name, app.Namespace).
 		WithLabels(child.LabelsOf(app, desired.Template.Labels[v1alpha1.LabelApplication])).
@@ -188,8 +202,11 @@ func OneShotJob(
 	return job
 }
 
-// mayFinish reports whether an outdated Job is left alone until it ends. Neither the script of a new release nor other
-// resources are worth an interruption, but a Job that has not started may be waiting for those resources.
+// mayFinish reports whether an unfinished restic Job should be left running although its desired spec has changed.
+//
+// Neither a new script from an operator upgrade nor a change of resources justifies interrupting the Job. The exception
+// is a change of resources while the Job's pod has not started, because the old resources may be what prevents it from
+// starting.
 func mayFinish(snap *live.Snapshot, existing *batchv1.Job, desired *batchv1ac.JobSpecApplyConfiguration) bool {
 	if live.JobHasEnded(existing) {
 		return false
@@ -205,7 +222,8 @@ func mayFinish(snap *live.Snapshot, existing *batchv1.Job, desired *batchv1ac.Jo
 	})
 }
 
-// resticContainer returns the container that runs restic, or an empty one. Admission may have added others.
+// resticContainer returns the restic container of a pod template, or an empty container if there is none. It searches
+// by name, because an admission webhook may have added other containers.
 func resticContainer(template *corev1.PodTemplateSpec) *corev1.Container {
 	for i := range template.Spec.Containers {
 		if c := &template.Spec.Containers[i]; c.Name == restic.Container {

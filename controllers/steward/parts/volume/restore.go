@@ -22,21 +22,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// A restore fills only a claim that was created for it. That is recorded on the claim, and so outlives the Job and the
-// status:
-//
-//  1. All that could mount a claim of this name is stopped, because its pods would start as soon as there is one.
-//  2. The claim is created with the state pending, and the Job runs.
-//  3. The state becomes done. Only then do processes start.
+// A restore writes only to a PersistentVolumeClaim that was created for that restore. The state of the restore is
+// stored in annotations of the claim, so it survives the loss of the Job or of the Application's status. A restore has
+// three steps:
+//   - First, all processes that could mount a claim with this name are stopped. Otherwise their pods would start as
+//     soon as the claim exists.
+//   - Next, the claim is created with the state "pending", and the restore Job runs.
+//   - Finally, the state changes to "done". Only then are the processes started.
 
 const (
-	// annotationClaimSize records on the Job the request and the capacity of the claim. A failed restore is repeated
-	// when either changes.
+	// annotationClaimSize is set on the restore Job and records the requested size and the capacity of the
+	// PersistentVolumeClaim. A failed restore is retried when either value changes.
 	annotationClaimSize = v1alpha1.Domain + "/claim-size"
 	restoreRetries      = 6
 )
 
-// RenderRestore returns the Job that restores the claim, until the claim is filled. A suspension interrupts it.
+// RenderRestore returns the Job that restores the volume from a backup, for as long as that restore is pending. If the
+// Application is suspended before the Job has succeeded, the Job is no longer rendered, which interrupts the restore.
 func RenderRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	if !guard.RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
@@ -70,7 +72,8 @@ func RenderRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child
 	return []child.Child{job}
 }
 
-// restoreJobSpec returns a run of the restore script. It gives up at once if another attempt cannot help.
+// restoreJobSpec returns the spec of the Job that runs the restore script. The Job fails immediately on errors that a
+// retry cannot fix, such as a wrong password or a missing snapshot.
 func restoreJobSpec(
 	app *v1alpha1.Application, snap *live.Snapshot, source *v1alpha1.VolumeRestore,
 ) *batchv1ac.JobSpecApplyConfiguration {
@@ -87,7 +90,8 @@ func restoreJobSpec(
 	return job.WithBackoffLimit(restoreRetries)
 }
 
-// restoreSucceeded reports whether the Job has filled this claim. An injected container may keep it from ending.
+// restoreSucceeded reports whether the restore Job has successfully restored the current PersistentVolumeClaim. It also
+// checks the exit code of the restic container, because an injected sidecar may prevent the Job from completing.
 func restoreSucceeded(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if live.JobCondition(guard.CurrentRestore(app, snap), batchv1.JobComplete) != nil {
 		return true
@@ -98,7 +102,8 @@ func restoreSucceeded(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	})
 }
 
-// restoreAnnotations returns the annotations of the claim about its restore, or nil if it has none.
+// restoreAnnotations returns the annotations that record the source and the state of a restore on the
+// PersistentVolumeClaim. It returns nil if the claim was not created for a restore.
 func restoreAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	source := guard.VolumeSource(app, snap)
 	state := guard.RestoreDone
@@ -114,7 +119,8 @@ func restoreAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[stri
 	return map[string]string{guard.AnnotationRestore: guard.FormatRestore(source), guard.AnnotationRestoreState: state}
 }
 
-// restoreWarnings returns a warning if spec.volume.restore names another namespace, has no effect, or has done its work.
+// restoreWarnings returns a warning if spec.volume.restore refers to a repository of another namespace, has no effect
+// on the existing claim, or can be removed because the restore has finished.
 func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	volume := spec.Volume(app)
 	restore := app.Spec.Volume.Restore
@@ -138,7 +144,7 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 		restore.Repository)}
 }
 
-// ownerWarnings returns a warning if the restore has ended without the owners of the files.
+// ownerWarnings returns a warning if the files were restored but their ownership could not be set.
 func ownerWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	attempts := guard.RestoreAttempts(app, snap)
 	for i := range attempts {

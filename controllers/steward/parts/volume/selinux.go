@@ -20,15 +20,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// With SELinux, each new pod has the files of a claim relabelled to its level, which is random by default. So all pods of
-// a claim need the same level. That depends on the site, and is no part of a revision.
+// On nodes with SELinux, the files of a volume are relabeled with the SELinux level of each new pod that mounts it.
+// That level is random by default, so a second pod locks the first one out. This file therefore gives all pods that
+// mount the volume the same level. The level depends on the site settings and is not part of a revision.
 
-// annotationLevelPending is on the Deployment of a workload whose level changes with its next restart. It has the hash
-// of the rendered template and the time of the last requested restart. A change of either is a restart.
+// annotationLevelPending is set on the workload's Deployment while a change of its SELinux level is postponed until the
+// next restart. The value contains the hash of the rendered pod template and the time of the last requested restart. A
+// change in either one means that the pods are restarting.
 const annotationLevelPending = v1alpha1.Domain + "/selinux-pending"
 
-// SetSELinuxLevel gives all processes that mount the claim one level, or none. They follow the site's setting when the
-// workload restarts anyway.
+// SetSELinuxLevel sets the same SELinux level on all rendered processes that mount the volume, or removes the level
+// from all of them. While the volume is in use, a change of the SELinux site setting is postponed until the workload
+// restarts for another reason.
 func SetSELinuxLevel(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, children []child.Child) {
 	workload := slices.IndexFunc(children, func(c child.Child) bool { return c.Ref == kinds.Deployment.Named(app.Name) })
 	if workload < 0 {
@@ -52,7 +55,8 @@ func SetSELinuxLevel(app *v1alpha1.Application, snap *live.Snapshot, running []s
 	}
 }
 
-// AwaitSELinuxLevel returns why a backup would lock the workload out of the volume, or nil.
+// AwaitSELinuxLevel returns an error if backups must wait until the workload has restarted with its fixed SELinux
+// level, and nil otherwise. Until then, a backup pod would relabel the files and lock the workload out of the volume.
 func AwaitSELinuxLevel(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if !snap.Site.SELinux || currentLevel(app, snap) != "" || !isInUse(app, snap) {
 		return nil
@@ -61,19 +65,24 @@ func AwaitSELinuxLevel(app *v1alpha1.Application, snap *live.Snapshot) *status.E
 		"because they would lock it out of the volume: run kubectl terdut restart -n %s %s", app.Namespace, app.Name)
 }
 
-// detectRestart returns the value of annotationLevelPending, and reports whether the workload restarts.
+// detectRestart reports whether the workload's pods are being restarted, because the pod template has changed or a
+// restart was requested. It also returns the new value for annotationLevelPending.
 func detectRestart(existing *appsv1.Deployment, template *child.PodTemplate, p spec.Process) (record string, restarts bool) {
 	lastHash, lastRestart, isRecorded := strings.Cut(existing.Annotations[annotationLevelPending], "/")
 	hash := lastHash
-	if p.Earlier == nil || !p.Earlier.IsLive { // a template that was read back has other bytes, and the same pods
-		content, _ := json.Marshal(template) // an apply configuration has nothing that fails
+	// Keep the previous hash if the template was read back from the live Deployment. Such a template serializes
+	// differently, although it describes the same pods.
+	if p.Earlier == nil || !p.Earlier.IsLive {
+		// Marshaling an apply configuration cannot fail.
+		content, _ := json.Marshal(template)
 		hash = spec.Digest(content)
 	}
 	restart := existing.Spec.Template.Annotations[spec.AnnotationRestartedAt]
 	return hash + "/" + restart, isRecorded && restart != lastRestart || lastHash != "" && hash != lastHash
 }
 
-// isInUse reports whether the workload mounts the claim, and it or a worker should have pods.
+// isInUse reports whether the workload's Deployment mounts the volume, and at least one Deployment that mounts the
+// volume is not scaled to zero.
 func isInUse(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasPods := func(ref kinds.Ref) bool {
 		return snap.MountsVolumeNow(app, ref) && !snap.PodsOf(app, ref).IsScaledToZero()
@@ -81,7 +90,8 @@ func isInUse(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return snap.MountsVolumeNow(app, kinds.Deployment.Named(app.Name)) && slices.ContainsFunc(snap.ExistingProcesses(app), hasPods)
 }
 
-// wantedLevel returns the level that the site asks for, or "".
+// wantedLevel returns the SELinux level that the Application's pods should have according to the site settings. It
+// returns an empty string if the SELinux setting is disabled.
 func wantedLevel(app *v1alpha1.Application, snap *live.Snapshot) string {
 	if !snap.Site.SELinux {
 		return ""
@@ -89,8 +99,8 @@ func wantedLevel(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return levelOf(app)
 }
 
-// currentLevel returns the level of the existing workload, or "". Without the site's setting, it ignores a level that
-// others have chosen.
+// currentLevel returns the SELinux level in the workload's existing Deployment, or an empty string if there is none. If
+// the SELinux site setting is disabled, it ignores any level other than the one that the operator would assign.
 func currentLevel(app *v1alpha1.Application, snap *live.Snapshot) string {
 	if snap.Workload.Deployment == nil {
 		return ""
@@ -105,7 +115,8 @@ func currentLevel(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return ""
 }
 
-// UsesSELinux reports whether the existing workload shows that the site asks for levels.
+// UsesSELinux infers from the workload's existing Deployment whether the SELinux site setting is enabled. A plan uses
+// it when the site settings are unknown.
 func UsesSELinux(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasLevel := currentLevel(app, snap) != ""
 	if workload := snap.Workload.Deployment; workload != nil && workload.Annotations[annotationLevelPending] != "" {
@@ -114,16 +125,19 @@ func UsesSELinux(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return hasLevel
 }
 
-// levelOf returns the level of the claim. It has three categories, so no pod with a random pair of them can use the files.
+// levelOf derives the SELinux level for an Application's volume from its namespace and name. The level has three
+// categories. Randomly assigned levels have only two, so a pod with a random level can never access the files.
 func levelOf(app *v1alpha1.Application) string {
 	sum := sha256.Sum256([]byte(app.Namespace + "/" + app.Name))
 	return fmt.Sprintf("s0:c%d,c%d,c%d", sum[0], 300+int(sum[1]), 600+int(sum[2]))
 }
 
-// setLevel sets the level of a pod. For "", it removes the level that an earlier revision may have.
+// setLevel sets the SELinux level in a pod template. An empty level removes the SELinux options, which a template from
+// an earlier revision may contain.
 func setLevel(template *child.PodTemplate, level string) {
 	switch security := template.Spec.SecurityContext; {
-	case security == nil: // another field manager has taken it over
+	// The template has no security context if another field manager has taken over that field.
+	case security == nil:
 	case level == "":
 		security.SELinuxOptions = nil
 	default:
@@ -131,7 +145,7 @@ func setLevel(template *child.PodTemplate, level string) {
 	}
 }
 
-// templateOf returns the pod template of a child, or nil.
+// templateOf returns the pod template of a rendered Deployment, Job or CronJob. It returns nil for other kinds.
 func templateOf(c *child.Child) *child.PodTemplate {
 	switch o := c.Object.(type) {
 	case *appsv1ac.DeploymentApplyConfiguration:

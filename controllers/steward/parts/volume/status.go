@@ -14,7 +14,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Status returns the message of the condition VolumeReady, or why the volume is not ready.
+// Status returns the message for the VolumeReady condition, or an error that explains why the volume is not ready.
 func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	volume := spec.Volume(app)
 	if !volume.Managed {
