@@ -50,7 +50,8 @@ func (p *plugin) resume() *cobra.Command {
 				return err
 			}
 			message := "is resumed"
-			// This read only refines the message. Ignore its error, so that permission to patch is enough to resume.
+			// Read the resource first, to tell the user if it was not paused. A read error is ignored, so that
+			// permission to patch is enough to resume.
 			if before, unread := resource.Get(cmd.Context(), c, o); unread == nil && !resource.IsPaused(before.Object) {
 				message = "was not paused"
 			}

@@ -166,8 +166,9 @@ func (p *plugin) checkOutput(cmd *cobra.Command) error {
 	return fmt.Errorf("--output is %q: use %s or %s", p.output, strings.Join(known[:last], ", "), known[last])
 }
 
-// print writes the result of a command. For -o json or -o yaml it encodes value, and otherwise it calls text to write
-// human-readable output. It returns errFinding if found is true.
+// print writes the result of a command. For -o json or -o yaml it encodes value. Otherwise it calls the `text` function
+// to write human-readable output. The `found` parameter is true if the command found a problem, in which case print
+// returns errFinding.
 func (p *plugin) print(value any, found bool, text func()) error {
 	if p.isForPrograms() {
 		encoded, err := p.encode(value)

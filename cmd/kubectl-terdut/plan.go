@@ -146,8 +146,8 @@ func (p *plugin) planOne(
 	change.Unseen = cluster.TakeUnseen()
 	p.remarkOnChildren(m, all)
 	if change.IsEmpty() {
-		// The resource does not change, so its children were needed only for their warnings. An error is irrelevant
-		// here.
+		// The resource does not change, so the plan does not list its child objects. They were rendered only to print
+		// their warnings, so a rendering error is ignored.
 		return change, nil
 	}
 	if flags == nil {

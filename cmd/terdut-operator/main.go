@@ -101,8 +101,8 @@ func run(s settings) error {
 	options.LeaderElection = s.leaderElect
 	options.LeaderElectionID = s.leaseName()
 	options.LeaderElectionNamespace = s.namespace
-	// Releasing the lease is safe, because the process exits when the manager stops. The next leader then does not have
-	// to wait for the lease to expire.
+	// Release the leader lease on shutdown, so that the next leader does not have to wait for it to expire. This is
+	// safe because the process exits as soon as the manager stops.
 	options.LeaderElectionReleaseOnCancel = true
 	mgr, err := controllers.NewManager(cfg, options)
 	if err != nil {

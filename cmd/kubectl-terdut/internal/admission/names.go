@@ -24,9 +24,9 @@ var optionalBlocks = []string{
 	"spec.route", "spec.scaling", "spec.migration", "spec.network", "spec.onCall",
 }
 
-// effects are warnings that accompany the suggestion of a field that turns something off. They are matched by the end
-// of the field path. Other tools use similar names with a different meaning, so a user might follow the suggestion
-// without expecting its effect.
+// effects are warnings to print when the advice for an unknown field suggests a field that turns something off, such as
+// spec.suspended. Other tools use similar names with a different meaning, so a user might follow the suggestion without
+// expecting its effect. Entries are matched by the end of the field path.
 var effects = []struct{ suffix, text string }{
 	{"spec.suspended", "spec.suspended stops all pods. To keep them running and only hold back changes, use kubectl terdut pause."},
 	{"backup.enabled", "With false, that field turns off the backups."},

@@ -95,7 +95,8 @@ func (s *cluster) paging() []Finding {
 	return out
 }
 
-// require returns a finding if the named program is missing or not running. without describes the consequence.
+// require returns a finding if the named program is missing or not running. The `without` parameter describes what
+// fails as a result.
 func require(name string, found Presence, without, command string) []Finding {
 	switch found {
 	case No:
@@ -145,8 +146,8 @@ func isExtraMonitor(name string) bool {
 }
 
 // unselectedAmong returns a finding for each monitoring object that is silently ignored because no Prometheus or
-// Alertmanager selects it. It checks only objects whose name passes includes. If the selecting kind has no objects at
-// all, it reports nothing, because the delivery and paging checks cover that case.
+// Alertmanager selects it. The `includes` function chooses which objects to check, by name. If the cluster has no
+// Prometheus or Alertmanager at all, other checks report that instead.
 func (s *cluster) unselectedAmong(includes func(name string) bool) []Finding {
 	var out []Finding
 	for _, c := range selections {
@@ -171,9 +172,9 @@ func (s *cluster) unselectedAmong(includes func(name string) bool) []Finding {
 	return out
 }
 
-// selects reports whether by, such as a Prometheus, selects the object o with both its label selector and its namespace
-// selector. A missing label selector matches nothing, and a missing namespace selector matches only the namespace of
-// by. An empty selector matches everything.
+// selects reports whether a Prometheus, ThanosRuler or Alertmanager (the `by` parameter) selects the object o. Both its
+// label selector and its namespace selector must match. A missing label selector matches nothing, and a missing
+// namespace selector matches only the selecting object's own namespace. An empty selector matches everything.
 func (s *cluster) selects(by *unstructured.Unstructured, selector string, o *unstructured.Unstructured) bool {
 	if !selectorOf(by, selector+"Selector").Matches(labels.Set(o.GetLabels())) {
 		return false

@@ -222,8 +222,8 @@ func module(kind *resource.Kind) detector {
 	})
 }
 
-// objects returns a detector that looks for an object of a third-party kind, such as Gateway, for which works returns
-// true.
+// objects returns a detector that looks for a working object of a third-party kind, such as a Gateway. The `works`
+// function decides whether an object counts as working.
 func objects(kind string, works func(unstructured.Unstructured) bool) detector {
 	return func(s *cluster) Presence {
 		if s.isForbidden(kind) {

@@ -14,9 +14,9 @@ const MaxSize = 32 << 20
 // nodeSize is the number of bytes charged for each value that a YAML alias copies, in addition to the value's text.
 const nodeSize = 100
 
-// maxIndicators limits the number of characters in the input that can start a YAML value, such as ":" and "-". MaxSize
-// alone does not bound memory use, because even a very short value takes several hundred bytes once it is parsed.
-// Typical manifests reach both limits at about the same size.
+// maxIndicators limits the estimated number of YAML values in the input. The estimate counts indicator characters, such
+// as ":" and "-". MaxSize alone does not bound memory use, because even a very short value takes several hundred bytes
+// once it is parsed. Typical manifests reach both limits at about the same size.
 const maxIndicators = 2_000_000
 
 var (

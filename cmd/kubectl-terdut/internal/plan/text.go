@@ -17,8 +17,8 @@ import (
 // wording holds the words with which an action is printed in a plan.
 type wording struct {
 	action preview.Action
-	// verb is the first column of a row with this action. counted follows the number of such rows in the summary line,
-	// as in "2 to create".
+	// verb is the first column of a row with this action, such as "create". The counted field is the label for the
+	// number of such rows in the summary line, such as "to create".
 	verb, counted string
 	// object is an optional phrase at the start of the row's details column, such as "with its data".
 	object string
@@ -42,8 +42,9 @@ var wordings = []wording{
 	{skipped, "skip", "not looked at", ""},
 }
 
-// Text formats a plan as human-readable text that ends with a summary line. red highlights the loss of data. complete
-// is applied to each table, and adds the user's cluster flags to the kubectl commands that the table suggests.
+// Text formats a plan as human-readable text that ends with a summary line. The red function highlights the loss of
+// data. The complete function is applied to each table, and adds the user's cluster flags to the kubectl commands in
+// it.
 func Text(changes []Change, red, complete func(string) string) string {
 	if len(changes) == 0 {
 		return "nothing changes\n"

@@ -38,8 +38,8 @@ type Selection struct {
 }
 
 // Select parses command-line arguments into a Selection. The arguments can be empty, a kind, a name, a kind followed by
-// names, or several kind/name pairs. everywhere selects all namespaces, but a resource that is specified by both kind
-// and name is always looked up in the given namespace.
+// names, or several kind/name pairs. If `everywhere` is true, all namespaces are selected. However, a resource that is
+// specified by both kind and name is always looked up in the given namespace.
 func Select(args []string, namespace string, everywhere bool) (Selection, error) {
 	var s Selection
 	if !everywhere {

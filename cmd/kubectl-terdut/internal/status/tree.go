@@ -143,8 +143,9 @@ func degraded(r *resource.Resource) *metav1.Condition {
 	return r.TrueCondition(v1alpha1.ConditionDegraded)
 }
 
-// problems returns one section of text for each distinct message among the conditions that find returns. If several
-// resources have the same message, the section names the first resource and counts the others.
+// problems returns the sections of the output that describe one type of problem. The `find` function returns the
+// condition that shows the problem for a resource, or nil. Resources with the same message share one section, which
+// names the first resource and counts the others.
 func problems(all []*resource.Resource, predicate string, find func(*resource.Resource) *metav1.Condition, style Style) []string {
 	var firsts []*resource.Resource
 	count := map[string]int{}

@@ -26,13 +26,12 @@ import (
 // Interval is the time between two polls of the cluster while a command waits or watches.
 const Interval = time.Second
 
-// restartReads is the number of polls after which a restart caused by a just-changed ConfigMap is visible in the status
-// of an Application.
+// restartReads is the number of polls for which `status --wait` keeps checking an Application that is ready and uses a
+// ConfigMap. If the ConfigMap has just changed, the resulting restart appears in the status within this many polls.
 const restartReads = int((process.ConfigMapDelay + 3*time.Second) / Interval)
 
-// recentChange limits which database restarts a wait takes into account: the change that causes the restart must have
-// been applied at most this long before the wait began. This prevents an old database change from blocking the wait for
-// a later release.
+// recentChange is the maximum age of a change to a database for which `status --wait` also waits until the database has
+// restarted. The limit prevents an old change from blocking the wait for a later release.
 const recentChange = 5 * time.Minute
 
 // Waiter polls the cluster until resources reach a state. All fields are required.
