@@ -31,9 +31,9 @@ func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1al
 	return &executor{reader: r.reader, w: w, batch: batch, outdated: r.outdated, app: app, snap: snap}
 }
 
-// execute carries out the steps. A step that fails holds back only the children that need it. It returns what has become of
+// executeSteps carries out the steps. A step that fails holds back only the children that need it. It returns what has become of
 // the rendered children, and the problems of the others.
-func (x *executor) execute(ctx context.Context, steps []decide.Step) (done child.Results, errs error) {
+func (x *executor) executeSteps(ctx context.Context, steps []decide.Step) (done child.Results, errs error) {
 	keeper := retention.Keeper{App: x.app, Status: x.w}
 	done = make(child.Results, 0, len(steps))
 	x.app.Status.Retained = nil
