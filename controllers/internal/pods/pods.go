@@ -18,6 +18,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -301,7 +302,7 @@ func Problem(pods []corev1.Pod) *status.Error {
 func whyUnscheduled(cause string) string {
 	text := "a pod cannot be scheduled: " + status.Shorten(cause)
 	if strings.Contains(cause, "unbound immediate PersistentVolumeClaims") {
-		text += status.NormalAtFirst
+		text += phrase.NormalAtFirst
 	}
 	return text
 }

@@ -14,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
@@ -164,7 +165,7 @@ func NotAccepted(object *unstructured.Unstructured) string {
 	parents := parentsOf(object)
 	if len(parents) == 0 {
 		return "no controller has accepted the HTTPRoute yet: check that the Gateway exists and that its controller runs" +
-			status.NormalAtFirst
+			phrase.NormalAtFirst
 	}
 	problem := ""
 	for _, parent := range parents {
@@ -175,7 +176,7 @@ func NotAccepted(object *unstructured.Unstructured) string {
 				continue
 			}
 			accepted = false
-			problem = "its controller has not reported " + want + " yet" + status.NormalAtFirst
+			problem = "its controller has not reported " + want + " yet" + phrase.NormalAtFirst
 			if c != nil && c.Status != metav1.ConditionTrue {
 				problem = status.Shorten(c.Reason + ": " + cmp.Or(c.Message, advice[c.Reason], "see the log of its controller"))
 			}

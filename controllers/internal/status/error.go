@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 )
 
 // Error is an expected problem that prevents a reconcile from reaching the desired state. It is reported to the user in
@@ -57,10 +58,10 @@ func (e *Error) Because(cause error) *Error {
 	return e
 }
 
-// AtFirst marks the error as expected while a resource is starting up, by appending [NormalAtFirst] to its message. The
+// AtFirst marks the error as expected while a resource is starting up, by appending [phrase.NormalAtFirst] to its message. The
 // error is then recorded as a Normal Event, unless the resource was already Ready. It returns e.
 func (e *Error) AtFirst() *Error {
-	e.Message += NormalAtFirst
+	e.Message += phrase.NormalAtFirst
 	return e
 }
 

@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/events"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -78,10 +79,7 @@ func isProgress(c metav1.Condition) bool {
 	return strings.HasSuffix(c.Reason, "Progress") || c.Reason == "Progressing"
 }
 
-// NormalAtFirst ends the message of a wait that a healthy start has too, and whose reason also stands for faults.
-const NormalAtFirst = "; this is normal only at first"
-
-func isStarting(c metav1.Condition) bool { return strings.Contains(c.Message, NormalAtFirst) }
+func isStarting(c metav1.Condition) bool { return strings.Contains(c.Message, phrase.NormalAtFirst) }
 
 // intended are the reasons of states that somebody has asked for.
 var intended = []string{paused, "Suspended", "Requested", "Idle", "InReview", "UnmanagedPolicy"}
@@ -103,7 +101,7 @@ func Shorten(text string) string {
 
 func truncate(text string, length int) string {
 	if runes := []rune(text); len(runes) > length {
-		return string(runes[:length-1]) + "…"
+		return string(runes[:length-1]) + phrase.Truncated
 	}
 	return text
 }

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
@@ -33,6 +34,6 @@ func (w *Writer) isNew(condition, text string) bool {
 	}
 	// Up to release 0.7, a message was cut together with its warnings.
 	_, hasWarnings := warning.Cut(c.Message)
-	wasCut := hasWarnings && strings.HasSuffix(c.Message, "…")
+	wasCut := hasWarnings && strings.HasSuffix(c.Message, phrase.Truncated)
 	return !wasCut && !strings.Contains(c.Message, text)
 }

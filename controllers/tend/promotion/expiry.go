@@ -1,26 +1,26 @@
 package promotion
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
 // checkExpiry refuses the new request of an expired App. The refusal is final: Git may have moved on by the time that
 // somebody extends the sandbox.
 func checkExpiry(app *v1alpha1.App, now time.Time) error {
-	refusal := refusalOf(app.Spec.Promotion)
+	rejected := phrase.PromotionRejected(app.Spec.Promotion.Request, app.Spec.Promotion.Image)
 	switch {
 	case !now.Before(sandbox.Expiry(app).Time):
 		return refuse(v1alpha1.ReasonExpired, "%s, because the App has expired: set a later spec.expiry, or ask the platform team "+
-			"for a waiver (a date in the annotation %s). Then change spec.promotion.request", refusal, v1alpha1.AnnotationResume)
+			"for a waiver (a date in the annotation %s). Then change spec.promotion.request", rejected, v1alpha1.AnnotationResume)
 	case WasRefusedAsExpired(app):
-		return refuse(v1alpha1.ReasonExpired, "%s while the App was expired. %s", refusal, askAgain)
+		return refuse(v1alpha1.ReasonExpired, "%s while the App was expired. %s", rejected, askAgain)
 	}
 	return nil
 }
@@ -31,13 +31,6 @@ func WasRefusedAsExpired(app *v1alpha1.App) bool {
 	if c == nil || c.Reason != v1alpha1.ReasonExpired || !IsNew(app) {
 		return false
 	}
-	return strings.HasPrefix(c.Message, refusalOf(app.Spec.Promotion)) || c.Message == expired07
-}
-
-// refusalOf returns the beginning of the message that refuses a request. It is stored state, so its wording must stay.
-func refusalOf(want *v1alpha1.PromotionRequest) string {
-	if want.Image == "" {
-		return fmt.Sprintf("request %q was refused", want.Request)
-	}
-	return fmt.Sprintf("request %q for %s was refused", want.Request, want.Image)
+	rejected := phrase.PromotionRejected(app.Spec.Promotion.Request, app.Spec.Promotion.Image)
+	return strings.HasPrefix(c.Message, rejected) || c.Message == phrase.LegacyPromotionRejected
 }

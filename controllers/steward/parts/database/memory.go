@@ -8,16 +8,13 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-const (
-	// memoryKillText begins the warning about a kill.
-	memoryKillText = "PostgreSQL was killed for lack of memory"
-	// memoryKillAge is how long a kill stays in the status, unless its pod is replaced before.
-	memoryKillAge = 24 * time.Hour
-)
+// memoryKillAge is how long a kill stays in the status, unless its pod is replaced before.
+const memoryKillAge = 24 * time.Hour
 
 // memoryKillWarning returns a warning about the last recent kill of an instance, if there is one.
 func memoryKillWarning(members []corev1.Pod, now time.Time) (kill warning.Warning) {
@@ -26,7 +23,7 @@ func memoryKillWarning(members []corev1.Pod, now time.Time) (kill warning.Warnin
 		if killed := cnpg.KilledForMemory(&members[i]); !killed.IsZero() && killed.After(last) {
 			last = killed
 			kill = warning.Data("%s in pod %s at %s: raise spec.database.size, or use smaller rows and queries",
-				memoryKillText, members[i].Name, killed.UTC().Format(time.RFC3339))
+				phrase.DatabaseOutOfMemory, members[i].Name, killed.UTC().Format(time.RFC3339))
 		}
 	}
 	return kill
@@ -35,5 +32,5 @@ func memoryKillWarning(members []corev1.Pod, now time.Time) (kill warning.Warnin
 // reportsMemoryKill reports whether the status warns of a kill, so that the pods of a healthy database have to be read.
 func reportsMemoryKill(app *v1alpha1.Application) bool {
 	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
-	return condition != nil && strings.Contains(condition.Message, memoryKillText)
+	return condition != nil && strings.Contains(condition.Message, phrase.DatabaseOutOfMemory)
 }

@@ -8,6 +8,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
@@ -206,7 +207,7 @@ func storageSize(app *v1alpha1.Application) string {
 func storageWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) (warnings []warning.Warning) {
 	if desired.Storage.Size != storageSize(app) {
 		warnings = append(warnings, warning.Hint(
-			"the database keeps its %s, because volumes cannot shrink: set spec.database.storage to that", desired.Storage.Size))
+			"the database keeps its %s, because volumes "+phrase.CannotShrink+": set spec.database.storage to that", desired.Storage.Size))
 	}
 	if spec.QuantityBytes(desired.Storage.Size) < 1<<30 {
 		warnings = append(warnings, warning.Mistake(

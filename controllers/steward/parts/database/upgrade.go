@@ -11,6 +11,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/cnpg"
@@ -202,7 +203,7 @@ func checkDowngrade(app *v1alpha1.Application, snap *live.Snapshot, major int) *
 		return nil
 	}
 	problem := status.Stalled("", v1alpha1.ReasonInvalid,
-		"spec.database.version: %s has data of PostgreSQL %d, which cannot be downgraded: set it to \"%[2]d\", or remove it",
+		"spec.database.version: %s has data of PostgreSQL %d, which "+phrase.CannotBeDowngraded+": set it to \"%[2]d\", or remove it",
 		spec.Database(app).Ref, stored)
 	if !cnpg.HasStarted(snap.Database) {
 		problem.Message += ". If it has never started, create it again with " + spec.RetryCommand(app)

@@ -9,6 +9,7 @@ import (
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/kinds"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
@@ -19,16 +20,11 @@ import (
 // maxNamedFields is the number of fields that a warning names.
 const maxNamedFields = 6
 
-// The phrases by which [OutlastsRollback] knows a warning.
-const (
-	phraseAdded       = "keeps what was added with kubectl"
-	phrasePaused      = "is paused, so it rolls nothing out"
-	phraseUncorrected = "has edits that are not corrected yet"
-)
-
 // OutlastsRollback reports whether a warning in the status is about an edit that a rollback does not take back.
 func OutlastsRollback(text string) bool {
-	return strings.Contains(text, phraseAdded) || strings.Contains(text, phrasePaused) || strings.Contains(text, phraseUncorrected)
+	return strings.Contains(text, phrase.AddedWithKubectl) ||
+		strings.Contains(text, phrase.DeploymentPaused) ||
+		strings.Contains(text, phrase.EditsNotCorrected)
 }
 
 // editWarnings names the edits of a process that an apply of its child leaves in place. Values may be secret, so it has none.
@@ -52,14 +48,15 @@ func editWarnings(app *v1alpha1.Application, existing live.Pods, p spec.Process,
 	}
 	if len(added) > 0 {
 		all = append(all, warning.Hint("%s %s: %s. Put that into the manifest, or remove it with %s",
-			p.Ref, phraseAdded, listFields(added), editCommand(app, p.Ref)))
+			p.Ref, phrase.AddedWithKubectl, listFields(added), editCommand(app, p.Ref)))
 	}
 	return all
 }
 
 // PausedNotice says that a Deployment is paused, and how to resume it.
 func PausedNotice(d *appsv1.Deployment) string {
-	return fmt.Sprintf("Deployment %s %s: run kubectl -n %s rollout resume deployment/%s", d.Name, phrasePaused, d.Namespace, d.Name)
+	return fmt.Sprintf("Deployment %s %s: run kubectl -n %s rollout resume deployment/%s",
+		d.Name, phrase.DeploymentPaused, d.Namespace, d.Name)
 }
 
 // UncorrectedWarnings names the fields of a pod spec among the drift that a reconcile has left in a child.
@@ -72,7 +69,7 @@ func UncorrectedWarnings(ref kinds.Ref, drift []string, isBlocked bool) []warnin
 	if isBlocked {
 		next = "They are corrected as soon as it can be updated"
 	}
-	return []warning.Warning{warning.Hint("%s %s: %s. %s", ref, phraseUncorrected, listFields(drift), next)}
+	return []warning.Warning{warning.Hint("%s %s: %s. %s", ref, phrase.EditsNotCorrected, listFields(drift), next)}
 }
 
 func editCommand(app *v1alpha1.Application, ref kinds.Ref) string {
