@@ -1,4 +1,5 @@
-// Package warning has the warnings that conditions, Events and the plugin show, and decides which come first.
+// Package warning defines the warnings that appear in conditions, Events and the plugin's output, and orders them by
+// severity.
 package warning
 
 import (
@@ -10,51 +11,55 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
 )
 
-// Severity is the harm that a warning is about. A higher one comes first.
+// Severity ranks warnings by the harm that they describe. Warnings with a higher severity are shown first.
 type Severity int
 
-// The severities. All but SeverityHint fail --strict=all.
+// The severities, from lowest to highest. Every severity except SeverityHint fails the plugin's --strict=all check.
 const (
 	SeverityHint Severity = iota
 	SeverityMistake
 	SeverityData
 )
 
-// maxShown is the number of warnings of one condition. Each is an Event, and a spec can cause thousands.
+// maxShown limits the number of warnings that are shown for one condition. Each warning becomes an Event, and a single
+// spec can cause thousands of warnings.
 const maxShown = 10
 
-// Warning says where the result differs from what the author of a spec may expect. The zero value is no warning.
+// Warning describes a result that may differ from what the author of a spec expects. The zero value means that there is
+// no warning.
 type Warning struct {
 	Severity Severity
 	Text     string
-	// Pending is true if the harm begins only when a child is next applied.
+	// Pending is true if the harm has not happened yet, and will begin the next time that the affected object is
+	// applied.
 	Pending bool
 }
 
-// String returns the text.
+// String returns the text of the warning.
 func (w Warning) String() string { return w.Text }
 
-// Data returns a warning that data or protection is lost, or in danger.
+// Data returns a warning that data or a security protection has been lost or is at risk.
 func Data(format string, args ...any) Warning {
 	return Warning{Severity: SeverityData, Text: fmt.Sprintf(format, args...)}
 }
 
-// Pending is [Data] for harm that the next apply of a child sets off. It fails a plan even if the stored spec has its cause.
+// Pending returns a [Data] warning about harm that will begin the next time that a child object is applied. The plan
+// command treats such a warning as new, even if the stored spec already contains its cause.
 func Pending(format string, args ...any) Warning {
 	return Warning{Severity: SeverityData, Text: fmt.Sprintf(format, args...), Pending: true}
 }
 
-// Mistake returns a warning about a setting that does not do what its author means.
+// Mistake returns a warning about a setting that does not have the effect that its author intended.
 func Mistake(format string, args ...any) Warning {
 	return Warning{Severity: SeverityMistake, Text: fmt.Sprintf(format, args...)}
 }
 
-// Hint returns a warning about something that may be intended, or that no manifest can correct.
+// Hint returns a warning about something that may be intentional, or that cannot be corrected in a manifest.
 func Hint(format string, args ...any) Warning {
 	return Warning{Severity: SeverityHint, Text: fmt.Sprintf(format, args...)}
 }
 
-// Sort returns each warning once, the most severe first.
+// Sort returns the warnings in order of decreasing severity, without duplicates and empty warnings.
 func Sort(warnings []Warning) (sorted []Warning) {
 	seen := map[Warning]bool{}
 	for _, w := range warnings {
@@ -67,7 +72,8 @@ func Sort(warnings []Warning) (sorted []Warning) {
 	return sorted
 }
 
-// Shown returns the warnings that are shown for a condition: the most severe, and a hint if there are more.
+// Shown returns the warnings to display for a condition, most severe first. If there are more than maxShown warnings,
+// the rest are replaced by one hint that reports the total.
 func Shown(condition string, warnings []Warning) []Warning {
 	sorted := Sort(warnings)
 	if len(sorted) <= maxShown {
@@ -76,7 +82,7 @@ func Shown(condition string, warnings []Warning) []Warning {
 	return append(sorted[:maxShown], Hint("%s has %d warnings: correct the first %d to see the others", condition, len(sorted), maxShown))
 }
 
-// Append returns the message of a condition with warnings at its end.
+// Append adds warnings to the end of a condition's message, most severe first.
 func Append(message string, warnings ...Warning) string {
 	for _, w := range Sort(warnings) {
 		message += conditiontext.WarningSeparator + w.Text
@@ -84,7 +90,7 @@ func Append(message string, warnings ...Warning) string {
 	return message
 }
 
-// Cut returns the message of a condition without its warnings, and reports whether it had any.
+// Cut returns a condition's message without the warnings at its end, and reports whether there were any.
 func Cut(message string) (before string, found bool) {
 	before, _, found = strings.Cut(message, conditiontext.WarningSeparator)
 	return before, found

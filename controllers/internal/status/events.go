@@ -17,38 +17,41 @@ import (
 )
 
 const (
-	// maxMessage is the length of a warning or of the message before it in characters, and of an Event in bytes, as the API server counts.
+	// maxMessage limits the length of messages. In a condition, it applies separately to the main message and to each
+	// warning, and counts characters. In an Event, it applies to the whole message and counts bytes, as the API server
+	// does.
 	maxMessage = 1024
-	// maxForeign is the length of a text from another program.
+	// maxForeign is the maximum number of characters that a message quotes from the output of another program.
 	maxForeign = 300
 )
 
-// Event records something that the operator did.
+// Event records a Normal Event about an action of the operator.
 func (w *Writer) Event(reason, format string, args ...any) {
 	Emit(w.Recorder, w.obj, corev1.EventTypeNormal, reason, fmt.Sprintf(format, args...))
 }
 
-// Warning records something that a person may have to look at.
+// Warning records a Warning Event about something that may need a user's attention.
 func (w *Writer) Warning(reason, format string, args ...any) {
 	Emit(w.Recorder, w.obj, corev1.EventTypeWarning, reason, fmt.Sprintf(format, args...))
 }
 
-// Emit records an Event about any object.
+// Emit records an Event about any object, and truncates the message to the length that the API server accepts.
 func Emit(recorder events.EventRecorder, obj runtime.Object, eventType, reason, message string) {
-	if len(message) > maxMessage { // the warnings have Events of their own
+	// If the message is too long, drop the appended warnings first. Each of them is also recorded as a separate Event.
+	if len(message) > maxMessage {
 		message, _ = warning.Cut(message)
 	}
 	message = strings.ToValidUTF8(message[:min(len(message), maxMessage)], "")
-	// The recorder counts Events that differ only in their message as one, with the first
-	// message. A different related object keeps them apart.
+	// The recorder merges Events that differ only in their message, and keeps the first message. To keep such Events
+	// separate, each one refers to a related object that is derived from a hash of its message.
 	sum := fnv.New32a()
 	_, _ = sum.Write([]byte(message)) // never fails
 	related := &corev1.ObjectReference{FieldPath: fmt.Sprintf("message-%08x", sum.Sum32())}
 	recorder.Eventf(obj, related, eventType, reason, "Reconcile", "%s", message)
 }
 
-// changes returns the conditions that are worth an Event: Ready when it becomes True, and
-// each new trouble, once for each reason.
+// changes returns the changed conditions that should be recorded as Events: Ready when it becomes True, and each new
+// problem. If several conditions have the same reason, only the first is returned.
 func changes(before, after []metav1.Condition) []metav1.Condition {
 	var out []metav1.Condition
 	seen := map[string]bool{}
@@ -68,8 +71,9 @@ func changes(before, after []metav1.Condition) []metav1.Condition {
 	return out
 }
 
-// isExpectedOfNewObject reports whether a condition is not worth an Event in the first status of an object. Every new
-// object is in progress, and in a cluster without the Prometheus operator every Application lacks monitoring.
+// isExpectedOfNewObject reports whether a condition is so common in the first status of an object that it needs no
+// Event. Every new object is still in progress, and every Application lacks monitoring if the Prometheus operator is
+// not installed.
 func isExpectedOfNewObject(c metav1.Condition) bool {
 	lacksMonitoring := c.Type == "MonitoringReady" && c.Reason == "DependencyNotInstalled"
 	return lacksMonitoring || isProgress(c)
@@ -79,12 +83,14 @@ func isProgress(c metav1.Condition) bool {
 	return strings.HasSuffix(c.Reason, "Progress") || c.Reason == "Progressing"
 }
 
+// isStarting reports whether a condition describes a wait that is normal while an object starts.
 func isStarting(c metav1.Condition) bool { return strings.Contains(c.Message, phrase.NormalAtFirst) }
 
-// intended are the reasons of states that somebody has asked for.
+// intended lists the reasons of states that a user requested. These states are recorded as Normal Events.
 var intended = []string{paused, "Suspended", "Requested", "Idle", "InReview", "UnmanagedPolicy"}
 
-// tell records a condition as an Event. What an ordinary start waits for is no warning.
+// tell records a condition as an Event. The Event is Normal if the object is ready, is in a state that a user
+// requested, or is waiting for an ordinary step of its start or update. Otherwise it is a Warning.
 func (w *Writer) tell(c metav1.Condition) {
 	waits := strings.HasPrefix(c.Reason, "Waiting") || isProgress(c) || isStarting(c) && !w.wasReady
 	if slices.Contains(intended, c.Reason) || c.Type == ready && c.Status == metav1.ConditionTrue || waits {
@@ -94,7 +100,8 @@ func (w *Writer) tell(c metav1.Condition) {
 	w.Warning(c.Reason, "%s", c.Message)
 }
 
-// Shorten returns a text of another program on one line and of limited length.
+// Shorten prepares the output of another program for use in a message. It joins all lines into one and limits the
+// length.
 func Shorten(text string) string {
 	return truncate(strings.Join(strings.Fields(text), " "), maxForeign)
 }
@@ -106,7 +113,7 @@ func truncate(text string, length int) string {
 	return text
 }
 
-// IsQuota reports whether a refusal of the API server is about a quota.
+// IsQuota reports whether an error message of the API server means that a ResourceQuota rejected the request.
 func IsQuota(message string) bool {
 	return strings.Contains(message, "exceeded quota") || strings.Contains(message, "failed quota")
 }

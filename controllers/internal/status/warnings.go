@@ -9,8 +9,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Warn adds warnings with which the message of a condition ends, and records the new ones as Events with a reason.
-// The Events do not wait for the status to be saved, because the cause of a warning may end with a write of this reconcile.
+// Warn appends warnings to the message of a condition, and records each new warning as an Event with the given reason.
+//
+// The Events are recorded immediately instead of after the status is saved. A write in this reconcile may remove the
+// cause of a warning, in which case the next reconcile would not report it.
 func (w *Writer) Warn(condition, reason string, warnings ...warning.Warning) {
 	if w.warnings == nil {
 		w.warnings = map[string][]warning.Warning{}
@@ -25,14 +27,15 @@ func (w *Writer) Warn(condition, reason string, warnings ...warning.Warning) {
 	w.warnings[condition] = append(w.warnings[condition], shown...)
 }
 
-// isNew reports whether a condition has not had a warning for this spec yet.
+// isNew reports whether a warning has not yet been reported in the condition for the object's current generation.
 func (w *Writer) isNew(condition, text string) bool {
 	conditions, _, _ := w.saved.StatusFields()
 	c := meta.FindStatusCondition(*conditions, condition)
 	if c == nil || c.ObservedGeneration != w.obj.GetGeneration() {
 		return true
 	}
-	// Up to release 0.7, a message was cut together with its warnings.
+	// Operator versions up to 0.7 truncated a message together with its warnings. The warning may have been in the lost
+	// part, so it does not count as new.
 	_, hasWarnings := warning.Cut(c.Message)
 	wasCut := hasWarnings && strings.HasSuffix(c.Message, phrase.Truncated)
 	return !wasCut && !strings.Contains(c.Message, text)

@@ -1,5 +1,11 @@
-// Package application reconciles Applications: it calls the parts in their order, and writes their children.
-// Begin with converge in this file. read.go, render.go and observe.go each have one list of the parts.
+// Package application contains the controller for Applications. It calls the parts (the packages under steward/parts)
+// in the right order, and writes the child objects that they render.
+//
+// Start with converge in converge.go, which shows the phases of a reconcile. read.go, render.go and observe.go each
+// list the parts for one phase, and execute.go and write.go apply the result.
+//
+// Two invariants protect users' services. First, nothing is applied or pruned if a read fails. Second, a child that is
+// not rendered gets pruned, so a child that has to wait must still be rendered, with SkipApply set.
 package application
 
 import (
@@ -27,19 +33,21 @@ import (
 // +kubebuilder:rbac:groups=platform.steward.sh,resources=applications/finalizers,verbs=update
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// Reconciler reconciles Applications. All exported fields but Site are required.
+// Reconciler reconciles Applications. All exported fields except Site are required.
 type Reconciler struct {
 	Client client.Client
 	Live   client.Reader
-	// Unlabeled reads the cached metadata of all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges,
-	// and the pods of highly available caches.
+	// Unlabeled reads from a second cache, which holds objects that do not have the operator's label: the metadata of
+	// all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges, and the pods of highly available
+	// caches.
 	Unlabeled client.Reader
 	Applier   *apply.Applier
 	Status    *status.Reporter
 	Site      site.Settings
-	// ClusterWide is true if all namespaces are watched. Only then are there rights to watch their labels.
+	// ClusterWide is true if the operator watches all namespaces. Only then does it have permission to watch the labels
+	// of Namespace objects.
 	ClusterWide bool
-	// Namespaces are those that are watched otherwise.
+	// Namespaces lists the watched namespaces if ClusterWide is false.
 	Namespaces []string
 
 	reader *live.Reader
@@ -67,7 +75,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return w.Finish(ctx, found.Err, found.Conditions...)
 }
 
-// finalize lets a migration end, and deletes or retains the data. Everything else is left to the garbage collector.
+// finalize handles the deletion of an Application. It waits for a running migration to end, deletes or retains the
+// data, and then removes the finalizer. The garbage collector deletes all other children.
 func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alpha1.Application) error {
 	if !w.HasFinalizer() {
 		return nil

@@ -31,8 +31,8 @@ func (r *Reconciler) newExecutor(w *status.Writer, batch *apply.Batch, app *v1al
 	return &executor{reader: r.reader, w: w, batch: batch, outdated: r.outdated, app: app, snap: snap}
 }
 
-// executeSteps carries out the steps. A step that fails holds back only the children that need it. It returns what has become of
-// the rendered children, and the problems of the others.
+// executeSteps performs the steps in order. A failed step blocks only the children that depend on it. The function
+// returns one result for each rendered child, and the errors of all other steps.
 func (x *executor) executeSteps(ctx context.Context, steps []decide.Step) (done child.Results, errs error) {
 	keeper := retention.Keeper{App: x.app, Status: x.w}
 	done = make(child.Results, 0, len(steps))
@@ -46,7 +46,9 @@ func (x *executor) executeSteps(ctx context.Context, steps []decide.Step) (done 
 		case decide.Apply:
 			res := x.apply(ctx, done.CheckNeeds(step.Child))
 			done = append(done, res)
-			if res.Conflict && child.IsDisposable(res.Child) { // it would act on an object of others
+			// This child depends on an object whose name is taken by another owner. Delete the child, so that it cannot
+			// act on that object.
+			if res.Conflict && child.IsDisposable(res.Child) {
 				err = x.prune(ctx, res.Ref)
 			}
 		case decide.Prune:
@@ -68,7 +70,7 @@ func (x *executor) executeSteps(ctx context.Context, steps []decide.Step) (done 
 	return done, errors.Join(errs, keeper.ReleaseVolume(ctx, x.snap.Owned(spec.Volume(x.app).Ref)))
 }
 
-// prune deletes a child if it exists and is ours.
+// prune deletes a child if it exists and belongs to the Application.
 func (x *executor) prune(ctx context.Context, ref kinds.Ref) error {
 	object := x.snap.Children[ref]
 	if object == nil {

@@ -10,17 +10,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 )
 
-// fallbackInterval is how long a definition is remembered as outdated, and the time between two reconciles meanwhile.
-// Prometheus 3 often arrives with the new definition, so twice this time must be less than the alert MetricsDown waits.
+// fallbackInterval is how long the operator remembers that an installed CRD is outdated. It is also the requeue
+// interval of the Applications that use a fallback for that CRD.
+//
+// The CRD is often upgraded together with Prometheus 3, which needs the newer field. To avoid a false MetricsDown alert
+// after such an upgrade, twice this interval must be shorter than the delay of that alert.
 const fallbackInterval = 4 * time.Minute
 
-// outdatedKinds has the kinds whose definitions have refused a field a moment ago. It is shared by all Applications, so that
-// an old definition costs one refused request in each interval.
+// outdatedKinds remembers the kinds whose installed CRD recently rejected a field as unknown. All Applications share
+// it, so an outdated CRD causes only one rejected request per fallbackInterval.
 type outdatedKinds struct{ *utilcache.Expiring }
 
 func newOutdatedKinds() outdatedKinds { return outdatedKinds{utilcache.NewExpiring()} }
 
-// write calls write with a child, or with its fallback if the definition of its kind is outdated.
+// write applies a child with the given function. If the installed CRD of the child's kind is outdated, it applies the
+// child's Fallback instead, and schedules a requeue to try the full object again.
 func (o outdatedKinds) write(
 	c child.Child, write func(child.Child) (*apply.Change, error), requeueAfter func(time.Duration),
 ) (*apply.Change, error) {
@@ -39,7 +43,8 @@ func (o outdatedKinds) write(
 	return write(c)
 }
 
-// isUnknownField reports whether server-side apply has refused a field that the definition lacks. That has no reason of its own.
+// isUnknownField reports whether server-side apply rejected a field because the CRD does not declare it. The API server
+// has no dedicated status reason for this error, so the message is matched.
 func isUnknownField(err error) bool {
 	return err != nil && strings.Contains(err.Error(), "field not declared in schema")
 }

@@ -12,13 +12,16 @@ import (
 )
 
 const (
-	// maxCachedFiles is the size up to which the files of an Application are cached.
+	// maxCachedFiles is the largest total size, in bytes, of an Application's inline files that the informer cache
+	// keeps.
 	maxCachedFiles = 32 << 10
-	// annotationTrimmed marks a cached Application whose files are empty. It is never written.
+	// annotationTrimmed marks a cached Application whose file contents were removed by Trim. The annotation exists only
+	// in the cache, and is never written to the API server.
 	annotationTrimmed = v1alpha1.Domain + "/trimmed"
 )
 
-// Trim empties large files of an Application before it is cached. Each of its reconciles then reads it once.
+// Trim removes the contents of an Application's inline files before it enters the informer cache, if their total size
+// exceeds maxCachedFiles. Each reconcile of such an Application reads the complete object from the API server.
 func Trim(app *v1alpha1.Application) {
 	if spec.FilesSize(app) <= maxCachedFiles {
 		return
@@ -32,7 +35,8 @@ func Trim(app *v1alpha1.Application) {
 	metav1.SetMetaDataAnnotation(&app.ObjectMeta, annotationTrimmed, "true")
 }
 
-// getApplication returns an Application with all its files.
+// getApplication returns the complete Application. It reads from the cache, and falls back to the API server if the
+// cached copy was trimmed.
 func (r *Reconciler) getApplication(ctx context.Context, key client.ObjectKey) (*v1alpha1.Application, error) {
 	app := &v1alpha1.Application{}
 	if err := r.Client.Get(ctx, key, app); err != nil || app.Annotations[annotationTrimmed] == "" {

@@ -10,8 +10,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// Metrics exports what all Applications are. It reads the cache at each scrape, so that
-// the series of an Application go with it.
+// Metrics is a Prometheus collector that exports the team, tier, phase and drill results of every Application. It lists
+// the Applications from the cache on each scrape, so the series of a deleted Application disappear automatically.
 type Metrics struct{ Client client.Reader }
 
 var infoGauge = prometheus.NewDesc("steward_application_info",
@@ -37,7 +37,8 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	defer cancel()
 	apps := &v1alpha1.ApplicationList{}
 	if m.Client.List(ctx, apps, client.UnsafeDisableDeepCopy) != nil {
-		return // the cache is being filled; an invalid metric would hide all others
+		// The cache has not synced yet. Report nothing, because an invalid metric would fail the whole scrape.
+		return
 	}
 	for i := range apps.Items {
 		app := &apps.Items[i]

@@ -32,17 +32,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// part is a group of children with a condition.
+// part describes how to observe one aspect of an Application, such as its database, and which condition reports the
+// result.
 type part struct {
 	condition string
-	// stoppable is true if a suspension waits for the pods of the part to end. It waits for no other part.
+	// stoppable is true if a suspended Application becomes Ready only after the pods of this part have terminated.
 	stoppable bool
-	// observe is called when all its children are as rendered. It returns the message of a True
-	// condition, or the problem, or neither if the Application does not have the part.
+	// observe checks the health of the part. It is called only if none of the part's children had an unexpected error.
+	// It returns the message for a True condition, or an error that describes the problem. If the Application does not
+	// use the part, it returns an empty message and no error.
 	observe func() (string, error)
 }
 
-// parts returns the parts in the order in which they become the reason of Ready: causes first.
+// parts lists the parts to observe. The first problem in this order becomes the reason of the Ready condition, so
+// likely causes, such as the database, come before the parts that depend on them.
 func parts(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, facts *Facts, rep *report.Report,
@@ -81,8 +84,8 @@ func parts(
 	}
 }
 
-// observe returns the conditions of all parts, and sets the other fields of the status. errs are
-// problems that belong to no rendered child.
+// observe is the last phase of a reconcile. It returns the conditions of all parts, and sets the remaining status
+// fields. The errs argument contains the errors of this reconcile that do not belong to a rendered child.
 func observe(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	facts *Facts, done child.Results, errs error,
@@ -108,8 +111,10 @@ func observe(
 			found.Add(status.On(err, p.condition))
 		case message != "", len(rep.Warnings[p.condition]) > 0:
 			found.SetCondition(status.True(p.condition, v1alpha1.ReasonReady, message))
-		case meta.FindStatusCondition(app.Status.Conditions, p.condition) == nil: // a removal would copy all others
-		case errs == nil: // else its data may still be there
+		// The part is unused and has no condition. RemoveStatusCondition would needlessly copy all other conditions.
+		case meta.FindStatusCondition(app.Status.Conditions, p.condition) == nil:
+		// Remove the condition of an unused part only if no step failed, because its data may otherwise still exist.
+		case errs == nil:
 			meta.RemoveStatusCondition(&app.Status.Conditions, p.condition)
 		}
 	}
@@ -124,19 +129,21 @@ func observe(
 	backup.AnswerRequest(w, app, snap, &facts.Database, &facts.Backup, rep)
 	summarize(app, snap, choice, &facts.Route, rep, found.Err)
 	if status.HasReason(found.Err, v1alpha1.ReasonRolloutFailed, v1alpha1.ReasonRolledBack, v1alpha1.ReasonRollbackRefused) {
-		w.Applied() // tools that wait for this generation then fail at once
+		// Advance observedGeneration, so that tools that wait for this generation report the failure immediately.
+		w.Applied()
 	}
 	return found
 }
 
-// warn reports the warnings of each condition.
+// warn passes the warnings of each condition to the status writer, in a stable order.
 func warn(w *status.Writer, warnings map[string][]warning.Warning) {
 	for _, condition := range slices.Sorted(maps.Keys(warnings)) {
 		w.Warn(condition, v1alpha1.EventSpecWarning, warnings[condition]...)
 	}
 }
 
-// state returns the first problem of the children of a part, or else what is observed.
+// state returns the first unexpected error among the part's children. If there is none, it returns the result of the
+// part's observe function.
 func (p part) state(app *v1alpha1.Application, rep *report.Report) (string, error) {
 	for _, res := range rep.Results {
 		if res.Condition != p.condition || res.Err == nil {
@@ -149,21 +156,26 @@ func (p part) state(app *v1alpha1.Application, rep *report.Report) (string, erro
 	return p.observe()
 }
 
-// isExpectedWait reports whether a child only waits, while the process that it belongs to is stopped, or a failed backup is replaced.
+// isExpectedWait reports whether the error of a child is a harmless wait that should not appear in its condition. That
+// is the case while a failed volume backup is being replaced, and while the process that the child belongs to is
+// stopped.
 func isExpectedWait(app *v1alpha1.Application, rep *report.Report, err error) bool {
 	problem, known := errors.AsType[*status.Error](err)
 	if known && problem.Condition == v1alpha1.ConditionVolumeBackupReady {
 		return problem.Reason == v1alpha1.ReasonProgressing
 	}
 	if known && problem.Reason == v1alpha1.ReasonProgressing && !app.Spec.Suspended {
-		return false // such as a switch of databases, which goes on without pods
+		// The Application is not suspended, so report work in progress. A database cutover, for example, continues even
+		// if no pods run.
+		return false
 	}
 	processes := []string{v1alpha1.ConditionWorkloadReady, v1alpha1.ConditionWorkersReady, v1alpha1.ConditionJobsReady}
 	return known && rep.IsSuspended(app) && problem.Unwrap() == nil && !problem.Stalled &&
 		slices.Contains(processes, problem.Condition)
 }
 
-// problemOfPart turns the error of a child into a problem of its part, unless a retry may end it.
+// problemOfPart converts the error of a child into a status.Error on the part's condition. A transient error is
+// returned unchanged, so that it is retried with backoff, unless the condition is only advisory.
 func problemOfPart(err error, p part) error {
 	isAdvisory := v1alpha1.IsAdvisory(p.condition)
 	var problem *status.Error
@@ -182,8 +194,8 @@ func problemOfPart(err error, p part) error {
 	return problem
 }
 
-// countsForReady reports whether a problem keeps the Application from being Ready. A suspended one
-// waits only for its pods to end, for its own writes, and for people.
+// countsForReady reports whether a problem prevents the Application from being Ready. For a suspended Application, only
+// three kinds of problem count: pods that have not terminated yet, failed requests, and problems that a user must fix.
 func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bool {
 	switch {
 	case !v1alpha1.CountsForReady(p.condition, problem.Reason):
@@ -194,7 +206,7 @@ func countsForReady(app *v1alpha1.Application, p part, problem *status.Error) bo
 	return true
 }
 
-// summarize sets the fields of the status that are no conditions.
+// summarize sets the status fields other than the conditions, such as the phase, the URL and the list of children.
 func summarize(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, routeFacts *route.Facts, rep *report.Report, errs error,
 ) {

@@ -22,8 +22,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// Read returns what exists, and the facts of each part. The operator, plan and render all read with it. For a settled
-// Application, the operator's reader sends no request.
+// Read is the first phase of a reconcile. It returns the snapshot of the Application's objects, and the facts that each
+// part reads in addition. The plugin's plan and render commands use it too. In the operator, reading an Application
+// that is in a steady state uses only the cache and sends no API requests.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (*live.Snapshot, *Facts, error) {
 	snap, err := reader.Snapshot(ctx, app)
 	if err != nil {
@@ -32,7 +33,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 	facts := &Facts{}
 	for _, read := range []func() error{
 		func() error { return history.Read(ctx, reader, app, snap) },
-		func() error { return migration.Read(ctx, reader, app, snap) }, // it may answer snap.Retry
+		// migration.Read clears snap.Retry if the migration Job has already handled the retry request.
+		func() error { return migration.Read(ctx, reader, app, snap) },
 		func() error { return guard.Read(ctx, reader, app, snap) },
 		func() error { return database.Read(ctx, reader, app, snap, &facts.Database) },
 		func() error { return cache.Read(ctx, reader, app, snap, &facts.Cache) },
@@ -50,7 +52,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application) (
 		}
 	}
 
-	// What follows depends on which revision runs, and so on all of the above.
+	// The remaining reads depend on which revision runs, and that choice needs everything that was read above.
 	facts.Records, err = history.ReadPending(ctx, reader, app, snap)
 	if err != nil {
 		return nil, nil, err

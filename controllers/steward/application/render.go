@@ -24,7 +24,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// Facts has what each part has read for itself. A part gets its own field, and never the whole struct.
+// Facts collects the state that the individual parts have read. Each part receives only its own field, never the whole
+// struct.
 type Facts struct {
 	Database   database.Facts
 	Cache      cache.Facts
@@ -34,21 +35,23 @@ type Facts struct {
 	Route      route.Facts
 	Backup     backup.Facts
 	Monitoring monitoring.Facts
-	// RouteNow is what the route has before any child changes.
+	// RouteNow is the desired state of the route as decided during the read phase, before any child is written.
 	RouteNow *route.Decision
-	// Records are the revisions that have to be written.
+	// Records lists the ControllerRevisions that this reconcile must create or update.
 	Records []history.Record
-	// Leftovers decide about the children and the data that the spec no longer has.
+	// Leftovers is the input for deciding what happens to children and data that are no longer in the spec.
 	Leftovers decide.Facts
-	// Drill is the step that restore drills have taken in this reconcile.
+	// Drill describes the step that the restore drill took in this reconcile. It is set in the execute phase.
 	Drill drill.Decision
 
-	// choice is the revision that runs before anything is written.
+	// choice is the choice of revision that Read made, before anything was written.
 	choice *rollout.Choice
 }
 
-// Render returns the children of an Application, each after those that it needs. It is pure: it has no client and no clock,
-// and never sees the value of a Secret.
+// Render returns the desired children of an Application. Each child comes after the children that it depends on.
+//
+// Render uses no client and no clock, and never sees the value of a Secret. It does modify pod templates that choice
+// has cached, so do not render the same choice twice.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts *Facts) []child.Child {
 	running := choice.RunningProcesses(app, snap)
 	url := route.URL(app, snap, &facts.Route)
@@ -77,7 +80,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	return guard.SkipSavedSecrets(app, snap, children)
 }
 
-// under assigns children to a condition.
+// under sets the condition in which the errors and warnings of the given children are reported.
 func under(condition string, children []child.Child) []child.Child {
 	for i := range children {
 		children[i].Condition = condition

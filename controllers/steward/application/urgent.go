@@ -14,8 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// patchUrgent makes two changes in a child that cannot be applied: it stops its pods, and records
-// the policy Retain. Neither waits for anything.
+// patchUrgent makes the two changes that must reach a child even if the child cannot be applied. It stops the child's
+// pods if they should be stopped, and it records the Retain deletion policy on a child that holds data.
 func (x *executor) patchUrgent(ctx context.Context, c child.Child, existing client.Object) error {
 	return apply.Patch(ctx, x.w.Client, existing, func(o client.Object) {
 		if c.Stop != "" {
@@ -29,9 +29,12 @@ func (x *executor) patchUrgent(ctx context.Context, c child.Child, existing clie
 	})
 }
 
-// patchStopGate keeps KEDA from starting the pods of an applied Deployment during a suspension, and otherwise removes the gate
-// that a stop has left. It repeats the stop until the old pods are gone: if KEDA undoes it before Kubernetes has acted, they
-// would wait for gated pods that never start.
+// patchStopGate adds or removes the scheduling gate that prevents KEDA from starting the pods of a suspended
+// Application. It runs after the Deployment was applied.
+//
+// During a suspension, the function keeps resetting the replicas to zero until the old pods are gone. Otherwise KEDA
+// could scale the Deployment up again before Kubernetes has deleted those pods. They would then keep running, because
+// their gated replacements never become ready.
 func (x *executor) patchStopGate(ctx context.Context, c child.Child) error {
 	if c.Kind != kinds.Deployment {
 		return nil

@@ -38,7 +38,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// SetupWithManager adds the controller to the manager. unlabeled is the cache behind r.Unlabeled.
+// SetupWithManager registers the controller and its watches with the manager. The unlabeled argument is the cache that
+// r.Unlabeled reads from.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unlabeled ctrlcache.Cache) error {
 	app := &v1alpha1.Application{}
 	changes := func(o client.Object, requests handler.MapFunc) source.Source {
@@ -81,18 +82,21 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		isolation.WatchClients(ctx, r.reader, mgr, c),
 	)
 	for _, kind := range append([]*kinds.Kind{kinds.Revision}, kinds.Children...) {
-		if _, watchErr := r.reader.Watches.Ensure(ctx, kind); !kind.NewRight { // else the first reconcile asks for the right again
+		// Ignore the error for a kind that the role of an earlier operator version may not list. The first reconcile
+		// tries to start that watch again.
+		if _, watchErr := r.reader.Watches.Ensure(ctx, kind); !kind.NewRight {
 			err = errors.Join(err, watchErr)
 		}
 	}
 	return err
 }
 
-// watch starts to watch and to index a kind.
+// watch starts the watches and indexes that the controller needs for one kind of object.
 func (r *Reconciler) watch(
 	ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind,
 ) error {
-	if kind.NewRight { // a cache that is refused would never fill, and so stop all reconciles
+	// Check the permission first. An informer that may not list its kind never syncs, which would block all reconciles.
+	if kind.NewRight {
 		if err := r.mayList(ctx, kind); err != nil {
 			return err
 		}
@@ -100,7 +104,8 @@ func (r *Reconciler) watch(
 	watchCached := func(requests handler.MapFunc, filters ...predicate.Predicate) error {
 		return c.Watch(source.Kind(mgr.GetCache(), live.NewObject(kind), handler.EnqueueRequestsFromMapFunc(requests), filters...))
 	}
-	if kind == kinds.RedisFailover { // it has no status, so its pods are watched too
+	// A RedisFailover has no status, so watch its pods to notice changes in its health.
+	if kind == kinds.RedisFailover {
 		members := source.Kind[client.Object](unlabeled, &corev1.Pod{}, handler.EnqueueRequestsFromMapFunc(cache.OwnerOfPod))
 		if err := c.Watch(members); err != nil {
 			return err
@@ -123,7 +128,8 @@ func (r *Reconciler) watch(
 		}
 	}
 	switch {
-	case kind == kinds.Backup: // there are many, and we need one for a short time
+	// Backups are not watched, because there are many of them and each is of interest only for a short time.
+	case kind == kinds.Backup:
 		return nil
 	case kind == kinds.ObjectStore:
 		return watchCached(r.applicationsInNamespace, predicate.GenerationChangedPredicate{})
@@ -157,7 +163,8 @@ func ignoreHPAStatus(e event.UpdateEvent) bool {
 	return equality.Semantic.DeepEqual(before.Status, after.Status) || !equality.Semantic.DeepEqual(before.Spec, after.Spec)
 }
 
-// applicationsSharingData returns the Applications whose data services an Application uses, and those that use its own.
+// applicationsSharingData maps an Application to the Applications that it shares a data service with. These are the
+// Applications whose database, cache or queue it uses, and the Applications that use one of its own.
 func (r *Reconciler) applicationsSharingData(ctx context.Context, o client.Object) (requests []reconcile.Request) {
 	app := o.(*v1alpha1.Application)
 	for _, ref := range spec.Sources(app) {
@@ -171,7 +178,7 @@ func (r *Reconciler) applicationsSharingData(ctx context.Context, o client.Objec
 	return requests
 }
 
-// applicationsUsing maps a Secret or ConfigMap to the Applications that refer to it.
+// applicationsUsing returns a function that maps a Secret or ConfigMap to the Applications that refer to it.
 func (r *Reconciler) applicationsUsing(kind *kinds.Kind) handler.MapFunc {
 	return func(ctx context.Context, o client.Object) []reconcile.Request {
 		if kind == kinds.Secret && o.GetName() == r.Site.VolumeBackupSecret {
@@ -197,8 +204,8 @@ func (r *Reconciler) listRequests(ctx context.Context, namespace string, options
 	return requests
 }
 
-// sharedChanges passes the changes of an Application that concern those which share data services with it: a new spec, and
-// a service that gets ready.
+// sharedChanges selects the updates of an Application that affect the Applications that it shares a data service with:
+// a change of the spec, or a change in the readiness of one of its data services.
 var sharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	before := e.ObjectOld.(*v1alpha1.Application)
 	after := e.ObjectNew.(*v1alpha1.Application)
@@ -207,10 +214,11 @@ var sharedChanges = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	})
 }}
 
-// listTimeout limits the lists of mayList, during which no other watch starts.
+// listTimeout limits the time that mayList spends on its requests, because no other watch can start in the meantime.
 const listTimeout = 30 * time.Second
 
-// mayList lists one object of a kind wherever its cache would, and returns the first error.
+// mayList checks whether the operator can list a kind in all watched namespaces. It requests one object from each
+// namespace, or from the whole cluster, and returns the first error.
 func (r *Reconciler) mayList(ctx context.Context, kind *kinds.Kind) error {
 	attempt, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()

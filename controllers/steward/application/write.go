@@ -25,13 +25,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// apply writes a child if it was admitted, and returns what has become of it.
+// apply writes one child and returns the completed result. If res already contains an error, for example because a
+// dependency is missing, the child receives only the urgent changes of patchUrgent.
 func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 	switch {
 	case res.Obsolete:
 		res.Err = x.deleteObsolete(ctx, res.Ref)
 	case res.Err == nil && x.snap.Objects[res.Ref] == nil && (res.Lifecycle == child.Retained || res.Kind == kinds.Job):
-		res.Err = x.w.CheckFresh(ctx) // an old status may not know of a loss, and an old spec has an old migration
+		// Confirm that the cached Application is current before creating data or a Job. A stale status may not show
+		// that the data was lost, and a stale spec would run an old migration.
+		res.Err = x.w.CheckFresh(ctx)
 	}
 	var change *apply.Change
 	if res.Err == nil {
@@ -42,7 +45,8 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 		res.Err = x.patchStopGate(ctx, res.Child)
 	}
 	if change != nil && change.Action != apply.Created && len(res.Warnings) > 0 {
-		x.w.RequeueAfter(time.Second) // the write may have ended the cause of a warning
+		// Reconcile again soon, because the write may have removed the cause of a warning.
+		x.w.RequeueAfter(time.Second)
 	}
 	if change != nil && res.Cause != "" {
 		change.Cause = res.Cause
@@ -58,8 +62,9 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 	return res.WithNotReady()
 }
 
-// warnOfDrift names the edits that stay in the pods of a child, because it was not applied or its corrections are paced.
-// A write that has met a conflict is repeated at once, and needs no warning.
+// warnOfDrift adds a warning about manual edits that remain in the pod template of a child. Edits remain if the child
+// could not be applied, or if its drift corrections are rate-limited. A conflict needs no warning, because the write is
+// retried immediately.
 func (x *executor) warnOfDrift(res *child.Result) {
 	existing := x.snap.Owned(res.Ref)
 	if existing == nil || child.IsStale(res.Err) || res.Kind != kinds.Deployment && res.Kind != kinds.CronJob {
@@ -96,7 +101,8 @@ func (x *executor) write(ctx context.Context, c child.Child) (change *apply.Chan
 	return x.batch.Apply(ctx, c.Object, cached)
 }
 
-// createSecret creates a Secret that does not exist, with a random value.
+// createSecret creates a Secret unless it already exists. It replaces each child.Random placeholder with a generated
+// value.
 func (x *executor) createSecret(ctx context.Context, c child.Child) error {
 	if x.snap.Keys[c.Ref] != nil {
 		return nil
@@ -110,7 +116,7 @@ func (x *executor) createSecret(ctx context.Context, c child.Child) error {
 	return x.batch.CreateSecret(ctx, secret)
 }
 
-// randomText returns a number of random characters in a format.
+// randomText returns a random string of the given length, using the alphabet of the given format.
 func randomText(length int, format v1alpha1.KeyFormat) (text string) {
 	if format == v1alpha1.KeyFormatHex {
 		random := make([]byte, length)
@@ -123,17 +129,21 @@ func randomText(length int, format v1alpha1.KeyFormat) (text string) {
 	return text[:length]
 }
 
-// deleteObsolete deletes a child with its pods, and returns that its successor has to wait for that.
+// deleteObsolete deletes a child that cannot be updated in place, together with its pods. It always returns an error,
+// because the replacement can be created only after the deletion has finished.
 func (x *executor) deleteObsolete(ctx context.Context, ref kinds.Ref) error {
 	if existing := x.snap.Owned(ref); existing.GetDeletionTimestamp() == nil {
 		if err := x.deleteAttempt(ctx, ref); err != nil {
-			if x.snap.Retry { // else the request for another attempt is lost
+			// Keep the user's retry request pending, or it would be lost with this failed deletion.
+			if x.snap.Retry {
 				x.w.KeepForced()
 			}
 			return err
 		}
 	}
-	if ref == spec.MigrationJob(x.app) && x.snap.Revisions.Warning != "" { // no record has the request until its successor exists
+	// The revision could not be recorded, so only the new migration Job can store the retry request. Keep the request
+	// pending until that Job exists.
+	if ref == spec.MigrationJob(x.app) && x.snap.Revisions.Warning != "" {
 		x.w.KeepForced()
 	}
 	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the previous %s is being deleted", ref)
@@ -151,7 +161,8 @@ func (x *executor) deleteAttempt(ctx context.Context, ref kinds.Ref) error {
 	return apply.Delete(ctx, x.w.Client, x.snap.Owned(ref), apply.Foreground)
 }
 
-// Inspect finds out whose a child is that was not applied. It returns the object if that is ours and stays, or nil.
+// Inspect determines who owns the existing object of a child that was not applied, and updates res accordingly. It
+// returns the object if it belongs to the Application and is not about to be pruned. Otherwise it returns nil.
 func Inspect(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, res *child.Result,
 ) client.Object {
@@ -169,7 +180,8 @@ func Inspect(
 	case !live.IsChild(app, existing):
 		res.Conflict = true
 		res.Err = adoption.NameConflict(ctx, reader, app, snap, res.Ref)
-	case res.Conflict && child.IsDisposable(res.Child): // it is pruned
+	// The child belongs to the Application, but executeSteps is about to prune it.
+	case res.Conflict && child.IsDisposable(res.Child):
 	default:
 		res.Ours = true
 		return existing
@@ -177,7 +189,7 @@ func Inspect(
 	return nil
 }
 
-// recordEvents records what was done to a child, which may be nil.
+// recordEvents records an Event for the change that was made to a child. A nil change means that nothing was written.
 func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, change *apply.Change) {
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReady)
 	newSpec := ready == nil || ready.ObservedGeneration != app.Generation
@@ -187,12 +199,15 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, ch
 		withoutExpectedDrift(change, newSpec).Tell(w)
 	case w.IsApplied() && slices.Contains(app.Status.Children, c.String()):
 		w.Warning(v1alpha1.EventDriftCorrected, "%s, which had been deleted", change.Message())
-	case ready != nil: // status.children names the children of a new Application
+	// A new Application, which has no Ready condition yet, gets no Event for each child. They are listed in
+	// status.children.
+	case ready != nil:
 		change.Tell(w)
 	}
 }
 
-// withoutExpectedDrift removes what we have set by a patch, and the replicas that a new spec takes from an autoscaler.
+// withoutExpectedDrift removes the entries from change.Drift that are not manual edits. These are fields that the
+// operator itself has patched, and the replica count when a new spec takes it over from an autoscaler.
 func withoutExpectedDrift(change *apply.Change, newSpec bool) *apply.Change {
 	drifted := len(change.Drift) > 0
 	change.Drift = slices.DeleteFunc(change.Drift, func(d apply.Drift) bool {

@@ -1,5 +1,9 @@
-// Package decide says what happens to each child of an Application, rendered or left over. It is pure:
-// the reconciler executes the steps, and the plan command prints them.
+// Package decide determines what happens to each child of an Application: whether it is applied, kept, pruned, retained
+// or destroyed. It covers both the rendered children and the leftovers, which are existing children that are no longer
+// rendered.
+//
+// Start with [Steps], which sends no requests. The reconciler executes the steps, and the plugin's plan command prints
+// them. Data must never be destroyed while an earlier revision, a running pod or another Application still uses it.
 package decide
 
 import (
@@ -24,55 +28,62 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
-// Verb is what happens to a child.
+// Verb is the action that a [Step] performs on a child.
 type Verb string
 
 // The verbs for children that are rendered.
 const (
-	// Apply makes it as rendered, once the children that it needs exist. The child says whether it waits or is replaced.
+	// Apply creates or updates the child once the children that it depends on exist. The fields of the child determine
+	// whether it has to wait or must be replaced.
 	Apply Verb = "apply"
-	// TakeBack removes the mark from retained data. Another step applies it.
+	// TakeBack removes the retained annotation from data that is in the spec again. A separate Apply step then updates
+	// the object.
 	TakeBack Verb = "take back"
 )
 
-// The verbs for children that are not rendered.
+// The verbs for children that exist but are not rendered.
 const (
-	// Keep leaves it for an earlier revision, or for its log.
+	// Keep leaves the child in place, because an earlier revision needs it or because its log is still useful.
 	Keep Verb = "keep"
-	// Drain leaves it until the pods that use it have ended, or its successor serves.
-	// That is not watched, so it is decided again soon.
+	// Drain leaves the child in place until the pods that use it have terminated, or until its replacement serves
+	// traffic. No watch reports either event, so the reconciler polls.
 	Drain Verb = "drain"
-	// Prune deletes a child without data.
+	// Prune deletes a child that holds no data.
 	Prune Verb = "prune"
-	// Retain marks data as retained.
+	// Retain keeps a database, queue or volume, and annotates it as retained.
 	Retain Verb = "retain"
-	// Destroy deletes data.
+	// Destroy deletes a database, queue or volume, including its data.
 	Destroy Verb = "destroy"
 )
 
-// Step is what happens to one child.
+// Step describes the action to perform on one child.
 type Step struct {
 	Verb Verb
-	// Child has only the reference if it is not rendered.
+	// Child is the rendered child. For a child that is not rendered, only its Ref is set.
 	child.Child
-	// Service is set for the verbs on data, and Users are the Applications that keep it from being destroyed.
+	// Service is the affected data service. It is set only in steps that keep, retain, take back, drain or destroy
+	// data.
 	Service spec.DataService
-	Users   []string
+	// Users names the Applications that still use the data, which prevents it from being destroyed.
+	Users []string
 }
 
-// Facts are what the steps depend on beyond the inputs of rendering.
+// Facts contains the cluster state that [Steps] needs in addition to the inputs of rendering.
 type Facts struct {
-	// Data has the databases, queues and claims that are the Application's.
+	// Data contains the existing databases, queues and volume claims that belong to the Application.
 	Data map[kinds.Ref]metav1.Object
-	// Users has the other Applications that use each of them.
+	// Users lists, for each object in Data that is no longer wanted, the other Applications that use it.
 	Users map[kinds.Ref][]string
-	// InUse has the Secrets and claims of pods that have not ended. It is read only if a service is about to be deleted.
+	// InUse contains the Secrets and volume claims that are used by pods that have not terminated. It is read only when
+	// a data service is about to be deleted.
 	InUse sets.Set[kinds.Ref]
-	// KeepsFormerRoute is true while a route of another kind than the wanted one must go on serving.
+	// KeepsFormerRoute is true while the route changes between Ingress and HTTPRoute, and the old object must keep
+	// serving traffic.
 	KeepsFormerRoute bool
 }
 
-// Steps returns the steps in their order. children are the rendered children.
+// Steps returns the steps for one reconcile, in the order of execution: first the steps for data that is removed or
+// taken back, then the rendered children, and finally the leftovers.
 func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts, children []child.Child) []Step {
 	d := newDecider(app, snap, choice, facts)
 	steps := slices.Grow(d.data(), len(children))
@@ -93,23 +104,26 @@ func Steps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 	return steps
 }
 
-// isOfRoutedWorker reports whether a child runs or exposes a process that a route still leads to.
+// isOfRoutedWorker reports whether a child is the Deployment, Service, autoscaler or disruption budget of a process
+// that a route still sends traffic to.
 func isOfRoutedWorker(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) bool {
 	ofWorker := []*kinds.Kind{kinds.Deployment, kinds.Service, kinds.Autoscaler, kinds.DisruptionBudget}
 	return slices.Contains(ofWorker, ref.Kind) && slices.Contains(traffic.Backends(app, snap), ref.Name)
 }
 
-// DataSteps returns the steps on data alone. The garbage collector does the rest for a deleted Application.
+// DataSteps returns only the steps for databases, queues and volumes. It is used when an Application is deleted,
+// because the garbage collector removes all other children.
 func DataSteps(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) []Step {
 	return newDecider(app, snap, choice, facts).data()
 }
 
-// Destroys reports whether one of the steps deletes some data.
+// Destroys reports whether one of the steps destroys the given database, queue or volume.
 func Destroys(steps []Step, data kinds.Ref) bool {
 	return slices.ContainsFunc(steps, func(step Step) bool { return step.Verb == Destroy && step.Ref == data })
 }
 
-// needsPods reports whether a service would be deleted unless [Facts.InUse] has it.
+// needsPods reports whether a data service is about to be deleted. In that case the pods must be read into
+// [Facts.InUse], to check that none of them still uses the service.
 func needsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, facts Facts) bool {
 	d, cache := newDecider(app, snap, choice, facts), spec.Cache(app)
 	service := kinds.Service.Named(cache.Name)
@@ -121,7 +135,8 @@ func needsPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	})
 }
 
-// decider holds the arguments of Steps. Its functions are evaluated at most once, and only if something is left over.
+// decider holds the arguments of Steps. The replaced and kept functions are evaluated lazily and at most once, because
+// they are needed only if there are leftovers.
 type decider struct {
 	app    *v1alpha1.Application
 	snap   *live.Snapshot
@@ -140,7 +155,7 @@ func newDecider(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 	}
 }
 
-// data returns a step for each database, queue and claim that is not simply applied.
+// data returns a step for each existing database, queue and volume claim that needs more than an ordinary apply.
 func (d *decider) data() (steps []Step) {
 	deleting := d.app.DeletionTimestamp != nil
 	for _, service := range spec.Persistent(d.app) {
@@ -171,7 +186,8 @@ func (d *decider) data() (steps []Step) {
 	return steps
 }
 
-// refersTo reports whether the spec names the credentials of a service that it does not have as a block.
+// refersTo reports whether the spec no longer declares a data service, but still refers to the Secret with its
+// credentials.
 func (d *decider) refersTo(service spec.DataService) bool {
 	return !service.Managed && slices.Contains(spec.Sources(d.app), kinds.Secret.Named(service.ManagedSecret))
 }
@@ -180,7 +196,7 @@ func (d *decider) podsUse(service spec.DataService) bool {
 	return d.facts.InUse.HasAny(service.Ref, kinds.Secret.Named(service.ManagedSecret))
 }
 
-// leftover returns the verb for a child without data that is not rendered.
+// leftover returns the verb for an existing child that is no longer rendered and holds no data.
 func (d *decider) leftover(ref kinds.Ref) Verb {
 	if cache := spec.Cache(d.app); ref.Name == cache.Name {
 		return d.cache(cache)
@@ -196,7 +212,8 @@ func (d *decider) leftover(ref kinds.Ref) Verb {
 		stays = d.needsFiles(ref.Name)
 	case kinds.Job:
 		stays = ref == spec.MigrationJob(d.app) && migration.KeepsJob(d.app, d.snap, d.choice) || drill.IsJob(d.app, ref)
-	case kinds.ScheduledBackup: // it goes with the database
+	// The backup schedule stays as long as a database that was removed from the spec still exists.
+	case kinds.ScheduledBackup:
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
 	}
 	if stays {
@@ -205,10 +222,12 @@ func (d *decider) leftover(ref kinds.Ref) Verb {
 	return Prune
 }
 
-// cache returns the verb for a part of a cache that the spec has dropped, or has replaced by one of another kind.
+// cache returns the verb for a leftover object of the cache, after the cache was removed from the spec or replaced by a
+// different kind of cache.
 func (d *decider) cache(cache spec.DataService) Verb {
 	switch {
-	case d.app.Spec.Suspended: // nothing else would stop it
+	// Prune the object now, because nothing else would stop the old cache during a suspension.
+	case d.app.Spec.Suspended:
 		return Prune
 	case cache.Managed && d.choice.Migrated(d.app, d.snap):
 		return Prune
@@ -220,7 +239,8 @@ func (d *decider) cache(cache spec.DataService) Verb {
 	return Prune
 }
 
-// needsFiles reports whether a ConfigMap belongs to a recorded revision, or pods may still start with it.
+// needsFiles reports whether a leftover ConfigMap of inline files must be kept. It must be kept if a revision in the
+// history uses it, or if pods of a migration, a job or an earlier revision may still mount it.
 func (d *decider) needsFiles(name string) bool {
 	if d.snap.Migration.Running() || !d.replaced() {
 		return true

@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Read reads what decides about data and services that the spec no longer has.
+// Read collects the facts that determine whether data services that are no longer in the spec can be deleted.
 func Read(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice,
 ) (Facts, error) {
@@ -40,14 +40,17 @@ func Read(
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))
 	cache := v1alpha1.CacheName(app.Name)
-	if d := snap.OwnedDeployment(cache); d != nil { // no revision covers its template, and its next pod may not exist yet
+	// Treat the pod template of the cache as a pod. The template is not part of any revision, and its next pod may not
+	// exist yet.
+	if d := snap.OwnedDeployment(cache); d != nil {
 		members = append(members, corev1.Pod{ObjectMeta: d.Spec.Template.ObjectMeta, Spec: d.Spec.Template.Spec})
 	}
 	facts.InUse = usedBy(members, cache)
 	return facts, err
 }
 
-// usedBy returns the Secrets and claims of the pods that have not ended. That the cache reads its own Secret does not count.
+// usedBy returns the Secrets and volume claims used by the pods that have not terminated. The Secrets of the cache's
+// own pods are ignored, so that the cache does not prevent its own deletion.
 func usedBy(members []corev1.Pod, cache string) sets.Set[kinds.Ref] {
 	used := sets.New[kinds.Ref]()
 	for i := range members {

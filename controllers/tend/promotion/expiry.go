@@ -11,8 +11,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// checkExpiry refuses the new request of an expired App. The refusal is final: Git may have moved on by the time that
-// somebody extends the sandbox.
+// checkExpiry rejects a new promotion request if the App has expired. The request stays rejected even if a user later
+// extends the sandbox, because the Git repository may have changed in the meantime.
 func checkExpiry(app *v1alpha1.App, now time.Time) error {
 	rejected := phrase.PromotionRejected(app.Spec.Promotion.Request, app.Spec.Promotion.Image)
 	switch {
@@ -25,7 +25,8 @@ func checkExpiry(app *v1alpha1.App, now time.Time) error {
 	return nil
 }
 
-// WasRefusedAsExpired reports whether the condition Promotion records that refusal for the request in the spec.
+// WasRefusedAsExpired reports whether the Promotion condition records that the request in the spec was rejected because
+// the App had expired.
 func WasRefusedAsExpired(app *v1alpha1.App) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionPromotion)
 	if c == nil || c.Reason != v1alpha1.ReasonExpired || !IsNew(app) {

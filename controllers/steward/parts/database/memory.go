@@ -13,10 +13,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// memoryKillAge is how long a kill stays in the status, unless its pod is replaced before.
+// memoryKillAge is how long the status reports that PostgreSQL ran out of memory. The warning disappears earlier if the
+// affected pod is replaced.
 const memoryKillAge = 24 * time.Hour
 
-// memoryKillWarning returns a warning about the last recent kill of an instance, if there is one.
+// memoryKillWarning returns a warning about the most recent out-of-memory kill among the database pods. It returns the
+// zero value if there was no kill within memoryKillAge.
 func memoryKillWarning(members []corev1.Pod, now time.Time) (kill warning.Warning) {
 	last := now.Add(-memoryKillAge)
 	for i := range members {
@@ -29,7 +31,8 @@ func memoryKillWarning(members []corev1.Pod, now time.Time) (kill warning.Warnin
 	return kill
 }
 
-// reportsMemoryKill reports whether the status warns of a kill, so that the pods of a healthy database have to be read.
+// reportsMemoryKill reports whether the DatabaseReady condition warns of an out-of-memory kill. In that case the
+// database pods must be read even though the database is healthy, to find out whether the warning still applies.
 func reportsMemoryKill(app *v1alpha1.Application) bool {
 	condition := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionDatabaseReady)
 	return condition != nil && strings.Contains(condition.Message, phrase.DatabaseOutOfMemory)

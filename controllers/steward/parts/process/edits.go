@@ -17,17 +17,19 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// maxNamedFields is the number of fields that a warning names.
+// maxNamedFields is the maximum number of edited fields that one warning lists by name.
 const maxNamedFields = 6
 
-// OutlastsRollback reports whether a warning in the status is about an edit that a rollback does not take back.
+// OutlastsRollback reports whether a warning from an Application's status describes a manual edit that a rollback does
+// not undo.
 func OutlastsRollback(text string) bool {
 	return strings.Contains(text, phrase.AddedWithKubectl) ||
 		strings.Contains(text, phrase.DeploymentPaused) ||
 		strings.Contains(text, phrase.EditsNotCorrected)
 }
 
-// editWarnings names the edits of a process that an apply of its child leaves in place. Values may be secret, so it has none.
+// editWarnings returns warnings about the manual edits of a Deployment or CronJob that remain after the operator
+// applies it. The warnings name the edited fields but omit their values, which may be secret.
 func editWarnings(app *v1alpha1.Application, existing live.Pods, p spec.Process, c *child.Child) (all []warning.Warning) {
 	if existing.Object() == nil {
 		return nil
@@ -53,13 +55,15 @@ func editWarnings(app *v1alpha1.Application, existing live.Pods, p spec.Process,
 	return all
 }
 
-// PausedNotice says that a Deployment is paused, and how to resume it.
+// PausedNotice returns a message that explains that a Deployment is paused and how to resume it.
 func PausedNotice(d *appsv1.Deployment) string {
 	return fmt.Sprintf("Deployment %s %s: run kubectl -n %s rollout resume deployment/%s",
 		d.Name, phrase.DeploymentPaused, d.Namespace, d.Name)
 }
 
-// UncorrectedWarnings names the fields of a pod spec among the drift that a reconcile has left in a child.
+// UncorrectedWarnings returns a warning that lists the pod spec fields whose drift this reconcile did not correct, or
+// nil if there are none. If isBlocked is true, the cause is that the child could not be applied. Otherwise, the cause
+// is that corrections are rate-limited because of repeated edits.
 func UncorrectedWarnings(ref kinds.Ref, drift []string, isBlocked bool) []warning.Warning {
 	drift = slices.DeleteFunc(drift, func(field string) bool { return !strings.Contains(field, podSpecPath) })
 	if len(drift) == 0 {
@@ -79,10 +83,10 @@ func editCommand(app *v1alpha1.Application, ref kinds.Ref) string {
 	return fmt.Sprintf("kubectl -n %s edit deployment/%s", app.Namespace, ref.Name)
 }
 
-// podSpecPath ends the path to the pod spec of a Deployment or CronJob.
+// podSpecPath is the last part of the field path to the pod spec, in both a Deployment and a CronJob.
 const podSpecPath = ".template.spec."
 
-// listFields names the first fields, without the path to the pod spec.
+// listFields formats up to maxNamedFields field paths for a message, each relative to the pod spec.
 func listFields(fields []string) string {
 	var names []string
 	for i, field := range fields {
