@@ -62,7 +62,7 @@ func changes(before, after []metav1.Condition) []metav1.Condition {
 			continue
 		}
 		good := c.Status == metav1.ConditionTrue && c.Type != stalled && c.Type != degraded && c.Type != paused
-		if good && c.Type != ready || seen[c.Reason] {
+		if (good && c.Type != ready) || seen[c.Reason] {
 			continue
 		}
 		seen[c.Reason] = true
@@ -92,8 +92,9 @@ var intended = []string{paused, "Suspended", "Requested", "Idle", "InReview", "U
 // tell records a condition as an Event. The Event is Normal if the object is ready, is in a state that a user
 // requested, or is waiting for an ordinary step of its start or update. Otherwise it is a Warning.
 func (w *Writer) tell(c metav1.Condition) {
-	waits := strings.HasPrefix(c.Reason, "Waiting") || isProgress(c) || isStarting(c) && !w.wasReady
-	if slices.Contains(intended, c.Reason) || c.Type == ready && c.Status == metav1.ConditionTrue || waits {
+	waits := strings.HasPrefix(c.Reason, "Waiting") || isProgress(c) || (isStarting(c) && !w.wasReady)
+	isReady := c.Type == ready && c.Status == metav1.ConditionTrue
+	if slices.Contains(intended, c.Reason) || isReady || waits {
 		w.Event(c.Reason, "%s", c.Message)
 		return
 	}

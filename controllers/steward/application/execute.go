@@ -54,6 +54,7 @@ func (x *executor) executeSteps(ctx context.Context, steps []decide.Step) (done 
 		case decide.Prune:
 			err = x.prune(ctx, step.Ref)
 		case decide.Keep:
+			// The child stays unchanged.
 		case decide.Drain:
 			x.w.RequeueAfter(status.PollInterval)
 		case decide.TakeBack:

@@ -111,10 +111,9 @@ func observe(
 			found.Add(status.On(err, p.condition))
 		case message != "", len(rep.Warnings[p.condition]) > 0:
 			found.SetCondition(status.True(p.condition, v1alpha1.ReasonReady, message))
-		// The part is unused and has no condition. RemoveStatusCondition would needlessly copy all other conditions.
-		case meta.FindStatusCondition(app.Status.Conditions, p.condition) == nil:
-		// Remove the condition of an unused part only if no step failed, because its data may otherwise still exist.
-		case errs == nil:
+		case errs == nil && meta.FindStatusCondition(app.Status.Conditions, p.condition) != nil:
+			// The part is no longer used. If a step had failed, the part's data might still exist, so the condition
+			// would stay. RemoveStatusCondition copies all conditions, so it is called only if there is one to remove.
 			meta.RemoveStatusCondition(&app.Status.Conditions, p.condition)
 		}
 	}
@@ -186,9 +185,9 @@ func problemOfPart(err error, p part) error {
 		problem = status.Waiting(p.condition, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
 	}
 	problem.Stalled = problem.Stalled || apierrors.IsInvalid(err)
-	isRefused := isAdvisory && problem.Unwrap() != nil
+	isRejected := isAdvisory && problem.Unwrap() != nil
 	lacksKind := !isAdvisory && problem.Reason == v1alpha1.ReasonDependencyNotInstalled
-	if isRefused || lacksKind {
+	if isRejected || lacksKind {
 		problem.After = status.PollInterval
 	}
 	return problem

@@ -41,7 +41,7 @@ func (x *executor) patchStopGate(ctx context.Context, c child.Child) error {
 	}
 	existing := x.snap.PodsOf(x.app, c.Ref)
 	needsGate := x.app.Spec.Suspended && (existing.ScaledObject != "" || existing.IsGated())
-	if existing.Deployment == nil || !needsGate && !existing.IsGated() {
+	if existing.Deployment == nil || (!needsGate && !existing.IsGated()) {
 		return nil
 	}
 	return apply.Patch(ctx, x.w.Client, existing.Deployment, func(d *appsv1.Deployment) {

@@ -67,7 +67,8 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 // retried immediately.
 func (x *executor) warnOfDrift(res *child.Result) {
 	existing := x.snap.Owned(res.Ref)
-	if existing == nil || child.IsStale(res.Err) || res.Kind != kinds.Deployment && res.Kind != kinds.CronJob {
+	hasPodTemplate := res.Kind == kinds.Deployment || res.Kind == kinds.CronJob
+	if existing == nil || child.IsStale(res.Err) || !hasPodTemplate {
 		return
 	}
 	if isBlocked := res.Err != nil; isBlocked || x.batch.IsContested(existing) {
@@ -177,11 +178,13 @@ func Inspect(
 	case apply.NotServed(res.Err), !reader.Watches.Has(res.Kind) && (res.SkipApply == nil || !res.SkipApply.Stalled):
 		res.Err = reader.Unavailable(res.Ref)
 	case existing == nil:
+		return nil
 	case !live.IsChild(app, existing):
 		res.Conflict = true
 		res.Err = adoption.NameConflict(ctx, reader, app, snap, res.Ref)
-	// The child belongs to the Application, but executeSteps is about to prune it.
 	case res.Conflict && child.IsDisposable(res.Child):
+		// The child belongs to the Application, but executeSteps is about to prune it.
+		return nil
 	default:
 		res.Ours = true
 		return existing
@@ -191,10 +194,12 @@ func Inspect(
 
 // recordEvents records an Event for the change that was made to a child. A nil change means that nothing was written.
 func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, change *apply.Change) {
+	if change == nil {
+		return
+	}
 	ready := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionReady)
 	newSpec := ready == nil || ready.ObservedGeneration != app.Generation
 	switch {
-	case change == nil:
 	case change.Action != apply.Created:
 		withoutExpectedDrift(change, newSpec).Tell(w)
 	case w.IsApplied() && slices.Contains(app.Status.Children, c.String()):
@@ -211,7 +216,8 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, ch
 func withoutExpectedDrift(change *apply.Change, newSpec bool) *apply.Change {
 	drifted := len(change.Drift) > 0
 	change.Drift = slices.DeleteFunc(change.Drift, func(d apply.Drift) bool {
-		return d.Manager == apply.FieldManager || newSpec && change.Kind == kinds.Deployment.Kind && d.Path == "spec.replicas"
+		isReplicas := change.Kind == kinds.Deployment.Kind && d.Path == "spec.replicas"
+		return d.Manager == apply.FieldManager || (newSpec && isReplicas)
 	})
 	if drifted && len(change.Drift) == 0 {
 		change.Action = apply.Updated

@@ -211,7 +211,8 @@ func (d *decider) leftover(ref kinds.Ref) Verb {
 	case kinds.ConfigMap:
 		stays = d.needsFiles(ref.Name)
 	case kinds.Job:
-		stays = ref == spec.MigrationJob(d.app) && migration.KeepsJob(d.app, d.snap, d.choice) || drill.IsJob(d.app, ref)
+		keepsMigration := ref == spec.MigrationJob(d.app) && migration.KeepsJob(d.app, d.snap, d.choice)
+		stays = keepsMigration || drill.IsJob(d.app, ref)
 	// The backup schedule stays as long as a database that was removed from the spec still exists.
 	case kinds.ScheduledBackup:
 		stays = !database.Managed && d.facts.Data[database.Ref] != nil
