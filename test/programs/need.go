@@ -5,8 +5,11 @@ import (
 	"testing"
 )
 
-// Need guards a test that runs an installed program; missing is the error of looking for that program. The test is skipped with
-// -short, and if the program is missing. With REQUIRE_PROGRAMS set, a missing program fails it instead.
+// Need skips or fails a test that depends on an external program. The missing parameter is the error from looking up
+// that program, and is nil if the program was found.
+//
+// With -short, the test is always skipped. Otherwise, a missing program skips the test, or fails it if the
+// REQUIRE_PROGRAMS environment variable is set.
 func Need(t testing.TB, missing error) {
 	t.Helper()
 	switch {

@@ -1,5 +1,6 @@
-// Package programs finds the programs that tests run, such as kube-apiserver. install.sh installs them. Each directory here
-// is a module that pins the source of a program, apart from the dependencies of the operator.
+// Package programs locates the external programs that tests run, such as kube-apiserver. The script install.sh in this
+// directory installs them. Each subdirectory is a separate Go module that pins the source version of a program, so that
+// the program's dependencies stay out of the operator's go.mod.
 package programs
 
 import (
@@ -9,19 +10,21 @@ import (
 	"path/filepath"
 )
 
-// Path returns the path of a program, in the version that KUBERNETES_VERSION, HELM_VERSION or CNPG_VERSION chooses.
+// Path returns the path of an installed program. For Kubernetes, Helm and CloudNativePG, the environment variables
+// KUBERNETES_VERSION, HELM_VERSION and CNPG_VERSION select the version.
 func Path(name string) (string, error) {
 	group, directory := locate(name)
 	return find(name, group, directory)
 }
 
-// Helm3 returns the path of the Helm that Argo CD runs, whatever HELM_VERSION is.
+// Helm3 returns the path of the Helm 3 binary that Argo CD uses, regardless of HELM_VERSION.
 func Helm3() (string, error) { return find("helm", "argocd", "helm-3") }
 
-// KEDA returns the path of KEDA's operator or adapter. The Prometheus operator has a program named operator too.
+// KEDA returns the path of one of KEDA's binaries: its operator or its adapter. [Path] cannot be used for these,
+// because the Prometheus operator's binary is also named "operator".
 func KEDA(name string) (string, error) { return find(name, "keda", "keda") }
 
-// CloudNativePG returns the directory here that pins the version in CNPG_VERSION.
+// CloudNativePG returns the subdirectory of test/programs that pins the CloudNativePG version selected by CNPG_VERSION.
 func CloudNativePG() string {
 	if os.Getenv("CNPG_VERSION") == "1.30" {
 		return "cnpg-1.30"
@@ -45,7 +48,8 @@ func find(name, group, directory string) (string, error) {
 	return path, nil
 }
 
-// locate returns the argument of install.sh that installs a program, and the directory that it installs to.
+// locate returns the argument with which install.sh installs a program, and the cache subdirectory into which the
+// program is installed.
 func locate(name string) (group, directory string) {
 	kubernetes := "kubernetes-" + cmp.Or(os.Getenv("KUBERNETES_VERSION"), "default")
 	switch name {
@@ -64,7 +68,8 @@ func locate(name string) (group, directory string) {
 	return "node", "node"
 }
 
-// locations has the programs with one version that are not part of the node.
+// locations maps the name of a program to its install.sh argument and its cache subdirectory. It omits the programs
+// that are installed with the node, and those whose version an environment variable selects.
 var locations = map[string]struct{ group, directory string }{
 	"actionlint":                 {"actionlint", "actionlint"},
 	"cert-manager":               {"cert-manager", "node"},

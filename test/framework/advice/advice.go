@@ -1,5 +1,6 @@
-// Package advice finds the kubectl commands in messages, alerts and pages, with the person whom each addresses. TestAdvice in
-// test/integration/plugin runs them.
+// Package advice extracts the kubectl commands that the project recommends to users in messages, alerts and
+// documentation pages. For each command, it also determines who is expected to run it. TestAdvice in
+// test/integration/plugin runs the commands to verify that they work.
 package advice
 
 import (
@@ -7,28 +8,32 @@ import (
 	"strings"
 )
 
-// Command is a command line in a text.
+// Command is a kubectl command that was found in a message, an alert or a documentation page.
 type Command struct {
-	// Line may still have placeholders for people, such as NAME, and those of alerts.
+	// Line is the command line. It may still contain placeholders that the reader must replace, such as NAME, and
+	// template variables of alerts.
 	Line string
-	// Source is the file and line of the text.
+	// Source is the file name and line number at which the command was found.
 	Source string
-	// ForPlatform is true if the text addresses the platform team.
+	// ForPlatform is true if the surrounding text tells the platform team to run the command.
 	ForPlatform bool
-	// NamesManifest is true if the text sends those who use GitOps to the manifest.
+	// NamesManifest is true if the surrounding text mentions the manifest, which GitOps users must edit instead of
+	// running the command.
 	NamesManifest bool
 }
 
 var (
 	program = regexp.MustCompile(`\bkubectl `)
-	// ending matches what follows a command: punctuation, a comment, the next command, or a verb whose subject it is.
+	// ending matches text that marks the end of a command: punctuation, a shell comment, "&&", or a verb such as
+	// "shows" that continues the sentence.
 	ending = regexp.MustCompile("^([`\n)]|[,.;:](\\s|$)| +#| && | (says|shows|lists) )")
-	// boundary matches the end of a sentence or of a cell of a table.
+	// boundary matches the end of a sentence or of a Markdown table cell.
 	boundary = regexp.MustCompile(`[.?]\**\s|\| `)
 	comment  = regexp.MustCompile(`^ +#.*`)
 )
 
-// inText returns the commands in a text. What it says about one is in its sentence before it, or in a comment behind it.
+// inText returns the kubectl commands in a text. To set ForPlatform and NamesManifest, it examines the part of the
+// sentence before each command and a shell comment after it.
 func inText(text, source string) (commands []Command) {
 	for from := 0; ; {
 		match := program.FindStringIndex(text[from:])
@@ -46,7 +51,7 @@ func inText(text, source string) (commands []Command) {
 	}
 }
 
-// length returns that of the command with which a text begins. Nothing within quotes ends it.
+// length returns the length of the command at the start of a text. Characters inside quotes never end the command.
 func length(text string) int {
 	var quote byte
 	for i := 0; i < len(text); i++ {

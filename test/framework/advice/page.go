@@ -6,7 +6,8 @@ import (
 	"strings"
 )
 
-// InPage returns the commands in a Markdown file, or in other text. Each line of a block continues the sentence that leads to it.
+// InPage returns the kubectl commands in a Markdown or plain text file. Each line of a code block is treated as a
+// continuation of the sentence that introduces the block, so that sentence determines who should run the command.
 func InPage(file string) (commands []Command, err error) {
 	content, err := os.ReadFile(file)
 	if err != nil {

@@ -16,11 +16,15 @@ import (
 
 const module = "git.ryuvia.com/niklas/terdut-operator/"
 
-// Sample returns a value for an expression that is known only when the program runs, such as "app.Namespace".
+// Sample returns an example value for a Go expression whose real value is known only at run time, such as
+// "app.Namespace".
 type Sample func(expression string) string
 
-// InSource returns the commands in the strings of all packages in and below some directories of the module at root. It joins
-// strings and fills in formats as the program does, with the real constants, and with samples for the rest.
+// InSource returns the kubectl commands in the strings of Go source code. It searches all packages in and below the
+// given directories, which are relative to the module's root directory.
+//
+// It evaluates string concatenations and format strings as the program would. Constants are replaced with their real
+// values, and all other expressions with the values that the sample function returns.
 func InSource(root string, sample Sample, directories ...string) (commands []Command, err error) {
 	s := &source{
 		root: root, sample: sample, positions: token.NewFileSet(),
@@ -40,21 +44,22 @@ func InSource(root string, sample Sample, directories ...string) (commands []Com
 	return s.commands, err
 }
 
-// source is the code of the module. Other modules are not loaded, which would take seconds: their constants get samples.
+// source contains the parsed and type-checked packages of this module. Other modules are not loaded, because that would
+// take several seconds, so their constants are replaced with sample values.
 type source struct {
 	root      string
 	sample    Sample
 	positions *token.FileSet
 	info      *types.Info
-	// packages and files are by directory.
+	// packages and files are keyed by directory.
 	packages map[string]*types.Package
 	files    map[string][]*ast.File
-	// definitions are the first values of local variables.
+	// definitions maps each local variable to the expression that initializes it.
 	definitions map[types.Object]ast.Expr
 	commands    []Command
 }
 
-// search adds the commands of the package in a directory, if it has one.
+// search collects the commands from the Go package in a directory. It ignores directories without Go files.
 func (s *source) search(directory string) error {
 	_, err := s.load(directory)
 	if none := new(*build.NoGoError); errors.As(err, none) {
@@ -90,12 +95,14 @@ func (s *source) load(directory string) (*types.Package, error) {
 		}
 		s.files[directory] = append(s.files[directory], file)
 	}
-	config := types.Config{Importer: s, Error: func(error) {}} // each use of another module is one
+	// Ignore type errors. Other modules are not loaded, so every reference to one of them is an error.
+	config := types.Config{Importer: s, Error: func(error) {}}
 	s.packages[directory], _ = config.Check(directory, s.positions, s.files[directory], s.info)
 	return s.packages[directory], nil
 }
 
-// visit adds the commands of a node that is a whole string. It returns whether its parts are still to be visited.
+// visit is the callback for ast.Inspect. If the node is an expression that builds a complete string, it collects the
+// commands in that string. It returns true if the node's children still need to be visited.
 func (s *source) visit(node ast.Node) bool {
 	switch node := node.(type) {
 	case *ast.GenDecl:
@@ -125,7 +132,8 @@ func (s *source) visit(node ast.Node) bool {
 	return true
 }
 
-// visitConstants leaves out formats, which get their arguments where they are used.
+// visitConstants collects the commands in a const declaration. It skips format strings, which are evaluated together
+// with their arguments at the place where they are used.
 func (s *source) visitConstants(declaration *ast.GenDecl) {
 	for _, spec := range declaration.Specs {
 		for _, value := range spec.(*ast.ValueSpec).Values {
@@ -136,7 +144,7 @@ func (s *source) visitConstants(declaration *ast.GenDecl) {
 	}
 }
 
-// add adds the commands of a text, and reports whether it has any.
+// add collects the commands in a text, and reports whether it found any.
 func (s *source) add(node ast.Node, text string) bool {
 	at := s.positions.Position(node.Pos())
 	found := inText(text, fmt.Sprintf("%s:%d", at.Filename, at.Line))
@@ -155,10 +163,12 @@ func (s *source) define(assignment *ast.AssignStmt) {
 	}
 }
 
-// text returns the value of an expression, or a sample of it.
+// text returns the string value of an expression. Parts that cannot be evaluated statically are replaced with sample
+// values.
 func (s *source) text(expression ast.Expr) string {
 	value := s.info.Types[expression].Value
-	if literal, ok := expression.(*ast.BasicLit); ok { // the checker skips some of the code that has errors
+	// Evaluate literals directly, because the type checker skips some of the code that contains errors.
+	if literal, ok := expression.(*ast.BasicLit); ok {
 		value = constant.MakeFromLiteral(literal.Value, literal.Kind, 0)
 	}
 	if value != nil && value.Kind() == constant.String {
@@ -187,7 +197,7 @@ func (s *source) format(format string, arguments []ast.Expr) string {
 	return fmt.Sprintf(strings.ReplaceAll(format, "%w", "%v"), values...)
 }
 
-// word is an argument that fits each verb of a format.
+// word is a string that can be used as the argument for any formatting verb, including %d.
 type word string
 
 // Format implements [fmt.Formatter].
@@ -195,5 +205,6 @@ func (w word) Format(out fmt.State, verb rune) {
 	if verb != 'q' {
 		verb = 's'
 	}
-	_, _ = fmt.Fprintf(out, "%"+string(verb), string(w)) // into memory
+	// The output goes to an in-memory buffer, so the write cannot fail.
+	_, _ = fmt.Fprintf(out, "%"+string(verb), string(w))
 }

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Status is a part of the status of an Argo CD Application.
+// Status is a subset of the status of an Argo CD Application.
 type Status struct {
 	Sync           struct{ Status, Revision string }
 	Health         Health
@@ -21,16 +21,16 @@ type Status struct {
 	Resources      []Resource
 }
 
-// Resource is an object that an Application manages. Its status is Synced or OutOfSync.
+// Resource describes a Kubernetes object that an Argo CD Application manages. Its Status is "Synced" or "OutOfSync".
 type Resource struct {
 	Kind, Name, Status string
 	Health             Health
 }
 
-// Health is the result of a health check. It is empty for a kind that has none.
+// Health is the result of an Argo CD health check. It is empty if Argo CD has no health check for the object's kind.
 type Health struct{ Status, Message string }
 
-// HealthOf returns the health of the first resource of a kind.
+// HealthOf returns the health of the first managed resource of the given kind.
 func (s Status) HealthOf(kind string) Health {
 	for _, resource := range s.Resources {
 		if resource.Kind == kind {
@@ -40,7 +40,7 @@ func (s Status) HealthOf(kind string) Health {
 	return Health{}
 }
 
-// Status returns the status of an Application.
+// Status returns the status of the named Argo CD Application.
 func (a *ArgoCD) Status(ctx context.Context, name string) (status Status, err error) {
 	o := application(name)
 	if err = a.client.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
@@ -53,8 +53,8 @@ func (a *ArgoCD) Status(ctx context.Context, name string) (status Status, err er
 	return status, err
 }
 
-// Refresh has Argo CD read Git now, as a webhook would. It returns when Argo CD has compared Git with the cluster, and has
-// decided whether to sync.
+// Refresh makes Argo CD fetch an Application's Git repository immediately, as a push webhook would. It waits until Argo
+// CD has compared the repository with the cluster and has decided whether to sync.
 func (a *ArgoCD) Refresh(ctx context.Context, name string) error {
 	const annotation = "argocd.argoproj.io/refresh"
 	o := application(name)

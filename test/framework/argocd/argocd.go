@@ -1,5 +1,6 @@
-// Package argocd runs the application controller and the repository server of a real Argo CD as processes, with Valkey as
-// their cache and the health checks of config/gitops. It needs an API server, and no node. Repositories must be public.
+// Package argocd runs a real Argo CD for tests. It starts the application controller and the repository server as local
+// processes, with Valkey as their cache, and installs the health checks from config/gitops. It needs an API server but
+// no node. It supports only public Git repositories.
 package argocd
 
 import (
@@ -23,7 +24,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// Namespace has the settings, projects and Applications of Argo CD.
+// Namespace is the namespace that contains Argo CD's settings, projects and Applications.
 const Namespace = "argocd"
 
 const loopback = "127.0.0.1"
@@ -31,15 +32,16 @@ const loopback = "127.0.0.1"
 //go:embed defaults.yaml
 var defaults string
 
-// ArgoCD is a running Argo CD.
+// ArgoCD is a running Argo CD instance.
 type ArgoCD struct {
 	kubeconfig, logs, home string
 	client                 client.Client
 	processes              []*process.Process
 }
 
-// Start installs the definitions and settings of Argo CD, and runs it until Stop, with the rights of the kubeconfig file.
-// logs is an existing directory.
+// Start installs Argo CD's CRDs and settings, and starts its processes, which run until [ArgoCD.Stop] is called. Argo
+// CD accesses the cluster with the credentials in the given kubeconfig file. The logs parameter is an existing
+// directory for the log files.
 func Start(ctx context.Context, kubeconfig, logs string) (*ArgoCD, error) {
 	a := &ArgoCD{kubeconfig: kubeconfig, logs: logs}
 	config, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
@@ -61,7 +63,7 @@ func Start(ctx context.Context, kubeconfig, logs string) (*ArgoCD, error) {
 	return a, nil
 }
 
-// Stop ends the processes. What is in the cluster stays.
+// Stop terminates the Argo CD processes. It does not delete anything from the cluster.
 func (a *ArgoCD) Stop() error {
 	for _, p := range a.processes {
 		p.Stop(time.Second)
@@ -85,7 +87,8 @@ func (a *ArgoCD) install(ctx context.Context) error {
 	}
 	for _, args := range [][]string{
 		apply("-f", manifests+"/crds/application-crd.yaml", "-f", manifests+"/crds/appproject-crd.yaml"),
-		// The wait for a condition fails if there are no conditions yet. They come with the accepted names.
+		// Waiting for a condition fails if the CRD has no conditions yet. So first wait for the accepted names, which
+		// are written together with the first conditions.
 		{"wait", "--for=jsonpath={.status.acceptedNames.listKind}", "crd/applications.argoproj.io", "crd/appprojects.argoproj.io"},
 		{"wait", "--for=condition=Established", "crd/applications.argoproj.io", "crd/appprojects.argoproj.io"},
 		apply("-f", "-", "--field-manager=argocd-server"),
@@ -112,7 +115,7 @@ func (a *ArgoCD) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// Without a fixed timeout, repeated self-healing backs off to 5 minutes.
+	// Use a fixed self-heal timeout. Otherwise, Argo CD backs off for up to 5 minutes when it repeatedly reverts drift.
 	return a.run(ctx, "controller", metrics, "argocd", "argocd-application-controller", redis, "--namespace="+Namespace,
 		"--repo-server="+net.JoinHostPort(loopback, repositories), "--metrics-port="+metrics, "--persist-resource-health",
 		"--self-heal-backoff-timeout-seconds=0", "--self-heal-timeout-seconds=1")
@@ -120,7 +123,7 @@ func (a *ArgoCD) start(ctx context.Context) error {
 
 func freePort() string { return strings.TrimPrefix(process.FreeAddress(loopback), loopback+":") }
 
-// run starts a component, and returns when it listens on the port.
+// run starts an Argo CD component, and waits until it listens on the given port.
 func (a *ArgoCD) run(ctx context.Context, component, port, program string, args ...string) error {
 	path, err := programs.Path(program)
 	helm, helmErr := programs.Helm3()
@@ -132,12 +135,14 @@ func (a *ArgoCD) run(ctx context.Context, component, port, program string, args 
 	if err != nil {
 		return err
 	}
-	defer func() { _ = log.Close() }() // the program has it
+	// The child process has its own file descriptor for the log, so this one can be closed.
+	defer func() { _ = log.Close() }()
 	cmd := exec.Command(path, args...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = a.home, log, log
 	cmd.Env = []string{
 		"PATH=" + filepath.Dir(helm) + ":" + filepath.Dir(kustomize) + ":" + os.Getenv("PATH"), "HOME=" + a.home, "TMPDIR=" + a.home,
-		"KUBECONFIG=" + a.kubeconfig, "ARGOCD_FAKE_IN_CLUSTER=true", // https://kubernetes.default.svc is the cluster of the kubeconfig
+		// ARGOCD_FAKE_IN_CLUSTER makes Argo CD use the kubeconfig for the destination https://kubernetes.default.svc.
+		"KUBECONFIG=" + a.kubeconfig, "ARGOCD_FAKE_IN_CLUSTER=true",
 		"ARGOCD_GPG_ENABLED=false", "ARGOCD_ASK_PASS_SOCK=" + a.home + "/askpass", "ARGOCD_PLUGINSOCKFILEPATH=" + a.home,
 	}
 	started, err := process.Start(cmd)

@@ -13,23 +13,23 @@ import (
 	"sync"
 )
 
-// shortest is the length of a value, in bytes, that is looked for: shorter ones
-// are found by chance.
+// shortest is the minimum length in bytes of a secret value to search for. Shorter values would match unrelated text by
+// chance.
 const shortest = 12
 
-// window is how many bytes of a form are compared first.
+// window is the length in bytes of the prefix by which search patterns are indexed.
 const window = 8
 
-// Values are all secrets that there ever were. The zero value has none; it is
-// safe for concurrent use.
+// Values is the set of all secret values that were seen during a test run. The zero value is an empty set. It is safe
+// for concurrent use.
 type Values struct {
 	mu     sync.Mutex
 	source map[string]string
 }
 
-// Add adds a secret value and says where it stands, for a person who reads of a
-// hit. White space around it is no part of it; a value of less than 12 bytes is
-// left out.
+// Add adds a secret value to the set. The source parameter describes where the value is legitimately stored, and
+// appears in the report if the value leaks. Surrounding white space is trimmed, and values shorter than 12 bytes are
+// ignored.
 func (v *Values) Add(source string, value []byte) {
 	value = bytes.TrimSpace(value)
 	if len(value) < shortest {
@@ -45,27 +45,27 @@ func (v *Values) Add(source string, value []byte) {
 	}
 }
 
-// Len is how many values there are.
+// Len returns the number of secret values in the set.
 func (v *Values) Len() int {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	return len(v.source)
 }
 
-// Hit is a value that was found. It does not show the value.
+// Hit describes a leak: a secret value that was found in a searched text. It does not contain the value itself.
 type Hit struct {
-	// Source says where the value should stand, Form how it was written, and
-	// Place where it was found.
+	// Source describes where the value is legitimately stored, Form is the encoding in which it was found, and Place is
+	// the name of the text that contained it.
 	Source, Form, Place string
 }
 
-// String is the hit in one sentence.
+// String describes the leak in one sentence.
 func (h Hit) String() string {
 	return fmt.Sprintf("the value of %s stands in %s (%s)", h.Source, h.Place, h.Form)
 }
 
-// Find looks for every value in the texts, which are named by their places. A
-// value is reported once for each place and form.
+// Find searches the given texts for every secret value. The keys of the map name the texts, and become the Place of
+// each Hit. A value is reported once for each combination of text and encoding.
 func (v *Values) Find(texts map[string][]byte) []Hit {
 	index := v.index()
 	found := map[Hit]bool{}
@@ -86,13 +86,13 @@ func (v *Values) Find(texts map[string][]byte) []Hit {
 	return hits
 }
 
-// pattern is one form of one value.
+// pattern is a secret value in one specific encoding.
 type pattern struct {
 	text         []byte
 	source, form string
 }
 
-// index has the forms of all values by their first bytes.
+// index returns the search patterns for all encodings of all values, keyed by their first bytes.
 func (v *Values) index() map[string][]pattern {
 	v.mu.Lock()
 	defer v.mu.Unlock()
@@ -105,8 +105,8 @@ func (v *Values) index() map[string][]pattern {
 	return index
 }
 
-// forms are the ways to write a value. Of several that are equal the plainest
-// gives the name.
+// forms maps each encoded form of a value to the name of its encoding. If several encodings produce the same text, the
+// name of the simplest one is used.
 func forms(value string) map[string]string {
 	out := map[string]string{}
 	add := func(form, text string) {
@@ -116,7 +116,8 @@ func forms(value string) map[string]string {
 	}
 	add("as it is", value)
 	quoted, err := json.Marshal(value)
-	if err == nil { // a string always can
+	// Marshalling a string never fails.
+	if err == nil {
 		add("as JSON", strings.Trim(string(quoted), `"`))
 	}
 	add("in a query", url.QueryEscape(value))
@@ -130,9 +131,9 @@ func forms(value string) map[string]string {
 	return out
 }
 
-// within is what a value looks like in a longer text in base64 when so many
-// bytes, modulo three, stand before it: without the characters at both ends that
-// depend on its neighbours.
+// within returns the base64 characters that represent a value when it is embedded in longer data. The before parameter
+// is the number of preceding bytes, modulo three. The characters at either end that also depend on the surrounding
+// bytes are omitted.
 func within(encoding *base64.Encoding, value string, before int) string {
 	const byteBits, charBits = 8, 6
 	text := encoding.EncodeToString(append(make([]byte, before), value...))

@@ -1,4 +1,4 @@
-// Package canary looks for values that must stay secret in everything that
-// people read: as they are, and as they look in base64 (wherever they begin in
-// it), in a URL, in hexadecimal and in JSON.
+// Package canary detects leaked secrets by searching texts, such as logs and Kubernetes objects, for known secret
+// values. It finds a value in plain text, and also if it is encoded as JSON, in a URL, in hexadecimal, or at any offset
+// within base64 data.
 package canary

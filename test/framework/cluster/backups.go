@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 )
 
-// InstallBackups installs an S3 server, and the barman-cloud plugin from its own manifest.
+// InstallBackups installs an S3 server, and installs the Barman Cloud plugin for CloudNativePG from its upstream
+// manifest.
 func InstallBackups(ctx context.Context) {
 	InstallOnce("SeaweedFS", func() {
 		Load(ctx, ProgramImage("terdut-e2e.local/seaweedfs:1", Program("weed")))
@@ -29,7 +30,7 @@ func InstallBackups(ctx context.Context) {
 		sidecar.Env = []string{"PATH=/usr/bin", "AWS_EC2_METADATA_DISABLED=true", "AWS_DEFAULT_REGION=us-east-1"}
 		Load(ctx, ProgramImage(repository+"-testing:main", plugin), sidecar)
 
-		// The manifest asks cert-manager for these two.
+		// The upstream manifest relies on cert-manager to issue these two certificates. Create them directly instead.
 		CreateCertificate(ctx, "cnpg-system", "barman-cloud-server-tls", "barman-cloud")
 		CreateCertificate(ctx, "cnpg-system", "barman-cloud-client-tls", "barman-cloud-client")
 		source, _ := Source(ctx, "barman", "github.com/cloudnative-pg/plugin-barman-cloud")
@@ -38,7 +39,8 @@ func InstallBackups(ctx context.Context) {
 		})
 		Apply(ctx, "", strings.Join(objects, "\n---\n"))
 	})
-	// A restore asks for the major version of its archive, which selects this image.
+	// A restore specifies the PostgreSQL major version of its backup archive, and the operator then selects the image
+	// by that version. Load the local PostgreSQL under that image name.
 	database := PostgresImage(ctx)
 	_, version, _ := strings.Cut(database.Name, ":")
 	major, _, _ := strings.Cut(version, ".")
@@ -48,17 +50,20 @@ func InstallBackups(ctx context.Context) {
 	AwaitRollout(ctx, "cnpg-system", "deployment/barman-cloud")
 }
 
-// pythonImage returns an image with the Python of Debian, and all modules that Debian's packages have installed.
+// pythonImage returns an image that contains Debian's Python and all Python modules that were installed from Debian
+// packages.
 func pythonImage(name string) node.Image {
 	ginkgo.GinkgoHelper()
 	python, err := filepath.EvalSymlinks("/usr/bin/python3")
 	gomega.Expect(err).NotTo(gomega.HaveOccurred(), "apt-get install python3")
-	providers, err := filepath.Glob("/usr/lib/*/ossl-modules") // loaded at run time
+	// OpenSSL loads these provider modules at run time, so they are not detected as shared libraries.
+	providers, err := filepath.Glob("/usr/lib/*/ossl-modules")
 	check(err)
 	return node.Image{
-		Name:       name,
-		Paths:      append(providers, "/usr/bin/python3", "/usr/lib/"+filepath.Base(python), "/usr/lib/python3/dist-packages"),
-		Exclude:    []string{"/config-3."}, // libraries for linking with Python
+		Name:  name,
+		Paths: append(providers, "/usr/bin/python3", "/usr/lib/"+filepath.Base(python), "/usr/lib/python3/dist-packages"),
+		// This directory contains only libraries for linking programs against Python.
+		Exclude:    []string{"/config-3."},
 		Entrypoint: []string{"/usr/bin/python3"},
 		User:       "65532:65532",
 	}

@@ -1,5 +1,8 @@
-// Package cluster has what the suites on a real node share: clients, images, and the installation of the chart and of
-// CloudNativePG. A process has one cluster. Functions that return no error fail the current Ginkgo spec.
+// Package cluster provides the helpers that are shared by the test suites that run on a real node: clients, container
+// images, and the installation of the Helm chart and CloudNativePG.
+//
+// Each test process works with a single cluster, whose state is kept in package variables. Functions that do not return
+// an error fail the current Ginkgo spec instead.
 package cluster
 
 import (
@@ -25,23 +28,26 @@ import (
 )
 
 var (
-	// Root is the root of the source tree, in which commands run.
+	// Root is the path of the repository root. It is the working directory of the commands that [Run] executes.
 	Root = figures.Root()
-	// Dir is the directory for the logs of the suite.
+	// Dir is the directory for the suite's logs and built programs.
 	Dir string
-	// Node is nil if another process has started the node.
+	// Node is the node that this process has started. It is nil if the process has joined a node that another process
+	// started.
 	Node *node.Node
-	// Client is that of an administrator.
+	// Client is a Kubernetes client with cluster administrator permissions.
 	Client client.Client
-	// Helm is that of an administrator.
+	// Helm runs helm commands with cluster administrator permissions.
 	Helm = &helm.Helm{Kubeconfig: node.Kubeconfig, Home: "/run/helm"}
-	// HTTP keeps no connection: the pod behind a Service may be replaced.
+	// HTTP is an HTTP client that does not reuse connections, because the pod behind a Service may be replaced between
+	// requests.
 	HTTP = &http.Client{Timeout: 30 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
 
 	suite string
 )
 
-// Start starts a node for a suite, or connects to the one that test/framework/node/enter.sh has joined.
+// Start starts a node for the named suite and sets up the clients. If the NODE environment variable is set,
+// test/framework/node/enter.sh has joined a running node, and Start connects to that node instead.
 func Start(ctx context.Context, name string) {
 	suite, Dir = name, filepath.Join(Root, "."+name)
 	if os.Getenv("NODE") == "" {
@@ -57,7 +63,7 @@ func Start(ctx context.Context, name string) {
 	Client = must(client.New(config, client.Options{Scheme: controllers.Scheme()}))
 }
 
-// Stop stops the node, if this process has started it.
+// Stop stops the node if this process has started it.
 func Stop() error {
 	if Node == nil {
 		return nil
@@ -65,23 +71,25 @@ func Stop() error {
 	return Node.Stop()
 }
 
-// Say shows progress at once; Ginkgo would keep it back.
+// Say prints a progress message directly to standard output, bypassing Ginkgo's output buffering.
 func Say(format string, args ...any) {
 	fmt.Printf("%s: %s\n", suite, fmt.Sprintf(format, args...))
 }
 
-// Kubectl runs a command as an administrator, and returns what it prints. The words of the command are separated by spaces.
+// Kubectl runs kubectl as the cluster administrator and returns its standard output. Each argument is split at spaces,
+// so one string may contain several words of the command.
 func Kubectl(ctx context.Context, words ...string) string {
 	ginkgo.GinkgoHelper()
 	return must(TryKubectl(ctx, words...))
 }
 
-// TryKubectl is [Kubectl] for a command that may fail.
+// TryKubectl is like [Kubectl], but returns an error instead of failing the current spec.
 func TryKubectl(ctx context.Context, words ...string) (string, error) {
 	return Run(kubectl(ctx, strings.Fields(strings.Join(words, " "))...))
 }
 
-// Apply applies a manifest. The namespace is for objects that name none, and may be empty.
+// Apply applies a manifest with server-side apply. The namespace parameter is the default for objects that do not
+// specify a namespace, and may be empty.
 func Apply(ctx context.Context, namespace, manifest string) {
 	ginkgo.GinkgoHelper()
 	cmd := kubectl(ctx, "apply", "--server-side", "--force-conflicts", "--namespace="+namespace, "-f", "-")
@@ -89,7 +97,8 @@ func Apply(ctx context.Context, namespace, manifest string) {
 	must(Run(cmd))
 }
 
-// Exec runs a command in a pod, or in a pod of a target such as deployment/web, and returns what it prints.
+// Exec runs a command with kubectl exec and returns its standard output. The target is a pod name, or a workload such
+// as deployment/web.
 func Exec(ctx context.Context, namespace, target string, command ...string) (string, error) {
 	return Run(kubectl(ctx, append([]string{"exec", "--quiet", "-n", namespace, target, "--"}, command...)...))
 }
@@ -100,7 +109,8 @@ func kubectl(ctx context.Context, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// Run runs a command and returns its standard output. An error contains the standard error.
+// Run runs a command in the repository root and returns its standard output. If the command fails, the error includes
+// its standard error output.
 func Run(cmd *exec.Cmd) (string, error) {
 	var stderr strings.Builder
 	cmd.Dir, cmd.Stderr = Root, &stderr
@@ -116,7 +126,8 @@ func Run(cmd *exec.Cmd) (string, error) {
 	return string(output), err
 }
 
-// Read returns a file, with pairs of old and new strings replaced. Each old one must occur. A relative path begins at [Root].
+// Read returns the content of a file after applying replacements. The replacements are pairs of an old and a new
+// string, and each old string must occur in the file. A relative path is resolved against [Root].
 func Read(path string, replacements ...string) string {
 	ginkgo.GinkgoHelper()
 	if !filepath.IsAbs(path) {
@@ -125,7 +136,8 @@ func Read(path string, replacements ...string) string {
 	return page.Replace(ginkgo.GinkgoTB(), path, string(must(os.ReadFile(path))), replacements...)
 }
 
-// DeleteNamespace deletes a namespace, and gives its pods no time to shut down.
+// DeleteNamespace deletes a namespace and waits until it is gone. It deletes the namespace's pods without waiting for a
+// graceful shutdown.
 func DeleteNamespace(ctx context.Context, name string) {
 	ginkgo.GinkgoHelper()
 	Kubectl(ctx, "delete namespace --ignore-not-found --wait=false", name)
@@ -136,13 +148,16 @@ func DeleteNamespace(ctx context.Context, name string) {
 	}).WithPolling(3 * time.Second).Should(gomega.BeEmpty())
 }
 
-// WakeNamespace has the namespace controller look at a deleted namespace again. After it has seen a pod of a database, it
-// waits for half of that pod's grace period of 30 minutes, or for its resync.
+// WakeNamespace makes the namespace controller process a terminating namespace again. If the controller has found a
+// database pod in the namespace, it would otherwise wait for half of that pod's 30-minute grace period, or until its
+// next resync.
 func WakeNamespace(ctx context.Context, name string) {
-	_, _ = TryKubectl(ctx, "annotate --overwrite namespace", name, "polled="+time.Now().Format(time.RFC3339)) // it may be gone
+	// Ignore errors, because the namespace may already be gone.
+	_, _ = TryKubectl(ctx, "annotate --overwrite namespace", name, "polled="+time.Now().Format(time.RFC3339))
 }
 
-// Dump writes what explains a failure into a directory: resources, Events and the logs of all pods.
+// Dump writes diagnostic information for a failed test to a directory: the relevant resources, the Events and the logs
+// of all pods.
 func Dump(ctx context.Context, dir string) {
 	check(os.MkdirAll(dir, 0o755))
 	for file, command := range map[string]string{
@@ -164,7 +179,8 @@ func Dump(ctx context.Context, dir string) {
 	}
 	for _, name := range node.Names() {
 		if _, err := Run(exec.CommandContext(ctx, "cp", "-r", node.PodLogs(name), dir)); err != nil {
-			Say("%v", err) // a pod may have ended meanwhile
+			// Copying can fail if a pod is removed in the meantime, so only report the error.
+			Say("%v", err)
 		}
 	}
 	Say("logs are in %s", dir)

@@ -17,13 +17,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// OperatorArchive is the image of the operator that make test-image or make images writes.
+// OperatorArchive is the path of the operator's image archive, which `make test-image` or `make images` builds.
 var OperatorArchive = filepath.Join(Root, "bin", "release", "terdut-operator-image.tar")
 
-// TrialArchive is the image of the reference server that make trial-image writes.
+// TrialArchive is the path of the reference server's image archive, which `make trial-image` builds.
 var TrialArchive = filepath.Join(Root, "bin", "terdut-server-stand-in-image.tar")
 
-// Load gives images to the node.
+// Load builds the images and imports them into all nodes.
 func Load(ctx context.Context, images ...node.Image) {
 	ginkgo.GinkgoHelper()
 	for _, image := range images {
@@ -37,22 +37,23 @@ func Program(name string) string {
 	return must(programs.Path(name))
 }
 
-// ProgramImage returns an image that runs a program, which is /program there, without root.
+// ProgramImage returns an image that contains a single binary at /program, and runs it as a non-root user.
 func ProgramImage(name, binary string) node.Image {
 	return node.Image{Name: name, Files: map[string]string{"/program": binary}, Entrypoint: []string{"/program"}, User: "65532:65532"}
 }
 
-// Build builds a package of the source tree, and returns the path of a static program.
+// Build compiles a Go package of this repository into a statically linked binary, and returns the binary's path.
 func Build(ctx context.Context, pkg string) string {
 	ginkgo.GinkgoHelper()
 	binary := filepath.Join(Dir, filepath.Base(pkg))
-	// Only flags of the linker differ from go test, so no library is compiled again.
+	// Change only linker flags compared with go test, so that the compiled packages in the build cache can be reused.
 	const static = "-ldflags=-s -w -linkmode=external -extldflags=-static"
 	must(Run(exec.CommandContext(ctx, "go", "build", "-buildvcs=false", static, "-o", binary, pkg)))
 	return binary
 }
 
-// Source returns the directory and the version of the Go module that a directory of test/programs pins.
+// Source returns the source directory and the version of a third-party Go module. The program parameter is the
+// directory under test/programs whose go.mod pins that module.
 func Source(ctx context.Context, program, module string) (dir, version string) {
 	ginkgo.GinkgoHelper()
 	var found struct{ Dir, Version string }
@@ -61,7 +62,8 @@ func Source(ctx context.Context, program, module string) (dir, version string) {
 	return found.Dir, found.Version
 }
 
-// LoadServer loads the image that a TerdutServer runs by default: the archive in E2E_SERVER_ARCHIVE, or the reference server.
+// LoadServer loads the default image of a TerdutServer into the nodes. If E2E_SERVER_ARCHIVE is set, it loads that
+// image archive. Otherwise, it loads the reference server under the default image name.
 func LoadServer(ctx context.Context) {
 	if archive := os.Getenv("E2E_SERVER_ARCHIVE"); archive != "" {
 		check(node.LoadArchive(ctx, archive))
@@ -70,18 +72,20 @@ func LoadServer(ctx context.Context) {
 	Load(ctx, ProgramImage("git.ryuvia.com/niklas/terdut-server:v0.10.2", Build(ctx, "./test/fake/refserver/cmd/refserver")))
 }
 
-// LoadPayments loads the application of test/e2e/payments.
+// LoadPayments builds the sample application in test/e2e/payments and loads its image into the nodes.
 func LoadPayments(ctx context.Context) {
 	Load(ctx, ProgramImage("ghcr.io/org/payments-api:v1.0.0", Build(ctx, "./test/e2e/payments")))
 }
 
-// LoadMonitoring loads Alertmanager, and the Prometheus at a path.
+// LoadMonitoring loads images of Prometheus and Alertmanager into the nodes. The prometheus parameter is the path of
+// the Prometheus binary to use.
 func LoadMonitoring(ctx context.Context, prometheus string) {
 	Load(ctx, ProgramImage("terdut-e2e.local/prometheus:1", prometheus), ProgramImage("terdut-e2e.local/alertmanager:1", Program("alertmanager")))
 }
 
-// PostgresImage returns an image with the PostgreSQL of this machine, as CloudNativePG wants it: its programs are in PATH,
-// user 26 has a name, and the tag is the version.
+// PostgresImage returns an image that contains the locally installed PostgreSQL. The image meets the requirements of
+// CloudNativePG: the PostgreSQL binaries are in PATH, UID 26 has an entry in /etc/passwd, and the tag is the PostgreSQL
+// version.
 func PostgresImage(ctx context.Context) node.Image {
 	bin := must(postgres.Programs())
 	home := filepath.Dir(bin)
@@ -93,17 +97,19 @@ func PostgresImage(ctx context.Context) node.Image {
 			"/bin/sh",                // initdb needs a shell
 			"/bin/sleep",             // for the Jobs of a restore drill
 			"/usr/lib/locale/C.utf8", // the locale of new databases
-			// for kubectl terdut psql and its test
+			// These programs are needed by kubectl terdut psql and its test.
 			"/bin/sleep", "/bin/dd", "/bin/mkfifo", "/bin/cat",
 		},
-		Exclude:  []string{"llvmjit", "/bitcode/"}, // the compiler of queries is large, and optional
+		// Leave out the JIT compiler, which is large and optional.
+		Exclude:  []string{"llvmjit", "/bitcode/"},
 		Contents: map[string]string{"/etc/passwd": "postgres:x:26:26::/:/bin/sh\n"},
 		Env:      []string{"PATH=/bin:" + bin},
 		User:     "26:26",
 	}
 }
 
-// CondaPostgresImage returns an image with PostgreSQL and pgvector from conda-forge, under the name that the operator renders.
+// CondaPostgresImage returns an image that contains PostgreSQL and pgvector from conda-forge. The image has the name
+// that the operator uses for the given major version.
 func CondaPostgresImage(major int) node.Image {
 	ginkgo.GinkgoHelper()
 	prefix := PostgresPrefix(major)
@@ -117,7 +123,8 @@ func CondaPostgresImage(major int) node.Image {
 		matches, err := filepath.Glob(filepath.Join(prefix, pattern))
 		gomega.Expect(matches, err).NotTo(gomega.BeEmpty(), "%s has no %s", prefix, pattern)
 		for _, path := range matches {
-			// The modules of the server are files. The links lead to libraries, of which the image gets those that it needs.
+			// Copy only regular files, which include the server's extension modules. The symbolic links point to shared
+			// libraries, and those that are needed are added to the image automatically.
 			if info, statErr := os.Lstat(path); statErr == nil && info.Mode().IsRegular() {
 				paths = append(paths, path)
 			}
@@ -133,17 +140,17 @@ func CondaPostgresImage(major int) node.Image {
 	}
 }
 
-// LoadSamplePostgres loads the version of PostgreSQL that the samples ask for.
+// LoadSamplePostgres loads the image of the PostgreSQL version that the sample manifests use.
 func LoadSamplePostgres(ctx context.Context) {
 	InstallOnce("PostgreSQL 18", func() { Load(ctx, CondaPostgresImage(18)) })
 }
 
-// PostgresImageName returns the image that the operator renders for a major version.
+// PostgresImageName returns the name of the image that the operator uses for a PostgreSQL major version.
 func PostgresImageName(major int) string {
 	return fmt.Sprintf("ghcr.io/cloudnative-pg/postgresql:%d-standard-trixie", major)
 }
 
-// PostgresPrefix returns the directory that a major version is installed in.
+// PostgresPrefix returns the directory in which a PostgreSQL major version from conda-forge is installed.
 func PostgresPrefix(major int) string {
 	ginkgo.GinkgoHelper()
 	return filepath.Dir(filepath.Dir(must(programs.Postgres(major))))

@@ -13,13 +13,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// The namespace and the name of the operator's Helm release.
+// These are the namespace and the name of the operator's Helm release.
 const (
 	Namespace = "terdut-system"
 	Release   = "terdut-operator"
 )
 
-// InstallChart installs or upgrades the chart, and waits until the operator runs.
+// InstallChart installs or upgrades the operator's Helm chart, and waits until the operator is running.
 func InstallChart(ctx context.Context, flags ...string) {
 	ginkgo.GinkgoHelper()
 	must(Helm.Run(ctx, append([]string{
@@ -27,7 +27,8 @@ func InstallChart(ctx context.Context, flags ...string) {
 	}, flags...)...))
 }
 
-// InstallCloudNativePG installs the manifest of its release, with [PostgresImage] as the default, and waits until it runs.
+// InstallCloudNativePG installs CloudNativePG from its upstream release manifest, and waits until it is running. It
+// configures [PostgresImage] as the default database image.
 func InstallCloudNativePG(ctx context.Context) {
 	source, version := Source(ctx, programs.CloudNativePG(), "github.com/cloudnative-pg/cloudnative-pg")
 	operator, database := ProgramImage("ghcr.io/cloudnative-pg/cloudnative-pg:"+version[1:], Program("manager")), PostgresImage(ctx)
@@ -35,7 +36,8 @@ func InstallCloudNativePG(ctx context.Context) {
 	Load(ctx, operator, database)
 	Kubectl(ctx, "create namespace cnpg-system")
 	Kubectl(ctx, "create configmap cnpg-controller-manager-config -n cnpg-system --from-literal=POSTGRES_IMAGE_NAME="+database.Name)
-	// There is no registry, and with a tenth of a CPU the operator takes minutes to start.
+	// Adapt the manifest in two ways. Do not pull the image, because the cluster has no registry. Remove the CPU limit
+	// of 100m, with which CloudNativePG takes minutes to start.
 	Apply(ctx, "", Read(filepath.Join(source, "releases", "cnpg-"+version[1:]+".yaml"),
 		"imagePullPolicy: Always", "imagePullPolicy: IfNotPresent", "cpu: 100m\n            memory: 200Mi", "memory: 200Mi"))
 	AwaitRollout(ctx, "cnpg-system", "deployment/cnpg-controller-manager")
@@ -47,7 +49,7 @@ func AwaitRollout(ctx context.Context, namespace, workload string) {
 	Kubectl(ctx, "rollout status", workload, "--timeout=3m -n", namespace)
 }
 
-// InstallOnce calls install, unless it has succeeded on this node before.
+// InstallOnce calls the install function, unless an installation with the same name has already succeeded on this node.
 func InstallOnce(name string, install func()) {
 	record := "/run/installed-" + name
 	if _, err := os.Stat(record); err == nil {
@@ -58,7 +60,7 @@ func InstallOnce(name string, install func()) {
 	gomega.Expect(os.WriteFile(record, nil, 0o600)).To(gomega.Succeed())
 }
 
-// CreateCertificate writes a Secret with a self-signed certificate.
+// CreateCertificate creates a TLS Secret with a self-signed certificate for a DNS name.
 func CreateCertificate(ctx context.Context, namespace, secret, dnsName string) {
 	certificate, key, err := node.WriteCertificate(dnsName)
 	check(err)

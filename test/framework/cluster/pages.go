@@ -6,7 +6,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/page"
 )
 
-// CodeBlock is [page.Code] for a spec of Ginkgo.
+// CodeBlock returns a code block from a documentation page. It is a wrapper of [page.Code] for use in Ginkgo specs.
 func CodeBlock(name, heading, text string, replacements ...string) string {
 	ginkgo.GinkgoHelper()
 	return page.Code(ginkgo.GinkgoTB(), name, heading, text, replacements...)

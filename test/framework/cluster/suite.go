@@ -11,8 +11,9 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-// RunSuite runs the specs of a package, and stops the cluster. timeout is how long a change may take. With KEEP in the
-// environment, a cluster that this process has started runs until Ctrl-C.
+// RunSuite runs the Ginkgo specs of a package and then stops the cluster. The timeout parameter is the default timeout
+// of Eventually assertions. If the KEEP environment variable is set and this process has started the cluster, the
+// cluster keeps running until the user presses Ctrl-C.
 func RunSuite(t *testing.T, description string, timeout time.Duration) {
 	ctrl.SetLogger(logr.Discard())
 	gomega.RegisterFailHandler(ginkgo.Fail)

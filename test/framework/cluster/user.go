@@ -17,7 +17,8 @@ import (
 
 var buildPlugin sync.Once
 
-// UserConfig returns the kubeconfig of the user alice, who has only the rights that a test gives to her or her groups.
+// UserConfig returns a kubeconfig that impersonates the user "alice" with the given groups. That user has only the
+// permissions that the test grants to the user or to the groups.
 func UserConfig(namespace string, groups ...string) *clientcmdapi.Config {
 	ginkgo.GinkgoHelper()
 	config := must(clientcmd.LoadFromFile(node.Kubeconfig))
@@ -28,7 +29,8 @@ func UserConfig(namespace string, groups ...string) *clientcmdapi.Config {
 	return config
 }
 
-// UserHome returns a new home directory with a kubeconfig, and the environment of a shell that has kubectl and the plugin.
+// UserHome creates a temporary home directory that contains the given kubeconfig. It returns the directory, and the
+// environment variables for a shell in which kubectl and the kubectl-terdut plugin are available.
 func UserHome(ctx context.Context, config *clientcmdapi.Config) (dir string, env []string) {
 	ginkgo.GinkgoHelper()
 	buildPlugin.Do(func() {

@@ -13,15 +13,18 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/node"
 )
 
-// Webhook is a receiver of Alertmanager that pods can reach. It answers as Slack does.
+// Webhook is an HTTP server that records Alertmanager notifications, and is reachable from pods. It responds with "ok",
+// as a Slack webhook does.
 type Webhook struct {
+	// URL is the address to which pods send notifications.
 	URL string
 
 	mu     sync.Mutex
 	bodies []string
 }
 
-// StartWebhook starts a Webhook on the address of the node, until the clean-up of the calling spec.
+// StartWebhook starts a Webhook on the IP address of the first node. The server stops when the calling Ginkgo spec is
+// cleaned up.
 func StartWebhook() *Webhook {
 	ginkgo.GinkgoHelper()
 	hook := &Webhook{}
@@ -42,7 +45,8 @@ func (h *Webhook) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.bodies = append(h.bodies, string(body))
-	_, _ = io.WriteString(w, "ok") // the sender may be gone
+	// A write error only means that the sender has disconnected.
+	_, _ = io.WriteString(w, "ok")
 }
 
 // Received returns the bodies of all requests so far.

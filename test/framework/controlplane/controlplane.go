@@ -1,5 +1,6 @@
-// Package controlplane runs a real Kubernetes control plane for tests: etcd, kube-apiserver and kube-controller-manager,
-// but no node. Admission, RBAC, garbage collection and the deletion of namespaces are those of a cluster.
+// Package controlplane runs a real Kubernetes control plane for tests. It starts etcd, kube-apiserver and
+// kube-controller-manager, but no node. Admission, RBAC, garbage collection and namespace deletion work as in a real
+// cluster.
 package controlplane
 
 import (
@@ -26,48 +27,53 @@ import (
 )
 
 const (
-	startTimeout = 90 * time.Second // for a machine that compiles at the same time
-	// stopTimeout is short, because the data are thrown away. The API server would wait for clients that watch.
+	// startTimeout is generous, because the machine may be busy compiling other tests.
+	startTimeout = 90 * time.Second
+	// stopTimeout is how long a component may take to shut down before it is killed. It is short because the data is
+	// discarded anyway, and a graceful shutdown of the API server would wait for open watches.
 	stopTimeout = 300 * time.Millisecond
 	serviceCIDR = "10.96.0.0/16"
-	// service is the address of the Service kubernetes.
+	// service is the cluster IP of the "kubernetes" Service.
 	service = "10.96.0.1"
 )
 
-// Options of a control plane. The zero value is one with garbage collection.
+// Options configures a control plane. With the zero value, the control plane runs the [DefaultControllers].
 type Options struct {
-	// CRDPaths are files and directories with definitions. They are installed before the controllers start, because the
-	// garbage collector looks for new kinds only every 30 seconds.
+	// CRDPaths lists files and directories that contain CRDs. The CRDs are installed before kube-controller-manager
+	// starts, because the garbage collector discovers new kinds only every 30 seconds.
 	CRDPaths []string
-	// Controllers are those of kube-controller-manager, as its flag --controllers has them. Default: [DefaultControllers];
-	// an empty list starts none.
+	// Controllers lists the controllers to enable, in the format of kube-controller-manager's --controllers flag. If it
+	// is nil, [DefaultControllers] is used. If it is empty but not nil, kube-controller-manager is not started.
 	Controllers []string
-	// AuditLog is a file that gets the metadata of each request.
+	// AuditLog is the path of an optional audit log, in which the API server records the metadata of each request.
 	AuditLog string
-	// Address is the IP address that the API server listens on. Default: 127.0.0.1.
+	// Address is the IP address that the API server listens on. It defaults to 127.0.0.1.
 	Address string
-	// Port is the port that it listens on. Default: a free one.
+	// Port is the port that the API server listens on. By default, a free port is chosen.
 	Port string
-	// LogDir is a directory that gets the logs. Default: they are removed at the end.
+	// LogDir is the directory for the logs of the control plane components. By default, the logs are written to a
+	// temporary directory that Stop removes.
 	LogDir string
-	// APIServerFlags are further flags of kube-apiserver, by their names without dashes.
+	// APIServerFlags contains additional flags for kube-apiserver, keyed by the flag name without leading dashes.
 	APIServerFlags map[string]string
 }
 
-// DefaultControllers returns what every test needs.
+// DefaultControllers returns the kube-controller-manager controllers that every test needs: the garbage collector and
+// the namespace controller.
 func DefaultControllers() []string {
 	return []string{"garbage-collector-controller", "namespace-controller"}
 }
 
-// WorkloadControllers returns the default controllers and those that create the pods of Deployments and release their claims.
+// WorkloadControllers returns the [DefaultControllers], plus the controllers that are needed to create the pods of a
+// Deployment and to finish deleting unused PersistentVolumeClaims.
 func WorkloadControllers() []string {
 	return append(DefaultControllers(), "deployment-controller", "replicaset-controller", "serviceaccount-controller",
 		"persistentvolumeclaim-protection-controller")
 }
 
-// ControlPlane is a running control plane.
+// ControlPlane is a running Kubernetes control plane.
 type ControlPlane struct {
-	// Config is the access of an administrator.
+	// Config is a client configuration with cluster administrator permissions.
 	Config *rest.Config
 
 	dir     string
@@ -75,7 +81,7 @@ type ControlPlane struct {
 	manager *process.Process
 }
 
-// Start starts a control plane. It returns when the API server answers and the CRDs are established.
+// Start starts a control plane. It waits until the API server is ready and the CRDs are established.
 func Start(ctx context.Context, options Options) (_ *ControlPlane, err error) {
 	p := &ControlPlane{}
 	if p.dir, err = os.MkdirTemp("", "terdut-controlplane-"); err != nil {
@@ -115,7 +121,9 @@ func (p *ControlPlane) startAPIServer(options Options) error {
 	p.env.ControlPlane.Etcd = etcd
 	etcd.URL = &url.URL{Scheme: "http", Host: process.FreeAddress("127.0.0.1")}
 	etcd.Configure().Set("listen-peer-urls", "http://"+process.FreeAddress("127.0.0.1"))
-	etcd.Configure().Set("unsafe-no-fsync", "true") // envtest looks for this flag in the help, where etcd 3.4 does not list it
+	// Set this flag explicitly. envtest sets it only if it appears in etcd's help text, and etcd 3.4 does not list it
+	// there.
+	etcd.Configure().Set("unsafe-no-fsync", "true")
 	server.CertDir = p.dir
 	var err error
 	if server.SecureServing.CA, err = p.certificates(options.Address); err != nil {
@@ -142,7 +150,9 @@ func (p *ControlPlane) startAPIServer(options Options) error {
 	args.Set("service-cluster-ip-range", serviceCIDR)
 	args.Append("enable-admission-plugins", "OwnerReferencesPermissionEnforcement")
 	if slices.Contains(options.Controllers, "serviceaccount-controller") || slices.Contains(options.Controllers, "*") {
-		args.Disable("disable-admission-plugins") // envtest has nobody who creates ServiceAccounts
+		// envtest disables the ServiceAccount admission plugin, because it has no controller that creates
+		// ServiceAccounts. This control plane runs that controller, so enable the plugin.
+		args.Disable("disable-admission-plugins")
 	}
 	if options.AuditLog != "" {
 		policy := filepath.Join(p.dir, "audit-policy.yaml")
@@ -160,8 +170,9 @@ func (p *ControlPlane) startAPIServer(options Options) error {
 	return nil
 }
 
-// certificates writes the certificate of the API server, which pods reach by the address of a Service, and the key that
-// signs the tokens of ServiceAccounts. It returns the CA.
+// certificates writes the API server's serving certificate and the key that signs ServiceAccount tokens. The
+// certificate is also valid for the "kubernetes" Service, through which pods reach the API server. It returns the CA
+// bundle for that certificate.
 func (p *ControlPlane) certificates(address string) ([]byte, error) {
 	var ca []byte
 	for _, name := range []string{"sa-signer", "apiserver"} {
@@ -178,7 +189,9 @@ func (p *ControlPlane) certificates(address string) ([]byte, error) {
 	return ca, nil
 }
 
-// program returns a command that ends with this process, which envtest does not do for its children, and opens its log.
+// program returns the path of the executable for a control plane component, and creates the component's log file. On
+// Linux, the executable is a wrapper script that makes the kernel kill the component when the test process exits,
+// because envtest does not arrange that itself.
 func (p *ControlPlane) program(name, logs string) (string, *os.File, error) {
 	path, err := programs.Path(name)
 	if err != nil {
@@ -207,18 +220,21 @@ func (p *ControlPlane) startManager(options Options) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = log.Close() }() // the child has it
+	// The child process has its own file descriptor for the log, so this one can be closed.
+	defer func() { _ = log.Close() }()
 	cmd := exec.Command(path, "--kubeconfig="+p.AdminKubeconfig(), "--controllers="+strings.Join(options.Controllers, ","),
 		"--leader-elect=false", "--secure-port=0",
 		"--service-account-private-key-file="+filepath.Join(p.dir, "sa-signer.key"), "--root-ca-file="+filepath.Join(p.dir, "apiserver.crt"),
-		"--kube-api-qps=1000", "--kube-api-burst=2000", // the defaults spare a shared API server
+		// Raise the client rate limits, whose defaults are meant to protect a shared API server.
+		"--kube-api-qps=1000", "--kube-api-burst=2000",
 	)
 	cmd.Stdout, cmd.Stderr = log, log
 	p.manager, err = process.Start(cmd)
 	return err
 }
 
-// AddUser creates a user with a client certificate, who has the rights that RBAC gives to the name and the groups.
+// AddUser creates a user that authenticates with a client certificate. The user has only the permissions that RBAC
+// grants to the given name and groups.
 func (p *ControlPlane) AddUser(name string, groups ...string) (*envtest.AuthenticatedUser, error) {
 	user, err := p.env.AddUser(envtest.User{Name: name, Groups: groups}, &rest.Config{QPS: -1})
 	if err != nil {
@@ -227,13 +243,13 @@ func (p *ControlPlane) AddUser(name string, groups ...string) (*envtest.Authenti
 	return user, nil
 }
 
-// EtcdURL returns the address of the store of the API server.
+// EtcdURL returns the URL of the etcd server in which the API server stores its objects.
 func (p *ControlPlane) EtcdURL() string { return p.env.ControlPlane.Etcd.URL.String() }
 
-// AdminKubeconfig returns the path of a kubeconfig file with the access of an administrator.
+// AdminKubeconfig returns the path of a kubeconfig file with cluster administrator permissions.
 func (p *ControlPlane) AdminKubeconfig() string { return filepath.Join(p.dir, "admin.kubeconfig") }
 
-// Kubectl returns a kubectl command with the access of an administrator.
+// Kubectl returns a kubectl command that runs with cluster administrator permissions.
 func (p *ControlPlane) Kubectl(ctx context.Context, args ...string) *exec.Cmd {
 	path, err := programs.Path("kubectl")
 	if err != nil {
@@ -243,13 +259,14 @@ func (p *ControlPlane) Kubectl(ctx context.Context, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, path, append(flags, args...)...)
 }
 
-// Stop ends all processes and removes their data.
+// Stop terminates all control plane processes and removes their data.
 func (p *ControlPlane) Stop() error {
 	if p.manager != nil {
 		p.manager.Stop(stopTimeout)
 	}
 	if p.env != nil {
-		_ = p.env.Stop() // an error is a process that was killed after stopTimeout
+		// An error only means that a process had to be killed after stopTimeout.
+		_ = p.env.Stop()
 	}
 	return os.RemoveAll(p.dir)
 }

@@ -1,4 +1,5 @@
-// Package fields has a change of each field of an Application, for the tests of the operator and of plan.
+// Package fields provides test cases that change each field of an Application's spec, together with the expected
+// effect. The integration tests of the operator and of `kubectl terdut plan` share them.
 package fields
 
 import (
@@ -8,15 +9,24 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Sequence is the spec of an Application named shop, and the changes that are made to it in turn.
-// It may refer to the Secrets own and other, and the site has a backup store and its Secret restic.
+// Sequence is a test case that consists of an initial spec for an Application named shop, and a series of changes to
+// that spec.
+//
+// The test must provide two Secrets named "own" and "other", which the spec may refer to. It must also configure the
+// operator with a backup store and a Secret named "restic" for that store.
 type Sequence struct {
-	Spec    string
+	// Spec is the initial spec in YAML.
+	Spec string
+	// Changes are applied in order, each on top of the previous ones.
 	Changes []Change
 }
 
-// Change sets the field Path to Value, which is YAML. "[]" stands for the items of a list, which is replaced
-// as a whole. Afterwards, the JSONPath Shows finds Want in Object.
+// Change is one edit of an Application's spec, together with its expected effect:
+//   - Path is the field to set, relative to the spec. "[]" in the path stands for the items of a list. In that case,
+//     Value replaces the whole list.
+//   - Value is the new value in YAML.
+//   - Object identifies the Kubernetes object to inspect afterwards, as "apiVersion Kind name".
+//   - Shows is a JSONPath template to evaluate on that object, and Want is the expected result.
 type Change struct{ Path, Value, Object, Shows, Want string }
 
 // Patch returns the change as a JSON merge patch.
@@ -29,7 +39,8 @@ func (c Change) Patch() ([]byte, error) {
 	return yaml.YAMLToJSON([]byte(patch))
 }
 
-// RouteAnnotation is the key of route.annotations that the site must permit.
+// RouteAnnotation is the annotation key that the test cases use in spec.route.annotations. The test must allow this key
+// in the operator's site settings.
 const RouteAnnotation = "login"
 
 const web = "workload: {image: example.com/shop:1, ports: [{name: http, containerPort: 8080}]}"
@@ -56,8 +67,9 @@ const (
 	itself    = "platform.steward.sh/v1alpha1 Application shop"
 )
 
-// Together, these sequences change each field once.
+// Together, these sequences change each field of an Application's spec once.
 var (
+	// Workload changes the main workload and the general settings, such as the tier and observability.
 	Workload = Sequence{"{tier: development, " + web + ", database: {secretRef: {name: own}}, cache: {secretRef: {name: own}}, queue: {secretRef: {name: own}}}", []Change{
 		{"team", "billing", "v1 ConfigMap shop", "{.data.APP_TEAM}", "billing"},
 		{"owner", "billing", "v1 ConfigMap shop", `{.metadata.labels.platform\.steward\.sh/owner}`, "billing"},
@@ -124,6 +136,7 @@ var (
 		{"tier", "standard", "v1 ConfigMap shop", "{.data.APP_TIER}", "standard"},
 		{"suspended", "true", workload, "{.spec.replicas}", "0"},
 	}}
+	// Data changes the database, the cache and the queue.
 	Data = Sequence{"{tier: development, database: {}, cache: {}, queue: {}}", []Change{
 		{"database.version", "'17'", postgres, "{.spec.imageName}", "ghcr.io/cloudnative-pg/postgresql:17-standard-trixie"},
 		{"database.size", "medium", postgres, "{.spec.resources.limits.memory}", "2Gi"},
@@ -147,6 +160,7 @@ var (
 		{"queue.highAvailability", "true", rabbit, "{.spec.replicas}", "3"},
 		{"queue.deletionPolicy", "Retain", rabbit, policy, "Retain"},
 	}}
+	// Processes changes the migration, the workers, the scheduled jobs and the volume.
 	Processes = Sequence{"{tier: development, " + web + ", migration: {args: [migrate]}, volume: {storage: 1Gi, paths: {media: /media}}}", []Change{
 		{"migration.image", "other:1", migration, "{..containers[0].image}", "other:1"},
 		{"migration.command", "[run]", migration, "{..containers[0].command[*]}", "run"},
@@ -204,14 +218,17 @@ var (
 		{"volume.paths", "{media: /files}", workload, "{..mountPath}", "/files"},
 		{"volume.deletionPolicy", "Retain", volume, policy, "Retain"},
 		{"database.restore", "{archive: old, time: '2020-01-01T00:00:00Z'}", postgres, "{.spec.externalClusters..serverName} {..targetTime}", "old 2020-01-01T00:00:00Z"},
-		// Last, because no operator makes it ready, and a migration would wait for that.
+		// This change must come last. No Redis operator runs in the tests, so the cache never becomes ready, and any
+		// later migration would wait for it forever.
 		{"cache.highAvailability", "true", "databases.spotahome.com/v1 RedisFailover shop-cache", "{.spec.sentinel.replicas}", "3"},
 	}}
+	// Ingress changes a route that is implemented as an Ingress.
 	Ingress = Sequence{"{tier: development, " + web + ", route: {hostnames: [shop.example.com], ingressClass: nginx}}", []Change{
 		{"route.ingressClass", "traefik", ingress, "{.spec.ingressClassName}", "traefik"},
 		{"route.certificateIssuer", "acme", ingress, `{.metadata.annotations.cert-manager\.io/cluster-issuer} {..secretName}`, "acme shop.route.tls"},
 		{"route.annotations", "{" + RouteAnnotation + ": staff}", ingress, "{.metadata.annotations." + RouteAnnotation + "}", "staff"},
 	}}
+	// Volume changes the backup, sharing and restore settings of the volume.
 	Volume = Sequence{"{tier: standard, " + web + ", volume: {storage: 1Gi, paths: {media: /media}, shared: true}}", []Change{
 		{"volume.backup.schedule", "0 1 * * 7", snapshots, "{.spec.schedule}", "0 1 * * 0"},
 		{"volume.backup.keep", "3", snapshots, `{..env[?(@.name=="KEEP")].value}`, "3"},
@@ -221,6 +238,7 @@ var (
 			"PersistentVolumeClaim shop-data is bound; it is not backed up; warning: " +
 				"spec.volume.restore changes nothing in an existing claim: remove it, or restore into a second Application"},
 	}}
+	// Route changes a route that is implemented as an HTTPRoute, and the autoscaling settings.
 	Route = Sequence{"{tier: development, " + web + ", scaling: {minReplicas: 1, maxReplicas: 3}, route: {hostnames: [shop.example.com], gateway: {name: public}}}", []Change{
 		{"workers[].path", "[{name: stream, path: /stream, ports: [{name: http, containerPort: 81}]}]", routes, "{..path.value}", "/ /stream"},
 		{"route.hostnames", "[pay.example.com]", routes, "{.spec.hostnames[*]}", "pay.example.com"},

@@ -1,5 +1,6 @@
-// Package figures publishes what test suites measure and count: as a line `FIGURE <name> <value> [unit]` on standard output,
-// and in a file below .figures at the root of the source tree, where `make figures` finds it.
+// Package figures reports the measurements that test suites take, which the project calls figures. Each figure is
+// printed to standard output as a line `FIGURE <name> <value> [unit]`. It is also saved in the .figures directory at
+// the repository root, from which `make figures` reads it.
 package figures
 
 import (
@@ -11,17 +12,19 @@ import (
 	"strings"
 )
 
-// Count publishes how many steps of a run were played and passed. It is not for counting tests, which pass or fail.
+// Count reports a measurement of the form passed/total, such as how many injected crashes the operator survived. Do not
+// use it to count tests, whose results go test already reports.
 func Count(suite, name string, passed, total int) error {
 	return Value(suite, name, fmt.Sprintf("%d/%d", passed, total), "")
 }
 
-// CountSilently is Count for a program whose output is for people: it writes only the file.
+// CountSilently saves a passed/total measurement like [Count], but does not print it. It is intended for programs whose
+// output is read by people.
 func CountSilently(suite, name string, passed, total int) error {
 	return save(suite, name, fmt.Sprintf("FIGURE %s %d/%d", name, passed, total))
 }
 
-// Value publishes a value. The unit may be empty.
+// Value prints and saves a single measured value. The unit may be empty.
 func Value(suite, name string, value any, unit string) error {
 	if number, ok := value.(float64); ok {
 		value = strconv.FormatFloat(number, 'f', -1, 64)
@@ -39,7 +42,7 @@ func save(suite, name, line string) error {
 	return os.WriteFile(filepath.Join(dir, suite+"."+name), []byte(line+"\n"), 0o600)
 }
 
-// Root returns the root of the source tree.
+// Root returns the path of the repository root.
 func Root() string {
 	_, file, _, _ := runtime.Caller(0)
 	return filepath.Join(filepath.Dir(file), "..", "..", "..")

@@ -10,14 +10,15 @@ import (
 	"strings"
 )
 
-// Clone is a working copy of the administrator. It is removed with its Gitea.
+// Clone is a local Git working copy that authenticates as the Gitea administrator. It is deleted when the Gitea server
+// is stopped.
 type Clone struct {
-	// Err is the first failure. No command runs after it.
+	// Err is the first error that occurred. Once it is set, all further commands are skipped.
 	Err        error
 	dir, token string
 }
 
-// Clone clones a repository.
+// Clone clones a repository into a temporary directory. A failure is reported in [Clone.Err].
 func (g *Gitea) Clone(ctx context.Context, repository string) *Clone {
 	c := &Clone{token: g.Token}
 	c.dir, c.Err = os.MkdirTemp(g.dir, "clone-")
@@ -25,7 +26,7 @@ func (g *Gitea) Clone(ctx context.Context, repository string) *Clone {
 	return c
 }
 
-// Git runs git, and returns its output.
+// Git runs a git command in the working copy and returns its output.
 func (c *Clone) Git(ctx context.Context, args ...string) string {
 	if c.Err != nil {
 		return ""
@@ -40,7 +41,7 @@ func (c *Clone) Git(ctx context.Context, args ...string) string {
 	return strings.TrimSpace(string(output))
 }
 
-// Commit makes a directory equal to a tree, and commits that.
+// Commit replaces the contents of a directory in the working copy with the given file tree, and commits the result.
 func (c *Clone) Commit(ctx context.Context, directory string, tree fs.FS) {
 	if c.Git(ctx, "rm", "-r", "--ignore-unmatch", directory); c.Err == nil {
 		c.Err = os.CopyFS(filepath.Join(c.dir, directory), tree)
@@ -49,8 +50,8 @@ func (c *Clone) Commit(ctx context.Context, directory string, tree fs.FS) {
 	c.Git(ctx, "commit", "--message=Replace "+directory)
 }
 
-// PushTree makes a directory of the branch main equal to a local one, and returns the SHA of the commit. Unlike [Gitea.Push], it
-// also removes files.
+// PushTree replaces the contents of a directory on the main branch with the given file tree, and returns the SHA of the
+// new commit. Unlike [Gitea.Push], it also deletes files that are not in the tree.
 func (g *Gitea) PushTree(ctx context.Context, repository, directory string, tree fs.FS) (string, error) {
 	c := g.Clone(ctx, repository)
 	c.Commit(ctx, directory, tree)

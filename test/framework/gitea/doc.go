@@ -1,6 +1,8 @@
-// Package gitea starts a real Gitea for tests: a server of its own on a free loopback port, with SQLite in a temporary
-// directory, an administrator, and an organisation whose team may approve and merge.
+// Package gitea runs a real Gitea server for tests. Each server listens on a free loopback port, and stores its data
+// with SQLite in a temporary directory. It starts with an administrator, and with an organization whose team is allowed
+// to approve and merge pull requests.
 //
-// test/programs/install.sh installs it. Gitea refuses to run as root, so under root it runs as nobody. It ends with [Gitea.Stop],
-// and on Linux with the calling process in every case; its directory goes with it.
+// test/programs/install.sh installs the Gitea binary. Gitea does not run as root, so it runs as the user "nobody" if
+// the tests run as root. [Gitea.Stop] terminates the server and removes its directory. On Linux, the server is also
+// killed when the test process exits.
 package gitea

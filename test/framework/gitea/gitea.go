@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// nobody is who runs Gitea when the caller is root.
+	// nobody is the user and group ID that Gitea runs as if the tests run as root.
 	nobody    = 65534
 	stopGrace = 10 * time.Second
 	pollEvery = 50 * time.Millisecond
@@ -56,11 +56,11 @@ MAX_RESPONSE_ITEMS = 2
 DEFAULT_GIT_TREES_PER_PAGE = 2
 `
 
-// Gitea is a running server.
+// Gitea is a running Gitea server.
 type Gitea struct {
-	// URL is its address, without a slash at the end.
+	// URL is the server's base URL, without a trailing slash.
 	URL string
-	// Token is that of an administrator.
+	// Token is the API token of the administrator.
 	Token string
 
 	dir    string
@@ -68,17 +68,18 @@ type Gitea struct {
 	team   int64
 }
 
-// Need guards a test that runs Gitea, as [programs.Need] describes.
+// Need skips or fails a test if Gitea cannot be used. See [programs.Need] for the exact rules.
 func Need(t testing.TB) {
 	t.Helper()
 	_, err := programs.Path("gitea")
 	programs.Need(t, err)
 }
 
-// Start starts a Gitea with an organisation and a team. It runs until Stop.
+// Start starts a Gitea server on the loopback interface, with an organization and a team. The server runs until
+// [Gitea.Stop] is called.
 func Start(ctx context.Context) (*Gitea, error) { return StartAt(ctx, "127.0.0.1") }
 
-// StartAt is [Start] for another address of this machine, such as one that pods reach.
+// StartAt is like [Start], but listens on the given local IP address, such as an address that pods can reach.
 func StartAt(ctx context.Context, host string) (_ *Gitea, err error) {
 	g := &Gitea{URL: "http://" + process.FreeAddress(host)}
 	if g.dir, err = os.MkdirTemp("", "terdut-gitea-"); err != nil {
@@ -96,13 +97,15 @@ func StartAt(ctx context.Context, host string) (_ *Gitea, err error) {
 	return g, nil
 }
 
-// fill copies the program and its templates to where its user may read them, and writes its settings.
+// fill prepares the server's directory. It copies the Gitea binary and its templates there, so that the user who runs
+// Gitea can read them, and writes the configuration file.
 func (g *Gitea) fill(ctx context.Context) error {
 	program, err := programs.Path("gitea")
 	if err != nil {
 		return err
 	}
-	// A build from source has its templates beside it; that of conda-forge embeds them.
+	// If Gitea was built from source, its templates are in a separate directory. The conda-forge build embeds them in
+	// the binary.
 	if static, missing := filepath.EvalSymlinks(filepath.Join(program, "..", "..", "static")); missing == nil {
 		for _, name := range []string{"templates", "options", "public"} {
 			if err = os.CopyFS(filepath.Join(g.dir, "static", name), os.DirFS(filepath.Join(static, name))); err != nil {
@@ -121,23 +124,27 @@ func (g *Gitea) fill(ctx context.Context) error {
 	return errors.Join(os.Chown(g.dir, nobody, nobody), os.Chown(config, nobody, nobody))
 }
 
-// command runs the program as a user that it accepts, without the caller's environment.
+// command starts a Gitea subcommand as a non-root user, without the caller's environment variables. The output is
+// written to the named log file in the server's directory.
 func (g *Gitea) command(log string, args ...string) (*process.Process, error) {
 	output, err := os.Create(filepath.Join(g.dir, log))
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = output.Close() }() // the program has it
+	// The child process has its own file descriptor for the log, so this one can be closed.
+	defer func() { _ = output.Close() }()
 	cmd := exec.Command(filepath.Join(g.dir, "gitea"), append(args, "--config", filepath.Join(g.dir, "app.ini"))...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = g.dir, output, output
-	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "GOGC=400"} // each push starts the program three times
+	// GOGC=400 reduces garbage collection to speed up the Gitea binary, which is started three times for each push.
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH"), "HOME=" + g.dir, "GOGC=400"}
 	if os.Geteuid() == 0 {
 		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: nobody, Gid: nobody}}
 	}
 	return process.Start(cmd)
 }
 
-// Up starts a Gitea that Down has stopped, with the same data at the same address, and returns when it answers.
+// Up restarts a server that [Gitea.Down] has stopped, with the same data and address. It waits until the server is
+// healthy.
 func (g *Gitea) Up(ctx context.Context) (err error) {
 	if g.server, err = g.command("log", "web"); err != nil {
 		return err
@@ -159,29 +166,30 @@ func (g *Gitea) Up(ctx context.Context) (err error) {
 	}
 }
 
-// Down stops Gitea and keeps its data; [Gitea.Up] starts it again. It waits until connections are
-// refused: a child that Gitea has just forked keeps the listening socket open for a moment.
+// Down stops the server but keeps its data, so that [Gitea.Up] can restart it. It waits until connections to the server
+// fail, because a child process that Gitea has just forked can keep the listening socket open for a moment.
 func (g *Gitea) Down() {
 	if g.server == nil {
 		return
 	}
 	g.server.Stop(stopGrace)
+	// A timeout can be ignored, because the caller's next request then reveals the problem.
 	_ = wait.PollUntilContextTimeout(context.Background(), pollEvery, stopGrace, true, func(context.Context) (bool, error) {
 		connection, err := net.DialTimeout("tcp", strings.TrimPrefix(g.URL, "http://"), time.Second)
 		if err == nil {
 			_ = connection.Close()
 		}
 		return errors.Is(err, syscall.ECONNREFUSED), nil
-	}) // after a timeout, the caller's next request shows what is wrong
+	})
 }
 
-// Stop ends Gitea and removes its data.
+// Stop terminates the server and removes its data.
 func (g *Gitea) Stop() error {
 	g.Down()
 	return os.RemoveAll(g.dir)
 }
 
-// administrator makes the user that everything else is made with.
+// administrator creates the administrator account, and stores its API token in g.Token.
 func (g *Gitea) administrator() error {
 	create, err := g.command("administrator", "admin", "user", "create", "--admin", "--username", "administrator", "--random-password",
 		"--email", "administrator@example.com", "--access-token", "--access-token-scopes", "all")

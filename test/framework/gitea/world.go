@@ -13,18 +13,19 @@ import (
 )
 
 const (
-	// Organization owns all repositories.
+	// Organization is the name of the Gitea organization that owns all repositories.
 	Organization = "platform"
-	// Team is the team of the organisation that has all users. It may write to all repositories, so its approvals count.
+	// Team is the name of the organization's team, to which [Gitea.User] adds every user. The team has write access to
+	// all repositories, so Gitea counts the approvals of its members.
 	Team = "approvers"
-	// password is that of all users.
+	// password is the password of every user that [Gitea.User] creates.
 	password = "correct horse"
 )
 
 type object = map[string]any
 
-// call sends one request as a user, or as the administrator where user is empty, and repeats it while Gitea says that it
-// needs more time. out may be nil.
+// call sends an API request as the given user, or as the administrator if the user is empty. It repeats the request
+// while Gitea responds with "try again later". It decodes the response into out, unless out is nil.
 func (g *Gitea) call(ctx context.Context, user, method, path string, in, out any) error {
 	body, err := json.Marshal(in)
 	if err != nil {
@@ -40,7 +41,8 @@ func (g *Gitea) call(ctx context.Context, user, method, path string, in, out any
 		request.Header.Set("Content-Type", "application/json")
 		request.Header.Set("Authorization", "token "+g.Token)
 		request.Header.Set("Sudo", user)
-		if strings.HasSuffix(path, "/tokens") { // Gitea wants to see the password for these
+		// Gitea's token endpoints require basic authentication with the user's password.
+		if strings.HasSuffix(path, "/tokens") {
 			request.Header.Del("Sudo")
 			request.SetBasicAuth(user, password)
 		}
@@ -54,7 +56,8 @@ func (g *Gitea) call(ctx context.Context, user, method, path string, in, out any
 		case err != nil:
 			return fmt.Errorf("%s %s: %w", method, path, err)
 		case response.StatusCode == http.StatusMethodNotAllowed && bytes.Contains(answer, []byte("try again later")):
-			<-ticker.C // it still checks if a pull request can be merged
+			// Gitea is still checking whether the pull request can be merged.
+			<-ticker.C
 		case response.StatusCode >= http.StatusMultipleChoices:
 			return fmt.Errorf("%s %s: %s: %s", method, path, response.Status, answer)
 		case out == nil:
@@ -65,7 +68,7 @@ func (g *Gitea) call(ctx context.Context, user, method, path string, in, out any
 	}
 }
 
-// populate makes the organisation and its team.
+// populate creates the administrator, the organization and the organization's team.
 func (g *Gitea) populate(ctx context.Context) error {
 	if err := g.administrator(); err != nil {
 		return err
@@ -81,7 +84,8 @@ func (g *Gitea) populate(ctx context.Context) error {
 	return err
 }
 
-// User makes a member of the team and returns a token of theirs, with the rights that the operator needs.
+// User creates a user and adds the user to the team. It returns an API token for the user, with the scope that the
+// operator needs.
 func (g *Gitea) User(ctx context.Context, name string) (string, error) {
 	err := g.call(ctx, "", http.MethodPost, "admin/users", object{
 		"username": name, "email": name + "@example.com", "password": password, "must_change_password": false,
@@ -98,7 +102,8 @@ func (g *Gitea) User(ctx context.Context, name string) (string, error) {
 	return token.SHA1, err
 }
 
-// Repository makes a repository of the organisation whose branch main has the files, and returns its name with the owner.
+// Repository creates a repository in the organization, and commits the given files to its main branch. It returns the
+// repository's full name, in the form "owner/name".
 func (g *Gitea) Repository(ctx context.Context, name string, files map[string]string) (string, error) {
 	err := g.call(ctx, "", http.MethodPost, "orgs/"+Organization+"/repos", object{"name": name, "default_branch": "main"}, nil)
 	if err != nil {
@@ -109,7 +114,7 @@ func (g *Gitea) Repository(ctx context.Context, name string, files map[string]st
 	return repository, err
 }
 
-// Push adds a commit with the files to a branch and returns its SHA.
+// Push adds a commit with the given files to a branch, and returns the commit's SHA.
 func (g *Gitea) Push(ctx context.Context, repository, branch string, files map[string]string) (string, error) {
 	var changes []object
 	for path, content := range files {
@@ -120,29 +125,31 @@ func (g *Gitea) Push(ctx context.Context, repository, branch string, files map[s
 	return answer.Commit.SHA, err
 }
 
-// CloneURL returns the address at which anybody can read a repository.
+// CloneURL returns the URL from which a repository can be cloned without authentication.
 func (g *Gitea) CloneURL(repository string) string { return g.URL + "/" + repository + ".git" }
 
-// Review reviews the last commit of a pull request as a user. The event is APPROVED, REQUEST_CHANGES or COMMENT.
+// Review adds a user's review of the latest commit of a pull request. The event parameter is APPROVED, REQUEST_CHANGES
+// or COMMENT.
 func (g *Gitea) Review(ctx context.Context, user, repository string, number int64, event string) error {
 	path := fmt.Sprintf("repos/%s/pulls/%d/reviews", repository, number)
 	return g.call(ctx, user, http.MethodPost, path, object{"event": event, "body": "reviewed"}, nil)
 }
 
-// MergeStyles are the ways in which Gitea merges.
+// MergeStyles lists the strategies with which Gitea can merge a pull request.
 var MergeStyles = []string{"merge", "squash", "rebase", "rebase-merge", "fast-forward-only"}
 
-// Merge merges a pull request as a user, with a merge commit.
+// Merge merges a pull request as the given user, with a merge commit.
 func (g *Gitea) Merge(ctx context.Context, user, repository string, number int64) error {
 	return g.MergeWith(ctx, "merge", user, repository, number)
 }
 
-// MergeWith merges a pull request in one of the [MergeStyles].
+// MergeWith merges a pull request as the given user, with one of the [MergeStyles].
 func (g *Gitea) MergeWith(ctx context.Context, style, user, repository string, number int64) error {
 	return g.call(ctx, user, http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/merge", repository, number), object{"Do": style}, nil)
 }
 
-// MarkMerged tells Gitea that a commit, which somebody has pushed to the base branch, has merged a pull request.
+// MarkMerged marks a pull request as manually merged by the given commit. That commit must already have been pushed to
+// the base branch.
 func (g *Gitea) MarkMerged(ctx context.Context, repository string, number int64, commit string) error {
 	settings := object{"has_pull_requests": true, "allow_manual_merge": true}
 	if err := g.call(ctx, "", http.MethodPatch, "repos/"+repository, settings, nil); err != nil {
@@ -152,7 +159,8 @@ func (g *Gitea) MarkMerged(ctx context.Context, repository string, number int64,
 	return g.call(ctx, "", http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/merge", repository, number), merge, nil)
 }
 
-// Recorded returns the head and the merge base of a pull request, which Gitea updates some time after a push.
+// Recorded returns the head commit and the merge base that Gitea currently reports for a pull request. Gitea updates
+// both asynchronously after a push, so they may be stale.
 func (g *Gitea) Recorded(ctx context.Context, repository string, number int64) (head, base string, err error) {
 	var pull struct {
 		Base string `json:"merge_base"`
@@ -164,17 +172,17 @@ func (g *Gitea) Recorded(ctx context.Context, repository string, number int64) (
 	return refs[0].Object.SHA, pull.Base, err
 }
 
-// Close closes a pull request as a user, without a merge.
+// Close closes a pull request as the given user, without merging it.
 func (g *Gitea) Close(ctx context.Context, user, repository string, number int64) error {
 	return g.call(ctx, user, http.MethodPatch, fmt.Sprintf("repos/%s/pulls/%d", repository, number), object{"state": "closed"}, nil)
 }
 
-// Rename gives a repository another name.
+// Rename renames a repository.
 func (g *Gitea) Rename(ctx context.Context, repository, name string) error {
 	return g.call(ctx, "", http.MethodPatch, "repos/"+repository, object{"name": name}, nil)
 }
 
-// Reopen opens a closed pull request again.
+// Reopen reopens a closed pull request as the given user.
 func (g *Gitea) Reopen(ctx context.Context, user, repository string, number int64) error {
 	return g.call(ctx, user, http.MethodPatch, fmt.Sprintf("repos/%s/pulls/%d", repository, number), object{"state": "open"}, nil)
 }
@@ -184,7 +192,7 @@ func (g *Gitea) Update(ctx context.Context, user, repository string, number int6
 	return g.call(ctx, user, http.MethodPost, fmt.Sprintf("repos/%s/pulls/%d/update", repository, number), nil, nil)
 }
 
-// RequestedTeams returns the teams that are asked to review a pull request.
+// RequestedTeams returns the names of the teams whose review has been requested for a pull request.
 func (g *Gitea) RequestedTeams(ctx context.Context, user, repository string, number int64) (names []string, err error) {
 	var pull struct {
 		Teams []struct{ Name string } `json:"requested_reviewers_teams"`

@@ -1,4 +1,4 @@
-// Package golden reads the inputs of golden tests, and compares their output with files.
+// Package golden provides helpers for golden-file tests, which compare generated output with files that are checked in.
 package golden
 
 import (
@@ -12,7 +12,8 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files")
 
-// Read decodes a YAML file.
+// Read decodes a YAML input file into the given value. It fails the test if the file cannot be read or contains an
+// unknown field.
 func Read(t *testing.T, file string, into any) {
 	t.Helper()
 	text, err := os.ReadFile(file)
@@ -24,7 +25,8 @@ func Read(t *testing.T, file string, into any) {
 	}
 }
 
-// Compare fails the test if the file has another text. With -update, it writes the file.
+// Compare fails the test if the got argument differs from the content of a golden file. With the -update flag, it
+// overwrites the file instead.
 func Compare(t *testing.T, file, got string) {
 	t.Helper()
 	if *update {

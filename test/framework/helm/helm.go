@@ -12,15 +12,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// Helm is a helm command for one cluster, without the user's settings, repositories and plugins.
+// Helm runs helm commands against one cluster. It ignores the user's own Helm settings, repositories and plugins.
 type Helm struct {
-	// Kubeconfig is a file. It may be empty for commands that need no cluster.
+	// Kubeconfig is the path of the kubeconfig file. It may be empty for commands that do not need a cluster.
 	Kubeconfig string
-	// Home is a directory for helm's own files.
+	// Home is the directory in which helm stores its cache, configuration and data.
 	Home string
 }
 
-// Run runs a helm command and returns its standard output. An error contains the standard error.
+// Run runs a helm command and returns its standard output. If the command fails, the error includes its standard error
+// output.
 func (h *Helm) Run(ctx context.Context, args ...string) (string, error) {
 	path, err := programs.Path("helm")
 	if err != nil {
@@ -29,7 +30,8 @@ func (h *Helm) Run(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, path, args...)
 	cmd.Env = append(os.Environ(), "KUBECONFIG="+h.Kubeconfig, "HELM_CACHE_HOME="+filepath.Join(h.Home, "cache"),
 		"HELM_CONFIG_HOME="+filepath.Join(h.Home, "config"), "HELM_DATA_HOME="+filepath.Join(h.Home, "data"),
-		// Inherited values could select another cluster or namespace.
+		// Clear these variables, because values inherited from the user's environment could select another cluster or
+		// namespace.
 		"HELM_NAMESPACE=", "HELM_KUBECONTEXT=", "HELM_DRIVER=", "HELM_KUBETOKEN=", "HELM_KUBEAPISERVER=")
 	var stderr strings.Builder
 	cmd.Stderr = &stderr

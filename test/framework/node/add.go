@@ -18,10 +18,12 @@ import (
 //go:embed add.sh
 var addScript string
 
-// Add adds a node with all images that were loaded, and returns its name when it is ready. From then on, each node is in a
-// zone of its own. The new node is cordoned, so that it gets no pod before the test wants it to.
+// Add adds a node to the cluster, waits until it is ready, and returns its name. The new node receives all images that
+// have been loaded so far. It starts out cordoned, so that no pod is scheduled on it until the test calls
+// [Node.Uncordon]. Add also labels every node with a separate topology zone.
 //
-// All nodes can mount all volumes of the default class, and nothing keeps two from doing so at once: see [ClaimsInUse].
+// Every node can mount every volume of the default StorageClass, and nothing prevents two nodes from mounting one
+// volume at the same time. Use [ClaimsInUse] to detect that.
 func (n *Node) Add(ctx context.Context) (string, error) {
 	h := host(len(hosts()) + 1)
 	if err := n.add(ctx, h); err != nil {
@@ -44,7 +46,8 @@ func (n *Node) add(ctx context.Context, h host) error {
 	if err = h.copyImages(ctx); err != nil {
 		return err
 	}
-	// The kubelet adds its labels to a Node that exists.
+	// Create the Node object in advance, so that it starts out cordoned. The kubelet adds its labels to the existing
+	// object.
 	if err = n.kubectl(ctx, "create", "--filename="+files["node.yaml"]); err != nil {
 		return err
 	}
@@ -60,7 +63,7 @@ func (n *Node) add(ctx context.Context, h host) error {
 	return n.kubectl(ctx, "wait", "--for=condition=Ready", "--timeout=3m", "node/"+h.name())
 }
 
-// createNamespaces starts the process that holds the namespaces of a host.
+// createNamespaces creates the Linux namespaces of a host, by starting a process that keeps them alive.
 func (n *Node) createNamespaces(ctx context.Context, h host) error {
 	log, err := os.Create(n.log(h, "namespaces"))
 	if err != nil {
@@ -81,10 +84,12 @@ func (n *Node) createNamespaces(ctx context.Context, h host) error {
 	return os.Symlink("/proc/"+h.pid()+"/root", root(h.name()))
 }
 
-// connect plugs a host into the bridge of the first, and adds the routes between its pods and those of all others.
+// connect attaches a host to the network bridge of the first host. It also adds routes between the host's pod subnet
+// and the pod subnets of all other hosts.
 func (h host) connect(ctx context.Context) error {
 	err := first.ip(ctx,
-		"link set node0 address 02:00:00:00:00:01", // or the bridge would change its address with its ports
+		// Pin the bridge's MAC address, which would otherwise change when ports are added.
+		"link set node0 address 02:00:00:00:00:01",
 		fmt.Sprintf("link add %s type veth peer name eth0 netns %s", h.name(), h.pid()),
 		fmt.Sprintf("link set %s master node0 up", h.name()))
 	if err != nil {

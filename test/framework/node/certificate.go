@@ -11,8 +11,9 @@ import (
 	"k8s.io/client-go/util/keyutil"
 )
 
-// WriteCertificate writes a self-signed certificate for a DNS name and its key, and returns their paths. The certificate
-// is valid for servers and clients, and is its own CA.
+// WriteCertificate generates a self-signed certificate for a DNS name, writes the certificate and its private key to
+// files, and returns their paths. The certificate is valid for both server and client authentication, and serves as its
+// own CA.
 func WriteCertificate(name string) (certificateFile, keyFile string, err error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

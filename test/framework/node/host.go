@@ -11,15 +11,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// First is the name of the node that has the control plane and the test. The others are node2, node3 and so on.
+// First is the name of the first node, on which the control plane and the test process run. Additional nodes are named
+// node2, node3 and so on.
 const First = "node"
 
-// host is the machine of a node: a set of Linux namespaces. Hosts are numbered from 1.
+// host identifies the simulated machine of a node, which is a set of Linux namespaces. Hosts are numbered from 1.
 type host int
 
 const first host = 1
 
-// hosts returns the hosts of all nodes. It reads files, so that a process that has joined the cluster finds them too.
+// hosts returns the hosts of all nodes. It discovers them from their PID files, so that it also works in a test process
+// that has joined an already running cluster.
 func hosts() []host {
 	all := []host{first}
 	for h := first + 1; h.pid() != ""; h++ {
@@ -37,10 +39,11 @@ func Names() []string {
 	return names
 }
 
-// PodLogs returns the directory in which a node has the logs of its pods. It can be read while the node is cut off.
+// PodLogs returns the directory that contains the logs of a node's pods. The directory remains readable while [Cut] has
+// disconnected the node.
 func PodLogs(name string) string { return root(name) + "/var/log/pods" }
 
-// root returns the prefix under which the test sees the files of a node.
+// root returns the path prefix through which the test process accesses the file system of a node.
 func root(name string) string {
 	if name == First {
 		return ""
@@ -59,18 +62,20 @@ func (h host) zone() string { return fmt.Sprintf("zone%d", h) }
 
 func (h host) address() string { return fmt.Sprintf("192.0.2.%d", h) }
 
-// subnet returns the addresses of the pods.
+// subnet returns the CIDR from which the host's pods receive their IP addresses.
 func (h host) subnet() string { return fmt.Sprintf("10.244.%d.0/24", h-first) }
 
 func (h host) pidFile() string { return "/run/" + h.name() + ".pid" }
 
-// pid returns the ID of the process that holds the namespaces of an added node, or "" if there is no such node.
+// pid returns the ID of the process that keeps the Linux namespaces of an additional node alive. It returns an empty
+// string if the node does not exist.
 func (h host) pid() string {
-	content, _ := os.ReadFile(h.pidFile()) // empty without the file
+	// A missing file results in an empty string.
+	content, _ := os.ReadFile(h.pidFile())
 	return strings.TrimSpace(string(content))
 }
 
-// command returns a command that runs on the host. Paths must be absolute.
+// command returns a command that runs in the host's Linux namespaces. All paths in the command must be absolute.
 func (h host) command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	if h == first {
 		return exec.CommandContext(ctx, program, args...)
@@ -79,13 +84,14 @@ func (h host) command(ctx context.Context, program string, args ...string) *exec
 	return exec.CommandContext(ctx, "nsenter", append(enter, args...)...)
 }
 
-// ctr runs the client of the host's containerd, and returns what it prints.
+// ctr runs containerd's ctr command on the host and returns its standard output.
 func (h host) ctr(ctx context.Context, args ...string) (string, error) {
 	path, err := programs.Path("ctr")
 	if err != nil {
 		return "", err
 	}
-	var stderr strings.Builder // it has warnings too
+	// Capture stderr separately, because ctr also prints warnings there.
+	var stderr strings.Builder
 	cmd := h.command(ctx, path, append([]string{"--namespace=k8s.io"}, args...)...)
 	cmd.Stderr = &stderr
 	output, err := cmd.Output()
@@ -95,7 +101,7 @@ func (h host) ctr(ctx context.Context, args ...string) (string, error) {
 	return string(output), nil
 }
 
-// ip changes the host's network. Each line is a command of ip(8).
+// ip configures the host's network. Each argument is one ip(8) command without the leading "ip".
 func (h host) ip(ctx context.Context, lines ...string) error {
 	cmd := h.command(ctx, "ip", "-batch", "-")
 	cmd.Stdin = strings.NewReader(strings.Join(lines, "\n") + "\n")

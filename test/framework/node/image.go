@@ -20,26 +20,28 @@ import (
 	"strings"
 )
 
-// Image is an image with programs of this machine. It also gets their shared libraries, and /tmp. All files are executable.
+// Image describes a container image that is assembled from files on the local machine. The shared libraries that those
+// files need and a /tmp directory are added automatically. All files in the image are executable.
 type Image struct {
-	// Name has registry and tag.
+	// Name is the full image reference, including the registry and the tag.
 	Name string
-	// Files are files and directories of this machine, by their paths in the image.
+	// Files maps a path in the image to the local file or directory that is copied there.
 	Files map[string]string
-	// Paths are files and directories that have the same path in the image.
+	// Paths lists local files and directories that are copied to the same path in the image.
 	Paths []string
-	// Exclude leaves out the files whose path contains one of these strings.
+	// Exclude omits the local files whose path contains one of these strings.
 	Exclude []string
-	// Contents are the texts of further files, by their paths in the image.
+	// Contents maps the path of an additional file in the image to that file's content.
 	Contents map[string]string
-	// Links are symbolic links: what they lead to, by their paths in the image.
+	// Links maps the path of a symbolic link in the image to the link's target.
 	Links                map[string]string
 	Entrypoint, Cmd, Env []string
-	// User is a user and group, such as 65532:65532. Default: root.
+	// User is the user and group that the container runs as, such as 65532:65532. It defaults to root.
 	User string
 }
 
-// LoadImage gives an image to all nodes, unless they have it with the same files. Pods that use it must not pull.
+// LoadImage builds an image and imports it into all nodes. It does nothing if the image has already been loaded and its
+// files have not changed. The image is not in any registry, so pods that use it must not try to pull it.
 func LoadImage(ctx context.Context, image Image) error {
 	files, version, err := image.list()
 	if err != nil {
@@ -59,7 +61,8 @@ func LoadImage(ctx context.Context, image Image) error {
 	return os.WriteFile(record, version, 0o600)
 }
 
-// LoadArchive gives the images of an archive to all nodes: an OCI image layout, or what docker save writes.
+// LoadArchive imports the images in a tar archive into all nodes. The archive must contain an OCI image layout or the
+// output of docker save.
 func LoadArchive(ctx context.Context, archive string) error {
 	archive, err := filepath.Abs(archive)
 	if err != nil {
@@ -76,13 +79,13 @@ func (h host) importImages(ctx context.Context, archive string) error {
 	return err
 }
 
-// copyImages gives a new node the images of the first.
+// copyImages copies all images from the first node to a newly added node.
 func (h host) copyImages(ctx context.Context) error {
 	list, err := first.ctr(ctx, "images", "list", "--quiet")
 	if err != nil {
 		return err
 	}
-	// containerd also lists each image under its ID.
+	// containerd lists each image a second time under its ID. Skip those entries.
 	names := slices.DeleteFunc(strings.Fields(list), func(name string) bool { return strings.HasPrefix(name, "sha256:") })
 	archive := "/run/images-" + h.name() + ".tar"
 	export := []string{"images", "export", "--local", "--platform=linux/" + runtime.GOARCH, archive}
@@ -92,7 +95,8 @@ func (h host) copyImages(ctx context.Context) error {
 	return errors.Join(h.importImages(ctx, archive), os.Remove(archive))
 }
 
-// Pin returns the name of a loaded image with its digest instead of its tag, and makes it available under that name.
+// Pin makes a loaded image available on all nodes under a reference with its digest instead of its tag, and returns
+// that reference.
 func Pin(ctx context.Context, name string) (string, error) {
 	table, err := first.ctr(ctx, "images", "list", "name=="+name)
 	if err != nil {
@@ -111,7 +115,8 @@ func Pin(ctx context.Context, name string) (string, error) {
 	return pinned, nil
 }
 
-// list returns the regular files of this machine by their paths in the image, and a hash that changes with the image.
+// list returns a map from each path in the image to the regular local file that is copied there. It also returns a hash
+// that changes when the image's description changes or one of the files is modified.
 func (image Image) list() (files map[string]string, version []byte, err error) {
 	roots, files := map[string]string{}, map[string]string{}
 	maps.Copy(roots, image.Files)
@@ -135,7 +140,7 @@ func (image Image) list() (files map[string]string, version []byte, err error) {
 
 var library = regexp.MustCompile(`(/\S+) \(0x`)
 
-// addLibraries adds the shared libraries that the files are linked with.
+// addLibraries adds the dynamic loader and the shared libraries that the given files need to the files map.
 func addLibraries(ctx context.Context, files map[string]string) error {
 	var linked []string
 	for _, path := range slices.Collect(maps.Values(files)) {
@@ -160,22 +165,25 @@ func addLibraries(ctx context.Context, files map[string]string) error {
 	return nil
 }
 
-// dependencies returns the loader and the libraries that an ELF file names. A program may have a loader and no library.
+// dependencies returns the dynamic loader and the shared libraries that an ELF file requires. A program can require a
+// loader without requiring any library.
 func dependencies(path string) (loader string, libraries []string) {
 	file, err := elf.Open(path)
 	if err != nil {
 		return "", nil
 	}
-	defer func() { _ = file.Close() }() // it was only read
+	// The file was only read, so a close error does not matter.
+	defer func() { _ = file.Close() }()
 	if section := file.Section(".interp"); section != nil {
-		name, _ := section.Data() // a damaged file fails when it runs
+		// A read error can be ignored, because a damaged file fails later when it is executed.
+		name, _ := section.Data()
 		loader, _, _ = strings.Cut(string(name), "\x00")
 	}
 	libraries, _ = file.ImportedLibraries()
 	return loader, libraries
 }
 
-// write writes the image with one layer, in the format of docker save.
+// write writes the image to a tar archive in the format of docker save, with all files in a single layer.
 func (image Image) write(path string, files map[string]string) error {
 	var layer bytes.Buffer
 	w := tar.NewWriter(&layer)
@@ -207,7 +215,8 @@ func (image Image) write(path string, files map[string]string) error {
 		write(w, tar.Header{Name: "layer.tar"}, layer.Bytes()), write(w, tar.Header{Name: "manifest.json"}, manifest), w.Close(), archive.Close())
 }
 
-// copyFile adds a file with its modification time, without which Python compiles its modules at each start.
+// copyFile adds a local file to a tar archive. It preserves the modification time, because Python would otherwise treat
+// its cached bytecode as outdated and recompile its modules on every start.
 func copyFile(w *tar.Writer, name, source string) error {
 	info, err := os.Stat(source)
 	if err != nil {

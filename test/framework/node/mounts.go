@@ -9,16 +9,19 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// These match lines of /proc/PID/mountinfo, whose fourth field is the source within its file system.
+// These patterns match lines of /proc/PID/mountinfo. The fourth field of each line is the path of the mount's source
+// within its file system.
 var (
-	// hostsMount has the UID of a container's pod.
+	// hostsMount matches a container's /etc/hosts mount, and captures the UID of the container's pod.
 	hostsMount = regexp.MustCompile(`/pods/([-0-9a-f]+)/etc-hosts /etc/hosts `)
-	// volumeMount has the UID of a claim: see provision.
+	// volumeMount matches the mount of a persistent volume, and captures the UID of its PersistentVolumeClaim. The
+	// provision function names each volume's directory after that UID.
 	volumeMount = regexp.MustCompile(`\d+:\d+ /volumes/([-0-9a-f]+)`)
 )
 
-// ClaimsInUse returns the nodes on which a running container has a claim mounted, by the claim's UID. It asks the kernel,
-// because the status of pods lags, and is missing for a node that is cut off.
+// ClaimsInUse maps the UID of each mounted PersistentVolumeClaim to the nodes on which a running container mounts it.
+// It reads the kernel's mount tables instead of the pod statuses, which lag behind and are not updated for a
+// disconnected node.
 func ClaimsInUse() map[types.UID]sets.Set[string] {
 	inUse := map[types.UID]sets.Set[string]{}
 	nodes := Names()
@@ -40,16 +43,18 @@ func ClaimsInUse() map[types.UID]sets.Set[string] {
 	return inUse
 }
 
-// mountTables returns the mount table of each mount namespace that has a process.
+// mountTables returns the contents of mountinfo for each mount namespace that contains a running process.
 func mountTables() map[string]string {
 	tables := map[string]string{}
-	processes, _ := filepath.Glob("/proc/[0-9]*") // the pattern is valid
+	// Glob fails only for an invalid pattern.
+	processes, _ := filepath.Glob("/proc/[0-9]*")
 	for _, process := range processes {
 		namespace, err := os.Readlink(process + "/ns/mnt")
 		if err != nil || tables[namespace] != "" {
 			continue
 		}
-		table, _ := os.ReadFile(process + "/mountinfo") // empty if the process has ended
+		// If the process has exited in the meantime, the table stays empty.
+		table, _ := os.ReadFile(process + "/mountinfo")
 		tables[namespace] = string(table)
 	}
 	return tables

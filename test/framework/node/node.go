@@ -1,8 +1,13 @@
-// Package node runs a whole Kubernetes node for tests: a control plane, containerd, kubelet, kube-proxy and CoreDNS,
-// without Docker. Pods run, Services route, names resolve, claims get volumes.
+// Package node runs a complete Kubernetes cluster on the local machine for end-to-end tests, without Docker. The
+// cluster consists of a control plane, containerd, the kubelet, kube-proxy and CoreDNS. It runs real pods, routes
+// Services, resolves DNS names and provisions volumes.
 //
-// The test runs in namespaces that enter.sh makes, so it reaches pods and Services directly, and pods reach it at [Address].
-// [Node.Add] adds further nodes. Everything ends with the test.
+// Start reading at [Start], which starts the first node. [Node.Add] adds more nodes, and [LoadImage] builds container
+// images from local files.
+//
+// The test binary must run inside the Linux namespaces that enter.sh creates, which isolate the cluster's network and
+// mounts from the rest of the machine. From there, the test can reach pods and Services directly, and pods can reach
+// the test at [Address]. All of the cluster's processes terminate when the test process exits.
 package node
 
 import (
@@ -25,30 +30,33 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// Address is the address of the first node.
+// Address is the IP address of the first node.
 const Address = "192.0.2.1"
 
-// apiPort is the usual port of an API server, which the perimeter of a sandbox opens for databases.
+// apiPort is the port of the API server. The tests use the conventional port, because the network policies of a sandbox
+// namespace allow database pods to reach the API server on that port.
 const apiPort = "6443"
 
-// Kubeconfig is a file with the access of an administrator.
+// Kubeconfig is the path of a kubeconfig file with cluster administrator permissions.
 const Kubeconfig = "/run/kubeconfig"
 
-// config has the configuration of the programs, with variables for paths.
+// config contains the configuration files and manifests of the node's components. They contain variables, such as
+// paths, that configure expands.
 //
 //go:embed config
 var config embed.FS
 
-// Node is a running node.
+// Node is a running test cluster: its first node together with the control plane.
 type Node struct {
 	*controlplane.ControlPlane
-	// Logs is the directory with the logs of all programs.
+	// Logs is the directory that contains the logs of all cluster components.
 	Logs string
 
 	bin string
 }
 
-// Start starts a node, and returns when its DNS works. There is nothing to stop: it ends with the test.
+// Start starts the control plane and the first node, and waits until CoreDNS is running. The caller does not need to
+// stop the node, because it terminates with the test process.
 func Start(ctx context.Context, logs string) (*Node, error) {
 	if _, err := net.InterfaceByName("node0"); err != nil {
 		return nil, errors.New("start node: run this test with go test -exec $PWD/test/framework/node/enter.sh")
@@ -58,8 +66,9 @@ func Start(ctx context.Context, logs string) (*Node, error) {
 		return nil, err
 	}
 	flags := map[string]string{
-		"kubelet-preferred-address-types": "InternalIP", // the name of the node is not in DNS
-		// For aggregated APIs, such as that of metrics-server.
+		// Reach kubelets by IP address, because node names do not resolve in DNS.
+		"kubelet-preferred-address-types": "InternalIP",
+		// The remaining flags enable aggregated APIs, such as the one that metrics-server provides.
 		"proxy-client-cert-file": certificate, "proxy-client-key-file": key, "requestheader-client-ca-file": certificate,
 		"requestheader-username-headers": "X-Remote-User", "requestheader-group-headers": "X-Remote-Group",
 	}
@@ -118,7 +127,8 @@ func (n *Node) start(ctx context.Context) error {
 	return nil
 }
 
-// startContainerd configures a node and starts its containerd. It returns the paths of config, by name.
+// startContainerd writes the configuration files of a node and starts its containerd. It returns a map from the name of
+// each configuration file to its path.
 func (n *Node) startContainerd(ctx context.Context, h host) (map[string]string, error) {
 	files, err := n.configure(h)
 	if err != nil {
@@ -137,7 +147,8 @@ func (n *Node) startContainerd(ctx context.Context, h host) (map[string]string, 
 	return files, nil
 }
 
-// configure writes the configuration of a node with the paths of this run.
+// configure expands the variables in the embedded configuration files for one node, and writes the results to a new
+// directory. It returns a map from the name of each file to its path.
 func (n *Node) configure(h host) (map[string]string, error) {
 	dir, err := os.MkdirTemp("/run", "config-")
 	if err != nil {
@@ -158,7 +169,7 @@ func (n *Node) configure(h host) (map[string]string, error) {
 	return files, err
 }
 
-// run starts a program that runs for as long as the node does.
+// run starts a program in the background on a host. The program keeps running until the test process exits.
 func (n *Node) run(h host, name string, args ...string) error {
 	path, err := programs.Path(name)
 	if err != nil {
@@ -174,10 +185,11 @@ func (n *Node) run(h host, name string, args ...string) error {
 	return errors.Join(err, log.Close())
 }
 
-// RunBeside starts a program on the first node, with the access of an administrator. It runs for as long as the node does.
+// RunBeside starts a program as a background process on the first node, outside of any pod. The program has cluster
+// administrator permissions, and keeps running as long as the node does.
 func RunBeside(logs, name string) error { return (&Node{Logs: logs}).run(first, name) }
 
-// log returns the path of a program's log.
+// log returns the path of the log file of a program on a host.
 func (n *Node) log(h host, program string) string {
 	if h != first {
 		program = h.name() + "-" + program
@@ -185,7 +197,8 @@ func (n *Node) log(h host, program string) string {
 	return filepath.Join(n.Logs, program+".log")
 }
 
-// KillContainer ends a container of a pod by SIGKILL, on whichever node it runs. The ID is that of the pod's status.
+// KillContainer sends SIGKILL to a container, on whichever node it runs. The id parameter is the container ID from the
+// pod's status.
 func KillContainer(ctx context.Context, id string) error {
 	var failures error
 	for _, h := range hosts() {
@@ -198,9 +211,11 @@ func KillContainer(ctx context.Context, id string) error {
 	return failures
 }
 
-// Restart kills a program that only the first node runs, such as kube-apiserver, and starts it again with the same arguments.
+// Restart kills a cluster component and starts it again with the same arguments. The component must run only on the
+// first node, as kube-apiserver does.
 func (n *Node) Restart(ctx context.Context, name string) error {
-	pid, err := exec.CommandContext(ctx, "pgrep", "-x", name[:min(len(name), 15)]).Output() // as long as the kernel's names
+	// The kernel truncates process names to 15 characters.
+	pid, err := exec.CommandContext(ctx, "pgrep", "-x", name[:min(len(name), 15)]).Output()
 	if err != nil {
 		return fmt.Errorf("find %s: %w", name, err)
 	}
@@ -212,7 +227,7 @@ func (n *Node) Restart(ctx context.Context, name string) error {
 	if err = exec.CommandContext(ctx, "kill", "-KILL", strings.TrimSpace(string(pid))).Run(); err != nil {
 		return err
 	}
-	// A killed process holds its ports until it has ended.
+	// Wait until the killed process has exited, because its ports remain in use until then.
 	err = wait.PollUntilContextTimeout(ctx, 20*time.Millisecond, time.Minute, true, func(context.Context) (bool, error) {
 		_, statErr := os.Stat(proc)
 		return errors.Is(statErr, os.ErrNotExist), nil
@@ -223,8 +238,9 @@ func (n *Node) Restart(ctx context.Context, name string) error {
 	return n.run(first, name, strings.Split(strings.TrimSuffix(string(words), "\x00"), "\x00")[1:]...)
 }
 
-// runKubelet starts the kubelet, without in-place resizing if its version can turn that off. Pods have no cgroups of their
-// own here, and 1.34 panics when it tries to resize such a pod.
+// runKubelet starts the kubelet on a host. It disables in-place pod resizing if the kubelet version still has a feature
+// gate for it. Pods in this cluster do not have their own cgroups, and kubelet 1.34 panics when it tries to resize a
+// pod without one.
 func (n *Node) runKubelet(ctx context.Context, h host, configFile string) error {
 	kubelet, err := programs.Path("kubelet")
 	if err != nil {

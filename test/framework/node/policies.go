@@ -13,10 +13,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/process"
 )
 
-// EnforcePolicies starts kube-router on all nodes, unless it runs, and returns when its rules are in place. From then on,
-// a connection that NetworkPolicies forbid is refused at once. Those from a node to its own pods, as the test's, never are.
+// EnforcePolicies starts kube-router on all nodes to enforce NetworkPolicies, and waits until its iptables rules are
+// installed. It does nothing if kube-router is already running.
+//
+// Afterwards, a connection that a NetworkPolicy forbids is rejected immediately. Connections from a node to its own
+// pods are always allowed, and that includes connections from the test process to pods on the first node.
 func EnforcePolicies(ctx context.Context, logs string) error {
-	// It changes the packet filter of its network namespace, which must not be that of the machine.
+	// kube-router changes the firewall rules of its network namespace. Verify that this is the test's isolated
+	// namespace and not the machine's own.
 	if _, err := net.InterfaceByName("node0"); err != nil {
 		return errors.New("enforce policies: run this test with go test -exec $PWD/test/framework/node/enter.sh")
 	}

@@ -15,22 +15,27 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// DiskClass is a StorageClass whose volumes stay on one node, can fill up, and can grow. Volumes of the default class are
-// directories without a limit, which all nodes share.
+// DiskClass is the name of a StorageClass whose volumes behave like local disks: each is tied to one node, has a size
+// limit, and can be expanded. In contrast, volumes of the default StorageClass are directories without a size limit
+// that all nodes share.
 const DiskClass = "disk"
 
-// selectedNode is the annotation in which the scheduler names the node of a claim's first pod.
+// selectedNode is the PersistentVolumeClaim annotation in which the scheduler records the node that it chose for the
+// claim's first pod.
 const selectedNode = "volume.kubernetes.io/selected-node"
 
-// provisionVolumes gives each claim a new, empty volume when its first pod is scheduled, and grows disks, until ctx ends.
+// provisionVolumes acts as the cluster's storage provisioner until ctx is cancelled. It creates an empty volume for
+// each PersistentVolumeClaim once the scheduler has chosen a node for the claim's first pod. It also expands volumes of
+// [DiskClass] when their claims request more storage.
 func provisionVolumes(ctx context.Context, core corev1client.CoreV1Interface) {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		claims, err := core.PersistentVolumeClaims("").List(ctx, metav1.ListOptions{})
 		if err != nil {
-			return // the API server may be restarting
+			// The API server may be restarting, so try again at the next poll.
+			return
 		}
 		for _, claim := range claims.Items {
-			// The next poll retries after an error.
+			// Errors are ignored, because the next poll retries the operation.
 			switch requested := claim.Spec.Resources.Requests.Storage(); {
 			case claim.Spec.VolumeName == "" && claim.Annotations[selectedNode] != "":
 				_ = provision(ctx, core, &claim)
@@ -41,7 +46,7 @@ func provisionVolumes(ctx context.Context, core corev1client.CoreV1Interface) {
 	}, time.Second)
 }
 
-// provision applies the volume of a claim, with the size that the claim requests.
+// provision creates or updates the PersistentVolume for a claim, with the size that the claim requests.
 func provision(ctx context.Context, core corev1client.CoreV1Interface, claim *corev1.PersistentVolumeClaim) error {
 	path := "/var/lib/volumes/" + string(claim.UID)
 	if err := os.MkdirAll(path, 0o755); err != nil {
@@ -70,7 +75,8 @@ func isDisk(claim *corev1.PersistentVolumeClaim) bool {
 	return ptr.Deref(claim.Spec.StorageClassName, "") == DiskClass
 }
 
-// mountDisk mounts or resizes the file system of a claim on its node.
+// mountDisk mounts a size-limited tmpfs for a PersistentVolumeClaim on the claim's node. If the tmpfs is already
+// mounted, it resizes it.
 func mountDisk(ctx context.Context, claim *corev1.PersistentVolumeClaim, path string) error {
 	h := first + host(slices.Index(Names(), claim.Annotations[selectedNode]))
 	options := fmt.Sprintf("size=%d", claim.Spec.Resources.Requests.Storage().Value())
@@ -80,7 +86,8 @@ func mountDisk(ctx context.Context, claim *corev1.PersistentVolumeClaim, path st
 	return h.command(ctx, "mount", "--types=tmpfs", "--options="+options, "tmpfs", path).Run()
 }
 
-// grow expands a disk while it is in use, and reports the new size as a CSI driver does.
+// grow expands a mounted volume, and reports the new capacity in the status of its PersistentVolumeClaim, as a CSI
+// driver does.
 func grow(ctx context.Context, core corev1client.CoreV1Interface, claim *corev1.PersistentVolumeClaim) error {
 	if err := provision(ctx, core, claim); err != nil {
 		return err

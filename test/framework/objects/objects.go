@@ -1,4 +1,5 @@
-// Package objects builds, changes and reads Kubernetes objects in the tests of all levels.
+// Package objects provides helpers to build, patch and inspect Kubernetes objects in unit, simulation and integration
+// tests.
 package objects
 
 import (
@@ -11,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Parse decodes YAML, and fails the test on an unknown field.
+// Parse decodes YAML into a new value of type T. It fails the test if the YAML is invalid or contains an unknown field.
 func Parse[T any](t testing.TB, text string) *T {
 	t.Helper()
 	out := new(T)
@@ -21,7 +22,8 @@ func Parse[T any](t testing.TB, text string) *T {
 	return out
 }
 
-// New returns an object that has only a kind and a name, to read, change or delete.
+// New returns an unstructured object that contains only its type, namespace and name. It can be passed to a client to
+// get, patch or delete the real object.
 func New(apiVersion, kind, namespace, name string) *unstructured.Unstructured {
 	o := &unstructured.Unstructured{}
 	o.SetAPIVersion(apiVersion)
@@ -31,7 +33,8 @@ func New(apiVersion, kind, namespace, name string) *unstructured.Unstructured {
 	return o
 }
 
-// JSONPath returns what kubectl get -o jsonpath prints: nothing for a missing field.
+// JSONPath evaluates a JSONPath template in the same way as kubectl get -o jsonpath. A missing field produces no output
+// instead of an error.
 func JSONPath(content map[string]any, path string) (string, error) {
 	template := jsonpath.New(path).AllowMissingKeys(true)
 	if err := template.Parse(path); err != nil {
@@ -42,7 +45,8 @@ func JSONPath(content map[string]any, path string) (string, error) {
 	return out.String(), err
 }
 
-// Merge applies a JSON merge patch. It replaces the nested maps that it changes, so other objects may share them.
+// Merge applies a JSON merge patch to a map in place. It copies each nested map before changing it, so it is safe to
+// use if the nested maps are shared with other objects.
 func Merge(into, patch map[string]any) {
 	for key, value := range patch {
 		switch value := value.(type) {

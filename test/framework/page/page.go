@@ -1,4 +1,5 @@
-// Package page reads the commands of a page of the documentation.
+// Package page extracts commands and code blocks from the Markdown documentation, so that tests can run the documented
+// examples.
 package page
 
 import (
@@ -8,27 +9,30 @@ import (
 	"strings"
 )
 
-// The users that a page can address, as in "*As the administrator*".
+// These are the roles in which a documentation page can tell the reader to run commands, with a label such as "*As the
+// administrator*".
 const (
 	Administrator = "the administrator"
 	Member        = "a team member"
 )
 
-// element matches the mention of a user, or a code block.
+// element matches either a role label, such as "*As the administrator*", or a fenced code block.
 var element = regexp.MustCompile(`\*As ([^*]+)\*|` + "(?s)```(\\w*)\n(.*?)```")
 
-// Step is a block of commands.
+// Step is a block of shell commands on a documentation page, together with the role of the user who runs them.
 type Step struct {
+	// Line is the line number at which the code block starts.
 	Line         int
 	User, Script string
-	// Output is what the page shows as the result, or "".
+	// Output is the expected output as shown on the page. It is empty if the page shows none.
 	Output string
 }
 
-// IsUntested reports whether the block says that no test runs it.
+// IsUntested reports whether the code block starts with the comment "# not tested", which tells tests to skip it.
 func (s Step) IsUntested() bool { return strings.HasPrefix(s.Script, "# not tested\n") }
 
-// Commands returns the commands of a block without here-documents, each on one line.
+// Commands splits the script into individual commands. It joins continuation lines, and drops comments and empty lines.
+// It does not support scripts with here-documents.
 func (s Step) Commands() (commands []string) {
 	for line := range strings.Lines(strings.ReplaceAll(s.Script, "\\\n  ", "")) {
 		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
@@ -38,8 +42,9 @@ func (s Step) Commands() (commands []string) {
 	return commands
 }
 
-// Parse returns the sh blocks of a page, each with the user that was mentioned last and the text block that follows it.
-// Any other block is an error, so that no command escapes the test.
+// Parse returns a Step for each sh code block of a page. The step's user comes from the closest preceding role label,
+// and its expected output comes from the text blocks that follow. Any other kind of code block is an error, so that a
+// page cannot contain a command that the test overlooks.
 func Parse(page string) (steps []Step, err error) {
 	user, positions := "", element.FindAllStringIndex(page, -1)
 	for i, match := range element.FindAllStringSubmatch(page, -1) {
@@ -62,8 +67,9 @@ func Parse(page string) (steps []Step, err error) {
 	return steps, nil
 }
 
-// OutputPattern returns a regular expression for an output that has the shown lines in a row. "..." stands for any text
-// within a line, and the width of columns does not count.
+// OutputPattern converts the example output on a page into a regular expression. The expression matches any output that
+// contains the example's lines consecutively. In the example, "..." matches any text within a line, and a run of spaces
+// matches any number of spaces, so column widths may differ.
 func OutputPattern(shown string) string {
 	pattern := "(?m)^"
 	for line := range strings.Lines(shown) {

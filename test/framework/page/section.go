@@ -11,10 +11,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 )
 
-// codePattern matches a code block with its indentation, or code within a sentence.
+// codePattern matches either a fenced code block, including its indentation, or an inline code span.
 var codePattern = regexp.MustCompile("(?s)( *)```\\w*(\n.*?)```|`([^`]+)`")
 
-// Code returns the first code block that contains a text, under a heading of a page in docs. The replacements go to [Replace].
+// Code returns the first code block that contains the given text in one section of a documentation page. The name
+// parameter is the page's path relative to the docs directory, and the heading parameter selects the section. The
+// replacements are applied to the block with [Replace]. The test fails if no block matches.
 func Code(t testing.TB, name, heading, text string, replacements ...string) string {
 	t.Helper()
 	blocks, _ := codeUnder(read(t, name), heading)
@@ -27,7 +29,8 @@ func Code(t testing.TB, name, heading, text string, replacements ...string) stri
 	return ""
 }
 
-// InlineCode returns the first code within a sentence that contains a text, under a heading of a page in docs.
+// InlineCode returns the first inline code span that contains the given text in one section of a documentation page.
+// The page and the section are selected as in [Code]. The test fails if no span matches.
 func InlineCode(t testing.TB, name, heading, text string) string {
 	t.Helper()
 	_, spans := codeUnder(read(t, name), heading)
@@ -40,7 +43,9 @@ func InlineCode(t testing.TB, name, heading, text string) string {
 	return ""
 }
 
-// Replace replaces pairs of old and new strings in a text from the named file. Each old string must occur.
+// Replace applies replacements to a text. The replacements are pairs of an old and a new string, and the test fails if
+// an old string does not occur in the text. The name parameter identifies the text's source file in the failure
+// message.
 func Replace(t testing.TB, name, text string, replacements ...string) string {
 	t.Helper()
 	for pair := range slices.Chunk(replacements, 2) {
@@ -60,7 +65,8 @@ func read(t testing.TB, name string) string {
 	return string(content)
 }
 
-// codeUnder returns the blocks between a heading and the next, without their indentation, and the code within sentences.
+// codeUnder returns the code blocks and the inline code spans between a Markdown heading and the next heading. It
+// removes the indentation of the code blocks.
 func codeUnder(content, heading string) (blocks, spans []string) {
 	_, section, _ := strings.Cut(content, "# "+heading+"\n")
 	section, _, _ = strings.Cut(section, "\n##")

@@ -1,5 +1,6 @@
-// Package postgres runs a real PostgreSQL for tests, from the programs of this machine, with TLS and passwords.
-// Its databases have the privileges that CloudNativePG 1.31 gives new ones.
+// Package postgres runs a real PostgreSQL server for tests, using the binaries that are installed on the local machine.
+// The server requires TLS and password authentication. Its databases have the same privileges that CloudNativePG 1.31
+// sets on new databases.
 package postgres
 
 import (
@@ -27,16 +28,18 @@ import (
 )
 
 const (
-	superuser    = "postgres" // a role, a database that always exists, and the user that runs the server for root
+	// superuser is the name of the superuser role and of the default database. It is also the operating system user
+	// that runs the server if the tests run as root.
+	superuser    = "postgres"
 	startTimeout = time.Minute
 	stopTimeout  = 10 * time.Second
 )
 
-// Postgres is a running server.
+// Postgres is a running PostgreSQL server.
 type Postgres struct {
 	// Address is the IP address and port that the server listens on.
 	Address string
-	// CAFile has the certificate of the server's CA.
+	// CAFile is the path of a file with the certificate of the CA that signed the server's certificate.
 	CAFile string
 
 	dir, password string
@@ -44,9 +47,11 @@ type Postgres struct {
 	server        *process.Process
 }
 
-// Programs returns the directory with initdb and postgres: that of the newest Debian package, or one of PATH.
+// Programs returns the directory that contains the initdb and postgres binaries. It prefers the newest installed Debian
+// package, and otherwise searches PATH.
 func Programs() (string, error) {
-	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb"); len(found) > 0 { // the pattern is valid
+	// Glob fails only for an invalid pattern.
+	if found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb"); len(found) > 0 {
 		return filepath.Dir(found[len(found)-1]), nil
 	}
 	path, err := exec.LookPath("initdb")
@@ -56,14 +61,15 @@ func Programs() (string, error) {
 	return filepath.Dir(path), nil
 }
 
-// Need guards a test that runs PostgreSQL, as [programs.Need] describes.
+// Need skips or fails a test if PostgreSQL cannot be used. See [programs.Need] for the exact rules.
 func Need(t testing.TB) {
 	t.Helper()
 	_, err := Programs()
 	programs.Need(t, err)
 }
 
-// Start starts a server with a new database cluster at an IP address. It runs until Stop.
+// Start initializes a new data directory and starts a server on a free port of the given IP address. The server runs
+// until [Postgres.Stop] is called.
 func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 	bin, err := Programs()
 	if err != nil {
@@ -78,7 +84,8 @@ func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 			err = errors.Join(fmt.Errorf("start PostgreSQL: %w", err), p.Stop())
 		}
 	}()
-	p.CAFile = filepath.Join(p.dir, "server.crt") // which ends with the CA
+	// The server's certificate file also serves as the CA file, because the CA certificate is appended to it.
+	p.CAFile = filepath.Join(p.dir, "server.crt")
 	certificate, key, err := cert.GenerateSelfSignedCertKey(ip, nil, []string{"localhost"})
 	if err != nil {
 		return nil, err
@@ -91,7 +98,8 @@ func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 			return nil, err
 		}
 	}
-	if os.Geteuid() == 0 { // PostgreSQL refuses to run as root
+	// PostgreSQL does not run as root, so switch to the postgres user.
+	if os.Geteuid() == 0 {
 		if err = p.giveAway(); err != nil {
 			return nil, err
 		}
@@ -107,7 +115,8 @@ func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 	return p, p.run(ctx, initialPrivileges()...)
 }
 
-// giveAway gives the directory to the user that runs the server.
+// giveAway makes the postgres operating system user the owner of the server's directory, and configures later commands
+// to run as that user.
 func (p *Postgres) giveAway() error {
 	account, err := user.Lookup(superuser)
 	if err != nil {
@@ -122,7 +131,8 @@ func (p *Postgres) giveAway() error {
 	return filepath.WalkDir(p.dir, func(path string, _ os.DirEntry, err error) error { return errors.Join(err, os.Chown(path, uid, gid)) })
 }
 
-// command returns a command without the caller's environment, in which PGPORT and others could change the server.
+// command returns a command that runs in the server's directory. It does not inherit the caller's environment, because
+// variables such as PGPORT could change the server's configuration.
 func (p *Postgres) command(program string, args ...string) *exec.Cmd {
 	cmd := exec.Command(program, args...)
 	cmd.Dir, cmd.Env = p.dir, []string{"PATH=" + os.Getenv("PATH"), "LC_ALL=C", "TZ=UTC"}
@@ -130,7 +140,8 @@ func (p *Postgres) command(program string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// Up starts a server that Down has stopped, with the same data at the same address.
+// Up restarts a server that [Postgres.Down] has stopped, with the same data and address. It waits until the server
+// accepts connections.
 func (p *Postgres) Up(ctx context.Context) error {
 	bin, err := Programs()
 	if err != nil {
@@ -145,7 +156,8 @@ func (p *Postgres) Up(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	defer func() { _ = log.Close() }() // the server has it
+	// The server process has its own file descriptor for the log, so this one can be closed.
+	defer func() { _ = log.Close() }()
 	cmd := p.command(filepath.Join(bin, "postgres"), "-D", "data", "-h", host, "-p", port, "-k", "", "-F",
 		"-c", "hba_file="+filepath.Join(p.dir, "hba.conf"), "-c", "ssl=on",
 		"-c", "ssl_cert_file="+p.CAFile, "-c", "ssl_key_file="+filepath.Join(p.dir, "server.key"),
@@ -171,10 +183,12 @@ func (p *Postgres) Up(ctx context.Context) error {
 	}
 }
 
-// Down stops the server, ends all connections, and keeps the data.
+// Down stops the server and terminates all connections. It keeps the data, so that [Postgres.Up] can restart the
+// server.
 func (p *Postgres) Down() {
 	if p.server != nil {
-		_ = syscall.Kill(p.server.PID(), syscall.SIGINT) // SIGTERM would wait for the clients
+		// SIGINT requests a fast shutdown. With SIGTERM, PostgreSQL would wait for its clients to disconnect.
+		_ = syscall.Kill(p.server.PID(), syscall.SIGINT)
 		p.server.Stop(stopTimeout)
 	}
 }
@@ -185,7 +199,8 @@ func (p *Postgres) Stop() error {
 	return os.RemoveAll(p.dir)
 }
 
-// URL returns the DSN of a database for a user, without a password. Parameters are names and values.
+// URL returns the connection URL for a database and a user, without a password. The optional parameters are alternating
+// names and values of additional connection parameters.
 func (p *Postgres) URL(database, user string, parameters ...string) string {
 	query := url.Values{"sslmode": {"verify-full"}, "sslrootcert": {p.CAFile}}
 	for i := 0; i+1 < len(parameters); i += 2 {
@@ -198,7 +213,7 @@ func (p *Postgres) URL(database, user string, parameters ...string) string {
 	return dsn.String()
 }
 
-// Connect connects to a database as its superuser.
+// Connect connects to a database as the server's superuser.
 func (p *Postgres) Connect(ctx context.Context, database string) (*pgx.Conn, error) {
 	config, err := pgx.ParseConfig(p.URL(database, superuser))
 	if err != nil {
@@ -208,19 +223,20 @@ func (p *Postgres) Connect(ctx context.Context, database string) (*pgx.Conn, err
 	return pgx.ConnectConfig(ctx, config)
 }
 
-// CreateDatabase creates a user with a password, unless it exists, and a database that belongs to it.
+// CreateDatabase creates a database that is owned by the given user. It creates the user if necessary, and sets the
+// user's password in either case.
 func (p *Postgres) CreateDatabase(ctx context.Context, database, owner, password string) error {
 	return p.run(ctx, "DO $do$ BEGIN CREATE ROLE "+name(owner)+" LOGIN; EXCEPTION WHEN duplicate_object THEN END $do$",
 		"ALTER ROLE "+name(owner)+" PASSWORD "+text(password), "CREATE DATABASE "+name(database)+" OWNER "+name(owner),
 		restrictConnect(database))
 }
 
-// SetPassword changes the password of a user. It does not end connections.
+// SetPassword changes the password of a user. Existing connections remain open.
 func (p *Postgres) SetPassword(ctx context.Context, user, password string) error {
 	return p.run(ctx, "ALTER ROLE "+name(user)+" PASSWORD "+text(password))
 }
 
-// Disconnect ends all connections of a user.
+// Disconnect terminates all connections of a user.
 func (p *Postgres) Disconnect(ctx context.Context, user string) error {
 	return p.run(ctx, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = "+text(user))
 }

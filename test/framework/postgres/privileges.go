@@ -1,10 +1,11 @@
 package postgres
 
-// MetricsExporter is the role with which CloudNativePG collects metrics. It has no password, so use SET ROLE.
+// MetricsExporter is the PostgreSQL role that CloudNativePG uses to collect metrics. The role has no password, so a
+// test must connect as another user and run SET ROLE.
 const MetricsExporter = "cnpg_metrics_exporter"
 
-// initialPrivileges returns the statements with which CloudNativePG restricts a new server. Compare
-// restrictInitialDatabases in its package pkg/management/postgres.
+// initialPrivileges returns the SQL statements that restrict access to a new server in the same way as CloudNativePG.
+// They mirror restrictInitialDatabases in CloudNativePG's package pkg/management/postgres.
 func initialPrivileges() []string {
 	return []string{
 		"CREATE ROLE " + MetricsExporter + " LOGIN IN ROLE pg_monitor",
@@ -13,7 +14,8 @@ func initialPrivileges() []string {
 	}
 }
 
-// restrictConnect returns the statements that admit only the owner and the metrics exporter to a database.
+// restrictConnect returns the SQL statements that allow only a database's owner and the metrics exporter to connect to
+// it.
 func restrictConnect(database string) string {
 	return "REVOKE CONNECT ON DATABASE " + name(database) + " FROM PUBLIC; " +
 		"GRANT CONNECT ON DATABASE " + name(database) + " TO " + MetricsExporter

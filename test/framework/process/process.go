@@ -1,4 +1,5 @@
-// Package process starts programs that end with the test process at the latest.
+// Package process starts and stops the external programs that tests need. On Linux, the kernel kills these programs
+// when the test process exits, so that they never outlive it.
 package process
 
 import (
@@ -12,21 +13,23 @@ import (
 	"time"
 )
 
-// Process is a started program.
+// Process is a handle for a program that [Start] has started.
 type Process struct {
 	pid  int
 	done chan struct{}
-	code int // valid when done is closed
+	// code is the exit code. It is valid only after the done channel has been closed.
+	code int
 }
 
-// Start starts a command in a process group of its own, so that Ctrl-C at a terminal reaches the test process only. The
-// caller must not call the methods of cmd.
+// Start starts a command in its own process group, so that Ctrl-C in a terminal interrupts only the test process.
+// Afterwards, the caller must use the returned Process instead of calling methods of cmd.
 func Start(cmd *exec.Cmd) (*Process, error) {
 	p := &Process{done: make(chan struct{})}
 	attach(cmd)
 	started := make(chan error)
 	go func() {
-		// The kernel ends the program with the thread that started it, which therefore must stay.
+		// Linux kills the child when the OS thread that started it exits. Lock this goroutine to its thread, so that
+		// the thread stays alive until the child has exited.
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		err := cmd.Start()
@@ -45,7 +48,8 @@ func Start(cmd *exec.Cmd) (*Process, error) {
 	return p, nil
 }
 
-// exitCode returns 128 plus the signal for a program that was killed, as a shell does.
+// exitCode converts the result of exec.Cmd.Wait to an exit code. If the program was killed by a signal, it returns 128
+// plus the signal number, as a shell does.
 func exitCode(err error) int {
 	exit := &exec.ExitError{}
 	if !errors.As(err, &exit) {
@@ -57,35 +61,38 @@ func exitCode(err error) int {
 	return exit.ExitCode()
 }
 
-// PID returns the process ID, which is also that of the process group.
+// PID returns the process ID, which is also the ID of the process group.
 func (p *Process) PID() int { return p.pid }
 
-// Done returns a channel that is closed when the program has ended.
+// Done returns a channel that is closed when the program has exited.
 func (p *Process) Done() <-chan struct{} { return p.done }
 
-// ExitCode waits for the end of the program.
+// ExitCode waits until the program exits, and returns its exit code.
 func (p *Process) ExitCode() int {
 	<-p.done
 	return p.code
 }
 
-// Stop sends SIGTERM to the process group, and SIGKILL after the grace period. It returns when the program has ended.
+// Stop sends SIGTERM to the process group, followed by SIGKILL once the program has exited or the grace period has
+// passed. It returns when the program has exited.
 func (p *Process) Stop(grace time.Duration) {
 	select {
 	case <-p.done:
 		return
 	default:
 	}
-	_ = syscall.Kill(-p.pid, syscall.SIGTERM) // an error means that it has ended
+	// An error means that the process group has already exited.
+	_ = syscall.Kill(-p.pid, syscall.SIGTERM)
 	select {
 	case <-p.done:
 	case <-time.After(grace):
 	}
-	_ = syscall.Kill(-p.pid, syscall.SIGKILL) // its children, too
+	// Send SIGKILL even if the program has exited, to terminate any remaining child processes.
+	_ = syscall.Kill(-p.pid, syscall.SIGKILL)
 	<-p.done
 }
 
-// LastLine returns the last line of a log, which usually has the reason when a program does not start.
+// LastLine returns the last line of a log file. If a program fails to start, that line usually contains the reason.
 func LastLine(log string) string {
 	content, err := os.ReadFile(log)
 	if err != nil {

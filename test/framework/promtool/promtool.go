@@ -1,4 +1,4 @@
-// Package promtool tests alerts with the unit tests of Prometheus.
+// Package promtool tests Prometheus alerting rules with the promtool command.
 package promtool
 
 import (
@@ -14,7 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// Program returns the path of a program of the Debian package prometheus. It guards the test, as [programs.Need] describes.
+// Program returns the path of a program from Debian's prometheus package. It skips or fails the test if the program
+// cannot be used; see [programs.Need] for the exact rules.
 func Program(t *testing.T, name string) string {
 	t.Helper()
 	path, err := exec.LookPath(name)
@@ -25,7 +26,8 @@ func Program(t *testing.T, name string) string {
 	return path
 }
 
-// command returns the path of promtool: Debian's, or that of Prometheus 3 if INTEROP is set.
+// command returns the path of promtool. It uses the version from Debian by default, and the version from Prometheus 3
+// if the INTEROP environment variable is set.
 func command(t *testing.T) string {
 	t.Helper()
 	if os.Getenv("INTEROP") == "" {
@@ -38,7 +40,7 @@ func command(t *testing.T) string {
 	return path
 }
 
-// IsVersion2 reports whether [Test] runs the promtool of Prometheus 2.
+// IsVersion2 reports whether the promtool that [Test] runs belongs to Prometheus 2.
 func IsVersion2(t *testing.T) bool {
 	t.Helper()
 	output, err := exec.CommandContext(t.Context(), command(t), "--version").CombinedOutput()
@@ -48,7 +50,7 @@ func IsVersion2(t *testing.T) bool {
 	return strings.HasPrefix(string(output), "promtool, version 2.")
 }
 
-// Load fails the test unless Prometheus loads a file of rules.
+// Load checks the contents of a rule file with promtool, and fails the test if Prometheus would not load them.
 func Load(t *testing.T, rules []byte) {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "rules.yaml")
@@ -58,7 +60,8 @@ func Load(t *testing.T, rules []byte) {
 	}
 }
 
-// Test runs unit tests on rules, which the tests call rules.yaml, and returns the alerts that fire in them.
+// Test runs promtool unit test files against the given rules. The test files must refer to the rules as rules.yaml. In
+// the returned map, the value for an alert name is true if at least one of the tests expects that alert to fire.
 func Test(t *testing.T, rules []byte, tests ...string) map[string]bool {
 	t.Helper()
 	promtool, dir, fires := command(t), t.TempDir(), map[string]bool{}
@@ -85,7 +88,8 @@ func write(t *testing.T, path string, text []byte) {
 	}
 }
 
-// firing notes the alerts that fire in unit tests, of alerts or of the metric ALERTS.
+// firing parses a promtool unit test file, and records in the fires map which alerts the file expects to fire. It
+// considers both alert rule tests and PromQL tests that query the ALERTS metric.
 func firing(t *testing.T, text []byte, fires map[string]bool) {
 	t.Helper()
 	var file struct {

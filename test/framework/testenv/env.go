@@ -1,5 +1,11 @@
-// Package testenv runs the operator on a real API server, against reference servers in
-// place of terdut-server, and has the steps in which its tests are written.
+// Package testenv is the framework for the integration tests. It runs the operator's controllers in the test process
+// against a real API server. Reference servers from test/fake/refserver take the place of terdut-server.
+//
+// Start reading at [Main], which creates one [Env] that all tests of a package share. A test then creates an [Install],
+// which provides its own namespaces, a TerdutServer, and helpers to change objects and wait for conditions.
+//
+// The operator runs with its real RBAC role. When the suite ends, [Env.Stop] fails it if RBAC denied any of the
+// operator's requests, or if a secret value appeared anywhere outside a Secret.
 package testenv
 
 import (
@@ -37,43 +43,52 @@ import (
 )
 
 const (
-	// parallel is how many tests of a package run at the same time: they wait most of the time.
+	// parallel is the number of tests in a package that run at the same time. It is high because the tests spend most
+	// of their time waiting.
 	parallel = "16"
-	// patience is how long a test waits for something that takes a second on an idle machine. It outlasts every poll.
+	// patience is the default timeout for a test's assertions. Most changes take about a second on an idle machine. The
+	// timeout is longer than any of the intervals at which the operator polls.
 	patience = 90 * time.Second
-	// poll is long enough that waiting tests do not keep the API server busy.
+	// poll is the interval at which waiting tests check their condition. It is long enough that they do not overload
+	// the API server.
 	poll = 200 * time.Millisecond
-	// shutdown is how long an operator may take to end.
+	// shutdown is the graceful shutdown timeout of an operator under test.
 	shutdown = 3 * time.Second
 )
 
-// Resync is the default of the operator's --resync flag. It is far longer than any test waits, so a change that is
-// neither watched nor polled fails the test. Only tests of the resync itself use a shorter one.
+// Resync is the default value of the operator's --resync flag, which the integration tests also use. It is far longer
+// than any test timeout, so a test fails if the operator notices a change only through the periodic resync instead of a
+// watch or a poll. Only tests of the resync itself use a shorter interval.
 const Resync = 10 * time.Minute
 
-// Env is a control plane, and what the operator needs around it.
+// Env is the environment of an integration suite: a control plane, the operators that run against it, and a simulated
+// network of reference servers.
 type Env struct {
+	// Plane is the Kubernetes control plane.
 	Plane *controlplane.ControlPlane
-	// Admin may do everything, and reads live.
+	// Admin is an uncached client with cluster administrator permissions.
 	Admin client.Client
-	// Network is how the operator reaches servers.
+	// Network routes the operator's HTTP requests to the reference servers.
 	Network *Network
-	// Requests are those of the operator to the API server.
+	// Requests records the operator's requests to the API server.
 	Requests *Requests
 
 	config, operator *rest.Config
-	mu               sync.Mutex // guards stops
-	stops            []func() error
+	// mu guards the stops slice.
+	mu    sync.Mutex
+	stops []func() error
 }
 
-// Main runs the tests of a package on one control plane, and exits. setUp starts the
-// operator. kube are the controllers of kube-controller-manager, as for Start.
+// Main implements TestMain for an integration suite. It starts one control plane, calls setUp to start the operator,
+// runs the package's tests, and exits the process. The kube parameter lists the controllers of kube-controller-manager
+// to enable; see [Start].
 func Main(m *testing.M, setUp func(*Env) error, kube ...string) {
 	flag.Parse()
 	gomega.SetDefaultEventuallyTimeout(patience)
 	gomega.SetDefaultEventuallyPollingInterval(poll)
 	ctrl.SetLogger(Logger(io.Discard))
-	klog.SetLogger(ctrl.Log) // client-go logs there, such as a refused Event
+	// client-go logs through klog, for example when the API server rejects an Event.
+	klog.SetLogger(ctrl.Log)
 	code := 1
 	e, err := Start(context.Background(), kube...)
 	if err == nil {
@@ -89,8 +104,11 @@ func Main(m *testing.M, setUp func(*Env) error, kube ...string) {
 	os.Exit(code)
 }
 
-// Start starts a control plane with the CRDs, and gives the operator's user the generated
-// role. Without kube, Deployments are rolled out at once and have no pods.
+// Start starts a control plane with the operator's CRDs, and grants the ClusterRole in config/rbac/role.yaml to the
+// operator's user.
+//
+// The kube parameter lists the controllers of kube-controller-manager to enable. If it is omitted, the default
+// controllers run, and a fake controller immediately reports each Deployment as rolled out without creating pods.
 func Start(ctx context.Context, kube ...string) (*Env, error) {
 	suite, err := suiteName()
 	if err != nil {
@@ -122,7 +140,8 @@ func Start(ctx context.Context, kube ...string) (*Env, error) {
 
 func (e *Env) prepare(ctx context.Context, suite string) (err error) {
 	e.config = rest.CopyConfig(e.Plane.Config)
-	e.config.QPS = -1 // as in cmd/terdut-operator
+	// Disable client-side rate limiting, as cmd/terdut-operator does.
+	e.config.QPS = -1
 	if e.Admin, err = client.New(e.config, client.Options{Scheme: controllers.Scheme()}); err != nil {
 		return fmt.Errorf("create the administrator's client: %w", err)
 	}
@@ -134,8 +153,8 @@ func (e *Env) prepare(ctx context.Context, suite string) (err error) {
 	return e.Grant(ctx, "config", "rbac", "role.yaml")
 }
 
-// Grant adds a user with the ClusterRole in a file of the source tree, and the name of that role. Operators that are started
-// after it run as this user.
+// Grant creates the ClusterRole from a manifest file, and binds it to a new user with the same name as the role. The
+// path is relative to the repository root. Operators that are started afterwards run as this user.
 func (e *Env) Grant(ctx context.Context, path ...string) error {
 	role := &rbacv1.ClusterRole{}
 	if err := readManifest(role, path...); err != nil {
@@ -154,7 +173,7 @@ func (e *Env) Grant(ctx context.Context, path ...string) error {
 	return nil
 }
 
-// InstallCRDs installs custom resource definitions of other projects, as [crds.Paths] finds them.
+// InstallCRDs installs the third-party CRDs that match the patterns. See [crds.Paths] for how the files are found.
 func (e *Env) InstallCRDs(patterns ...string) error {
 	paths, err := crds.Paths(patterns...)
 	if err != nil {
@@ -164,7 +183,7 @@ func (e *Env) InstallCRDs(patterns ...string) error {
 	return err
 }
 
-// Namespace creates a namespace with a generated name.
+// Namespace creates a namespace whose name is generated from the prefix, and returns the name.
 func (e *Env) Namespace(ctx context.Context, prefix string, labels map[string]string) (string, error) {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: prefix + "-", Labels: labels}}
 	if err := e.Admin.Create(ctx, ns); err != nil {
@@ -173,9 +192,9 @@ func (e *Env) Namespace(ctx context.Context, prefix string, labels map[string]st
 	return ns.Name, nil
 }
 
-// StartOperator runs an operator until the function that it returns is called, or until
-// Stop. Its requests to the API server go through wrap. It reaches servers by the Network,
-// unless the options have another transport.
+// StartOperator starts an operator, which runs until the returned function or [Env.Stop] is called. The optional wrap
+// functions intercept its requests to the API server. Its requests to terdut-server go through [Env.Network], unless
+// the options specify another transport.
 func (e *Env) StartOperator(options controllers.Options, wrap ...func(http.RoundTripper) http.RoundTripper) (stop func() error, err error) {
 	if options.Transport == nil {
 		options.Transport = e.Network
@@ -191,8 +210,11 @@ func (e *Env) StartOperator(options controllers.Options, wrap ...func(http.Round
 	})
 }
 
-// StartModules runs an operator for each of the options' modules until Stop, each with the role of its module. terdut must
-// come first: it runs with the role from [Start], which each later module replaces.
+// StartModules starts a separate operator for each module in the options, so that each module runs with only its own
+// RBAC role. The operators run until [Env.Stop] is called.
+//
+// If the terdut module is included, it must come first. It runs as the user that [Start] has set up, and each of the
+// other modules replaces that user with its own.
 func (e *Env) StartModules(options controllers.Options, wrap ...func(http.RoundTripper) http.RoundTripper) error {
 	for _, module := range options.Modules {
 		if module != "terdut" {
@@ -209,7 +231,8 @@ func (e *Env) StartModules(options controllers.Options, wrap ...func(http.RoundT
 	return nil
 }
 
-// StartNeighbours runs the stand-ins that add registers, as an administrator and until Stop.
+// StartNeighbours starts a manager for fake controllers, such as those in test/fake/neighbours. The add function
+// registers the controllers. They run with cluster administrator permissions until [Env.Stop] is called.
 func (e *Env) StartNeighbours(add func(ctrl.Manager) error) error {
 	options := ctrl.Options{Scheme: controllers.Scheme()}
 	options.Controller.MaxConcurrentReconciles = 4
@@ -240,7 +263,8 @@ func (e *Env) run(config *rest.Config, options ctrl.Options, register func(conte
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.stops = append(e.stops, func() error {
-		if asked.Load() { // the caller has the error
+		// If the caller has already stopped this manager, it has received the error, so do not report it again.
+		if asked.Load() {
 			return nil
 		}
 		return stop()
@@ -251,9 +275,9 @@ func (e *Env) run(config *rest.Config, options ctrl.Options, register func(conte
 	}, nil
 }
 
-// Stop stops everything. It returns an error if the operator has asked for something that
-// its role does not permit, or if a secret value is anywhere but in a Secret. The rights
-// that were used are left for test/integration/rbac.
+// Stop stops the operators and the control plane. It returns an error if RBAC denied one of the operator's requests, or
+// if a secret value was found anywhere outside a Secret. It leaves the audit log in place, so that
+// test/integration/rbac can determine which permissions were used.
 func (e *Env) Stop() error {
 	var err error
 	for i := len(e.stops) - 1; i >= 0; i-- {
@@ -266,13 +290,14 @@ func (e *Env) Stop() error {
 	return err
 }
 
-// Path returns a path below the root of the source tree.
+// Path joins path elements to the repository root.
 func Path(elements ...string) string {
 	_, file, _, _ := runtime.Caller(0)
 	return filepath.Join(append([]string{filepath.Dir(file), "..", "..", ".."}, elements...)...)
 }
 
-// AuditLog returns the path of the audit log of a suite, which test/integration/rbac reads. It removes that of the last run.
+// AuditLog returns the path for a suite's API server audit log, which test/integration/rbac reads later. It deletes the
+// audit logs from the suite's previous run.
 func AuditLog(suite string) (string, error) {
 	old, err := filepath.Glob(Path(".rbac", suite+"*.log"))
 	for _, file := range old {
@@ -281,7 +306,7 @@ func AuditLog(suite string) (string, error) {
 	return Path(".rbac", suite+".log"), errors.Join(err, os.MkdirAll(Path(".rbac"), 0o755))
 }
 
-// suiteName returns the name of the suite, which is that of its directory.
+// suiteName returns the name of the running test suite, which is the name of its directory.
 func suiteName() (string, error) {
 	directory, err := os.Getwd()
 	if err != nil {

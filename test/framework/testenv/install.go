@@ -23,28 +23,31 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
-// Install is a TerdutServer in the namespace of a platform team, and the namespace of a
-// tenant that it admits. Its methods fail the test.
+// Install is the fixture for one integration test. It consists of a TerdutServer in a platform team's namespace, and a
+// tenant namespace whose teams are allowed to use that server. Most of its methods fail the test instead of returning
+// an error.
 type Install struct {
 	*gomega.WithT
 	Platform, Tenant string
-	Server           *v1alpha1.TerdutServer
-	// Peer answers for the server.
+	// Server is the TerdutServer resource in the Platform namespace.
+	Server *v1alpha1.TerdutServer
+	// Peer is the reference server that handles the operator's requests for this TerdutServer.
 	Peer *Peer
 
 	t   *testing.T
 	env *Env
 }
 
-// New returns an Install whose TerdutServer is not created yet. The test runs in parallel
-// with others. At its end, everything that the operator looks at is removed.
+// New marks the test as parallel and returns an Install for it. The namespaces exist, but the TerdutServer has not been
+// created yet. When the test ends, the operator's custom resources are removed from both namespaces.
 func (e *Env) New(t *testing.T, options refserver.Options) *Install {
 	t.Helper()
 	t.Parallel()
 	return e.Alone(t, options)
 }
 
-// Alone is New for a test that runs while no other does.
+// Alone returns an Install like [Env.New], but does not mark the test as parallel. Use it for a test that must not
+// overlap with other tests.
 func (e *Env) Alone(t *testing.T, options refserver.Options) *Install {
 	t.Helper()
 	x := &Install{WithT: gomega.NewWithT(t), t: t, env: e}
@@ -56,7 +59,8 @@ func (e *Env) Alone(t *testing.T, options refserver.Options) *Install {
 	return x
 }
 
-// Install returns an Install with a TerdutServer, after some changes to its spec.
+// Install calls [Env.New], applies the given changes to the TerdutServer's spec, and creates the TerdutServer and its
+// database Secret.
 func (e *Env) Install(t *testing.T, options refserver.Options, changes ...func(*v1alpha1.TerdutServerSpec)) *Install {
 	t.Helper()
 	x := e.New(t, options)
@@ -67,7 +71,9 @@ func (e *Env) Install(t *testing.T, options refserver.Options, changes ...func(*
 	return x
 }
 
-// Namespace creates a namespace with a generated name.
+// Namespace creates a namespace whose name is generated from the prefix, and returns the name. When the test ends, the
+// operator's custom resources are removed from the namespace. If the test has failed, the operator's log lines about
+// the namespace are printed.
 func (x *Install) Namespace(prefix string, labels map[string]string) string {
 	x.t.Helper()
 	name, err := x.env.Namespace(x.t.Context(), prefix, labels)
@@ -83,7 +89,8 @@ func (x *Install) Namespace(prefix string, labels map[string]string) string {
 	return name
 }
 
-// abandon removes our resources from a namespace without their clean-up.
+// abandon deletes the terdut resources and the Applications in a namespace. It removes their finalizers instead of
+// waiting for the operator to clean up.
 func (e *Env) abandon(namespace string) error {
 	ctx := context.Background()
 	for kind, list := range map[client.Object]client.ObjectList{
@@ -108,10 +115,12 @@ func (e *Env) abandon(namespace string) error {
 	return nil
 }
 
-// NewFull returns a team of the tenant, Payments, and one object of each kind for it.
+// NewFull returns a TerdutTeam named Payments in the tenant namespace, together with an escalation rule, a dead man's
+// switch and an alert source. It does not create them.
 func (x *Install) NewFull() *Full { return NewFull(x.Server, x.Tenant, "payments", "Payments") }
 
-// Full creates a NewFull, and waits until it is Ready.
+// Full creates the team and the related resources that [Install.NewFull] returns, and waits until all of them are
+// Ready.
 func (x *Install) Full() *Full {
 	x.t.Helper()
 	f := x.NewFull()
@@ -120,12 +129,13 @@ func (x *Install) Full() *Full {
 	return f
 }
 
-// NewTeam returns a team in a namespace; its name is that of the team in lower case.
+// NewTeam returns a TerdutTeam for this Install's server, without creating it. The resource's name is the display name
+// in lower case.
 func (x *Install) NewTeam(namespace, displayName string) *v1alpha1.TerdutTeam {
 	return NewFull(x.Server, namespace, strings.ToLower(displayName), displayName).Team
 }
 
-// Create creates objects.
+// Create creates the objects as the cluster administrator.
 func (x *Install) Create(objects ...client.Object) {
 	x.t.Helper()
 	for _, o := range objects {
@@ -133,12 +143,13 @@ func (x *Install) Create(objects ...client.Object) {
 	}
 }
 
-// Read reads an object live, in place.
+// Read overwrites an object with its current state from the API server.
 func (x *Install) Read(o client.Object) error {
 	return x.env.Admin.Get(x.t.Context(), client.ObjectKeyFromObject(o), o)
 }
 
-// Field reads an object, and returns what a JSONPath finds in it, or "" if there is no such object.
+// Field reads an object from the API server and evaluates a JSONPath template on it. It returns an empty string if the
+// object does not exist.
 func (x *Install) Field(o *unstructured.Unstructured, path string) string {
 	x.t.Helper()
 	if err := x.Read(o); err != nil {
@@ -150,13 +161,14 @@ func (x *Install) Field(o *unstructured.Unstructured, path string) string {
 	return value
 }
 
-// Change updates an object after f has changed it in place. On a conflict, it begins again.
+// Change reads an object, calls f to modify it in place, and writes it back. If that fails, for example with a
+// conflict, it repeats all three steps.
 func (x *Install) Change(o client.Object, f func()) {
 	x.t.Helper()
 	x.change(o, f, func() error { return x.env.Admin.Update(x.t.Context(), o, client.FieldOwner("kubectl-edit")) })
 }
 
-// ChangeStatus is Change for the status.
+// ChangeStatus is like [Install.Change], but updates the status subresource.
 func (x *Install) ChangeStatus(o client.Object, f func()) {
 	x.t.Helper()
 	x.change(o, f, func() error { return x.env.Admin.Status().Update(x.t.Context(), o) })
@@ -173,7 +185,7 @@ func (x *Install) change(o client.Object, f func(), write func() error) {
 	}).Should(gomega.Succeed(), func() string { return describe(o) })
 }
 
-// Annotate sets an annotation.
+// Annotate sets an annotation on an object and writes the change to the API server.
 func (x *Install) Annotate(o client.Object, annotation, value string) {
 	x.t.Helper()
 	x.Change(o, func() {
@@ -186,7 +198,7 @@ func (x *Install) Annotate(o client.Object, annotation, value string) {
 	})
 }
 
-// Delete deletes objects, and does not wait.
+// Delete deletes the objects without waiting for their finalizers.
 func (x *Install) Delete(objects ...client.Object) {
 	x.t.Helper()
 	for _, o := range objects {
@@ -194,7 +206,7 @@ func (x *Install) Delete(objects ...client.Object) {
 	}
 }
 
-// Gone waits until objects do not exist.
+// Gone waits until the objects no longer exist.
 func (x *Install) Gone(objects ...client.Object) {
 	x.t.Helper()
 	for _, o := range objects {
@@ -202,7 +214,7 @@ func (x *Install) Gone(objects ...client.Object) {
 	}
 }
 
-// Ready waits until objects are Ready in their current generation.
+// Ready waits until each object reports Ready=True for its current generation.
 func (x *Install) Ready(objects ...client.Object) {
 	x.t.Helper()
 	for _, o := range objects {
@@ -210,14 +222,15 @@ func (x *Install) Ready(objects ...client.Object) {
 	}
 }
 
-// Is waits until a condition begins with want, which is "Status Reason: message".
+// Is waits until a condition of an object matches the want argument. The condition is formatted as "Status Reason:
+// message", and the want argument must be a prefix of that text.
 func (x *Install) Is(o client.Object, conditionType, want string) {
 	x.t.Helper()
 	x.Eventually(func() string { return x.Condition(o, conditionType) }).Should(gomega.HavePrefix(want), func() string { return describe(o) })
 }
 
-// Condition reads a condition as "Status Reason: message". It returns "" if the condition
-// is missing or about an older generation.
+// Condition reads an object and returns one of its conditions in the form "Status Reason: message". It returns an empty
+// string if the condition is missing or refers to an older generation.
 func (x *Install) Condition(o client.Object, conditionType string) string {
 	if err := x.Read(o); err != nil {
 		return err.Error()
@@ -229,7 +242,8 @@ func (x *Install) Condition(o client.Object, conditionType string) string {
 	return fmt.Sprintf("%s %s: %s", c.Status, c.Reason, c.Message)
 }
 
-// Event waits for an Event about an object that has all parts, as "Type Reason: message".
+// Event waits for a Kubernetes Event about an object that contains all of the given substrings. Events are matched in
+// the form "Type Reason: message".
 func (x *Install) Event(o client.Object, parts ...string) {
 	x.t.Helper()
 	want := make([]gomega.OmegaMatcher, 0, len(parts))
@@ -239,7 +253,8 @@ func (x *Install) Event(o client.Object, parts ...string) {
 	x.Eventually(func() []string { return x.Events(o) }).Should(gomega.ContainElement(gomega.And(want...)), func() string { return describe(o) })
 }
 
-// Events returns the Events about an object as "Type Reason: message". A series is one.
+// Events returns the Kubernetes Events about an object in the form "Type Reason: message". Repetitions that were
+// aggregated into an Event series appear only once.
 func (x *Install) Events(o client.Object) []string {
 	list := &eventsv1.EventList{}
 	if err := x.env.Admin.List(x.t.Context(), list, client.InNamespace(o.GetNamespace())); err != nil {
@@ -254,7 +269,7 @@ func (x *Install) Events(o client.Object) []string {
 	return out
 }
 
-// Secret returns the content of a Secret, or nil if it does not exist.
+// Secret returns the data of a Secret as strings. It returns nil if the Secret does not exist.
 func (x *Install) Secret(namespace, name string) map[string]string {
 	x.t.Helper()
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
@@ -270,13 +285,15 @@ func (x *Install) Secret(namespace, name string) map[string]string {
 	return out
 }
 
-// Key returns the operator's key for the server, or "".
+// Key returns the operator's API key for this Install's TerdutServer. It returns an empty string if no key has been
+// stored yet.
 func (x *Install) Key() string {
 	x.t.Helper()
 	return x.Secret(x.Platform, v1alpha1.CredentialsSecretName(x.Server.Name))[v1alpha1.KeyKey]
 }
 
-// withStatus is a custom resource of the operator.
+// withStatus is implemented by the operator's custom resources, and gives access to the status fields that they have in
+// common.
 type withStatus interface {
 	StatusFields() (conditions *[]metav1.Condition, observedGeneration *int64, reconciled *string)
 }
@@ -289,7 +306,8 @@ func conditions(o client.Object) []metav1.Condition {
 	return nil
 }
 
-// describe returns the state of an object that was read, for the message of a failure.
+// describe summarizes an object's generation, deletion state and conditions for a failure message. It does not read the
+// object again.
 func describe(o client.Object) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%T %s of generation %d", o, client.ObjectKeyFromObject(o), o.GetGeneration())

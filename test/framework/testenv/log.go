@@ -15,7 +15,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 )
 
-// text is a log. It is safe for concurrent use.
+// text is an in-memory log buffer. It is safe for concurrent use.
 type text struct {
 	mu sync.Mutex
 	b  bytes.Buffer
@@ -27,8 +27,8 @@ func (t *text) Write(p []byte) (int, error) {
 	return t.b.Write(p)
 }
 
-// about returns the lines that contain one of the words, without stack traces. Without words,
-// it returns everything.
+// about returns the log lines that contain at least one of the given words, with stack traces removed. If no words are
+// given, it returns the whole log.
 func (t *text) about(words ...string) []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -45,20 +45,21 @@ func (t *text) about(words ...string) []byte {
 	return out
 }
 
-// logged is everything that was written through Logger.
+// logged collects the output of all loggers that Logger has created.
 var logged = &text{}
 
-// Logger returns the operator's logger at the debug level. It writes to out, and keeps a copy for the search for secret values.
+// Logger returns the operator's logger, set to the debug level. It writes to out, and also keeps a copy in memory that
+// is searched for leaked secrets at the end of the suite.
 func Logger(out io.Writer) logr.Logger {
 	return logging.New(zap.Options{DestWriter: io.MultiWriter(out, logged), Level: zapcore.DebugLevel})
 }
 
-// Logged returns the lines of the log that contain one of the words.
+// Logged returns the lines of the operator's log that contain at least one of the given words.
 func Logged(words ...string) []string {
 	return slices.Collect(strings.Lines(string(logged.about(words...))))
 }
 
-// LoggedErrors returns the errors in the log that contain one of the words.
+// LoggedErrors returns the error-level lines of the operator's log that contain at least one of the given words.
 func LoggedErrors(words ...string) (lines []string) {
 	for line := range bytes.Lines(logged.about(words...)) {
 		if bytes.Contains(line, []byte(`"level":"error"`)) {
@@ -68,7 +69,8 @@ func LoggedErrors(words ...string) (lines []string) {
 	return lines
 }
 
-// HaveLine matches a log that has a line with this level and message, and with all the other parts.
+// HaveLine returns a Gomega matcher for a list of log lines. It succeeds if one line has the given level and message,
+// and also contains all of the given substrings.
 func HaveLine(level, message string, parts ...string) gomega.OmegaMatcher {
 	var matchers []gomega.OmegaMatcher
 	for _, part := range append(parts, `"level":"`+level+`"`, `"msg":"`+message+`"`) {

@@ -11,26 +11,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
-// Network leads requests to the reference server behind a Service. It implements
-// http.RoundTripper and is safe for concurrent use.
+// Network simulates the cluster network between the operator and terdut-server. It routes each request for a
+// TerdutServer's Service to an in-process reference server. It implements http.RoundTripper and is safe for concurrent
+// use.
 type Network struct {
 	mu    sync.Mutex
 	hosts map[string]*Peer
-	// all contains replaced servers, too.
+	// all lists every server that was started, including servers that a later call of Serve has replaced.
 	all []*Peer
 }
 
-// Peer is a reference server on the Network.
+// Peer is a reference server that is reachable through a [Network].
 type Peer struct {
 	*refserver.Server
 	down atomic.Bool
 }
 
-// Down makes the server refuse connections, or ends that.
+// Down starts or ends a simulated outage. While the server is down, requests to it fail with "connection refused".
 func (p *Peer) Down(down bool) { p.down.Store(down) }
 
-// Serve puts a new reference server behind the Service of a TerdutServer. Without one, its
-// name cannot be resolved.
+// Serve starts a new reference server, and routes the requests for a TerdutServer's Service to it. Until Serve is
+// called, requests for that Service fail with a DNS error.
 func (n *Network) Serve(namespace, name string, options refserver.Options) (*Peer, error) {
 	server, err := refserver.New(options)
 	if err != nil {
@@ -62,7 +63,7 @@ func (n *Network) RoundTrip(req *http.Request) (*http.Response, error) {
 	return peer.Transport().RoundTrip(req)
 }
 
-// issued returns every key that a server has handed out.
+// issued returns every key that any of the network's reference servers has issued.
 func (n *Network) issued() []string {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -11,15 +11,16 @@ import (
 )
 
 const (
-	// ServerName is the name of every TerdutServer.
+	// ServerName is the name of every TerdutServer that [NewServer] returns.
 	ServerName = "terdut"
-	// Admitted is the label of the namespaces that a TerdutServer admits.
+	// Admitted is the namespace label that allows the teams in a namespace to use a TerdutServer from [NewServer]. Its
+	// value must be "true".
 	Admitted = "example.com/oncall"
-	// DatabaseSecret has the password of the database.
+	// DatabaseSecret is the name of the Secret that contains a TerdutServer's database password.
 	DatabaseSecret = "db"
 )
 
-// NewServer returns a TerdutServer that admits namespaces with the label Admitted.
+// NewServer returns a TerdutServer that accepts teams from all namespaces with the [Admitted] label.
 func NewServer(namespace string) *v1alpha1.TerdutServer {
 	s := &v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: ServerName}}
 	s.Spec.Database.DSN = "postgres://terdut@db:5432/terdut"
@@ -31,12 +32,13 @@ func NewServer(namespace string) *v1alpha1.TerdutServer {
 	return s
 }
 
-// NewSecret returns a Secret with one value.
+// NewSecret returns a Secret that contains a single key.
 func NewSecret(namespace, name, key, value string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{key: []byte(value)}}
 }
 
-// Full is a team with one object of each kind. All have the name of the team.
+// Full is a complete on-call setup: a TerdutTeam with an escalation rule, a dead man's switch and an alert source. All
+// four resources have the same name.
 type Full struct {
 	Team   *v1alpha1.TerdutTeam
 	Rule   *v1alpha1.TerdutEscalationRule
@@ -44,7 +46,8 @@ type Full struct {
 	Source *v1alpha1.TerdutAlertSource
 }
 
-// NewFull returns a team on a server, and what belongs to it.
+// NewFull returns a TerdutTeam for the given server, together with an escalation rule, a dead man's switch and an alert
+// source. It does not create them.
 func NewFull(server *v1alpha1.TerdutServer, namespace, name, displayName string) *Full {
 	about, of := metav1.ObjectMeta{Namespace: namespace, Name: name}, v1alpha1.LocalRef{Name: name}
 	f := &Full{
@@ -58,7 +61,7 @@ func NewFull(server *v1alpha1.TerdutServer, namespace, name, displayName string)
 	return f
 }
 
-// Level returns a level that pages the person on call, and these users.
+// Level returns an escalation level that pages the person on call and the given users.
 func Level(timeout v1alpha1.Duration, users ...string) v1alpha1.EscalationLevel {
 	l := v1alpha1.EscalationLevel{Timeout: timeout, Targets: []v1alpha1.EscalationTarget{{Kind: v1alpha1.TargetOnCall}}}
 	for _, u := range users {
@@ -67,13 +70,13 @@ func Level(timeout v1alpha1.Duration, users ...string) v1alpha1.EscalationLevel 
 	return l
 }
 
-// Children returns what belongs to the team.
+// Children returns the team's escalation rule, dead man's switch and alert source.
 func (f *Full) Children() []client.Object { return []client.Object{f.Rule, f.Switch, f.Source} }
 
-// Objects returns the team, and after it its Children.
+// Objects returns the TerdutTeam, followed by its escalation rule, dead man's switch and alert source.
 func (f *Full) Objects() []client.Object { return append([]client.Object{f.Team}, f.Children()...) }
 
-// NewBackupStore returns the ObjectStore "backups" of the barman-cloud plugin.
+// NewBackupStore returns an ObjectStore resource of the Barman Cloud plugin, with the name "backups".
 func NewBackupStore(namespace string) client.Object {
 	return &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "barmancloud.cnpg.io/v1", "kind": "ObjectStore", "metadata": map[string]any{"namespace": namespace, "name": "backups"},
@@ -81,7 +84,8 @@ func NewBackupStore(namespace string) client.Object {
 	}}
 }
 
-// NewOwnerRole returns the chart's ClusterRole for the owners of sandboxes, without rules.
+// NewOwnerRole returns an empty ClusterRole with the same name as the role that the Helm chart installs for the owners
+// of sandbox namespaces.
 func NewOwnerRole() *rbacv1.ClusterRole {
 	return &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "tend-sandbox-owner"}}
 }

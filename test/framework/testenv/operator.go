@@ -6,7 +6,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers"
 )
 
-// OperatorClient returns a client without a cache that is the operator's user. Its writes are recorded in Requests.
+// OperatorClient returns an uncached client that authenticates as the operator's user. Its requests are recorded in
+// [Env.Requests].
 func (e *Env) OperatorClient() (client.Client, error) {
 	return client.New(e.operator, client.Options{Scheme: controllers.Scheme()})
 }

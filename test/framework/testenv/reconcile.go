@@ -17,11 +17,11 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// wakeAnnotation means nothing to the operator.
+// wakeAnnotation is an annotation that tests change to trigger a reconcile. The operator does not interpret its value.
 const wakeAnnotation = "example.com/woken"
 
-// Reconcile asks for a reconcile of objects, and waits until the status of each confirms it. Their earlier reconciles
-// have ended then.
+// Reconcile requests a reconcile of each object by setting its `reconcile` annotation, and waits until the object's
+// status acknowledges the request. When it returns, all earlier reconciles of these objects have finished.
 func (x *Install) Reconcile(objects ...client.Object) {
 	x.t.Helper()
 	token := rand.Text()
@@ -37,23 +37,25 @@ func (x *Install) Reconcile(objects ...client.Object) {
 	}
 }
 
-// Wake starts a reconcile in place of a timer of the operator, and does not wait. Unlike Reconcile, it retries nothing
-// that has failed.
+// Wake triggers a reconcile of an object, so that a test does not have to wait for one of the operator's timers. It
+// does not wait for the reconcile. Unlike [Install.Reconcile], it does not make the operator retry operations that have
+// failed.
 func (x *Install) Wake(o client.Object) {
 	x.t.Helper()
 	err := x.env.Admin.Patch(x.t.Context(), o.DeepCopyObject().(client.Object), WakePatch())
 	x.Expect(client.IgnoreNotFound(err)).To(gomega.Succeed())
 }
 
-// WhileWaking wakes an object repeatedly while a test waits. It replaces a timer of the operator that takes a minute or
-// more. Because it would also hide a missing watch or poll, do not use it for shorter waits.
+// WhileWaking triggers reconciles of an object repeatedly while the wait function runs. Use it only to skip operator
+// timers of a minute or more. Do not use it for shorter waits, because the extra reconciles would hide a missing watch
+// or poll.
 func (x *Install) WhileWaking(o client.Object, wait func()) {
 	x.t.Helper()
 	x.WhileAnnotating(o, wakeAnnotation, wait)
 }
 
-// WhileAnnotating gives an annotation new values while a test waits. The pauses grow, because each write makes a running
-// reconcile start over.
+// WhileAnnotating repeatedly sets an annotation of an object to a new value while the wait function runs. The interval
+// doubles each time, because each write forces a reconcile that is in progress to start over.
 func (x *Install) WhileAnnotating(o client.Object, annotation string, wait func()) {
 	x.t.Helper()
 	target := o.DeepCopyObject().(client.Object)
@@ -76,20 +78,24 @@ func (x *Install) WhileAnnotating(o client.Object, annotation string, wait func(
 	wait()
 }
 
-// WakePatch returns a patch that starts a reconcile, as Wake does.
+// WakePatch returns a patch that triggers a reconcile by changing an annotation, like [Install.Wake].
 func WakePatch() client.Patch { return newValue(wakeAnnotation) }
 
 func newValue(annotation string) client.Patch {
 	return client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"annotations": {%q: %q}}}`, annotation, rand.Text()))
 }
 
-// Writes returns the writes to the server and into its namespaces, Events included, during three requested reconciles of
-// each resource, so none may be paused. A status that only confirms a request does not count.
+// Writes reconciles each terdut resource of this Install three times, and returns the writes that the operator made
+// meanwhile. Tests use it to verify that the operator is idle once everything is in sync.
+//
+// The result contains writes to terdut-server and to the Install's namespaces, including Events. It excludes the status
+// updates that only acknowledge the reconcile requests. No resource may be paused.
 func (x *Install) Writes() []string {
 	x.t.Helper()
 	const rounds = 3
 	resources := x.resources()
-	x.Reconcile(resources...) // the last change may be under way
+	// Let the operator settle first, because it may still be processing the test's last change.
+	x.Reconcile(resources...)
 	x.Reconcile(resources...)
 	before := x.statuses(resources)
 	writes := x.writesDuring(func() {
@@ -101,7 +107,8 @@ func (x *Install) Writes() []string {
 	return WithoutConfirmations(writes, rounds*len(resources))
 }
 
-// WithoutConfirmations removes one write of a status for each requested reconcile.
+// WithoutConfirmations removes up to the given number of status updates from a list of writes. The operator
+// acknowledges each requested reconcile with one status update, so pass the number of requested reconciles.
 func WithoutConfirmations(writes []string, confirmations int) []string {
 	return slices.DeleteFunc(writes, func(write string) bool {
 		if !strings.HasSuffix(write, "/status") {
@@ -112,15 +119,17 @@ func WithoutConfirmations(writes []string, confirmations int) []string {
 	})
 }
 
-// WritesInResyncs is Writes for three resyncs. The operator must have a short one.
+// WritesInResyncs returns the writes that the operator makes during three periodic resyncs, to terdut-server and to the
+// Install's namespaces. The operator must be running with a short resync interval.
 func (x *Install) WritesInResyncs() []string {
 	x.t.Helper()
 	x.Reconcile(x.resources()...)
-	x.awaitResyncs(2) // the cache gets the confirmations
+	// Give the operator's cache time to observe the status updates that acknowledged the reconcile requests.
+	x.awaitResyncs(2)
 	return x.writesDuring(func() { x.awaitResyncs(3) })
 }
 
-// awaitResyncs waits until the operator has listed the server's teams n more times.
+// awaitResyncs waits for n more resyncs. It detects a resync by the operator's request to list the teams on the server.
 func (x *Install) awaitResyncs(n int) {
 	x.t.Helper()
 	lists := func() int { return strings.Count(strings.Join(x.Peer.Calls("GET"), ";")+";", "GET /api/teams;") }
@@ -135,7 +144,7 @@ func (x *Install) writesDuring(f func()) []string {
 	return append(x.Peer.Writes(), x.env.Requests.writesAndEvents(x.Platform, x.Tenant)[before:]...)
 }
 
-// resources returns the resources of module terdut in both namespaces.
+// resources returns all custom resources of the terdut module in the platform and tenant namespaces.
 func (x *Install) resources() (all []client.Object) {
 	x.t.Helper()
 	for _, list := range []client.ObjectList{
@@ -154,7 +163,8 @@ func (x *Install) resources() (all []client.Object) {
 	return all
 }
 
-// statuses returns the status of each resource as it was read last, without the confirmation of a request.
+// statuses returns the status of each resource as it was last read. It clears the field that acknowledges reconcile
+// requests, so that statuses can be compared across requests.
 func (x *Install) statuses(resources []client.Object) (all []any) {
 	for _, resource := range resources {
 		o := resource.DeepCopyObject()

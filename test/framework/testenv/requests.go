@@ -9,22 +9,22 @@ import (
 	"sync"
 )
 
-// Requests records what the operator asks of the API server. It is safe for concurrent use.
+// Requests records the operator's requests to the API server. It is safe for concurrent use.
 type Requests struct {
 	mu                     sync.Mutex
 	all, writes, forbidden []string
 	bodies                 bytes.Buffer
 }
 
-// About returns the requests whose path contains a text, as "METHOD path".
+// About returns the recorded requests that contain the given text, in the form "METHOD path".
 func (r *Requests) About(text string) []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(r.all), func(request string) bool { return !strings.Contains(request, text) })
 }
 
-// Writes returns the requests that can change something in these namespaces, as "METHOD
-// path". Events are not among them.
+// Writes returns the recorded write requests in the given namespaces, in the form "METHOD path". It excludes writes of
+// Events.
 func (r *Requests) Writes(namespaces ...string) []string {
 	return slices.DeleteFunc(r.writesAndEvents(namespaces...), func(write string) bool { return strings.Contains(write, "/events") })
 }
@@ -42,7 +42,7 @@ func (r *Requests) writesAndEvents(namespaces ...string) []string {
 	return out
 }
 
-// Forbidden returns the requests that the role does not permit.
+// Forbidden returns the requests that were denied because the operator's RBAC role does not permit them.
 func (r *Requests) Forbidden() []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -64,9 +64,12 @@ func (r *Requests) wrap(next http.RoundTripper) http.RoundTripper {
 			return resp, err
 		}
 		body, err := io.ReadAll(resp.Body)
-		_ = resp.Body.Close() // it was read
+		// The body has been read completely, so a close error does not matter.
+		_ = resp.Body.Close()
 		resp.Body = io.NopCloser(bytes.NewReader(body))
-		if bytes.Contains(body, []byte("cannot ")) { // else admission refuses it
+		// RBAC denials contain the word "cannot". Other 403 responses come from admission control, and are not
+		// recorded.
+		if bytes.Contains(body, []byte("cannot ")) {
 			r.mu.Lock()
 			defer r.mu.Unlock()
 			r.forbidden = append(r.forbidden, req.Method+" "+req.URL.Path)
@@ -75,7 +78,8 @@ func (r *Requests) wrap(next http.RoundTripper) http.RoundTripper {
 	})
 }
 
-// record keeps a write before it is sent. Of Secrets, it does not keep the content.
+// record stores a write request before it is sent. It also stores the request body for the search for leaked secrets,
+// unless the request writes a Secret.
 func (r *Requests) record(req *http.Request) error {
 	var body []byte
 	if req.GetBody != nil && !strings.Contains(req.URL.Path, "/secrets") {

@@ -12,10 +12,11 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// operatorName is the account of the operator.
+// operatorName is the name of the operator's user, and of the bindings that grant it permissions.
 const operatorName = "terdut-operator"
 
-// BindIn gives the operator's user the Role of a watched namespace.
+// BindIn grants the operator's user the Role that a namespace-scoped installation has in each watched namespace. It
+// waits until the permissions take effect in the given namespace.
 func (e *Env) BindIn(ctx context.Context, namespace string) error {
 	role := &rbacv1.Role{}
 	if err := readManifest(role, "config", "namespaced", "watched", "role.yaml"); err != nil {
@@ -34,7 +35,8 @@ func (e *Env) BindIn(ctx context.Context, namespace string) error {
 	return e.waitForRights(ctx, namespace, true)
 }
 
-// Unbind takes the role of the whole cluster from the operator's user.
+// Unbind revokes the cluster-wide permissions of the operator's user by deleting its ClusterRoleBinding. It waits until
+// the change takes effect.
 func (e *Env) Unbind(ctx context.Context) error {
 	if err := e.Admin.Delete(ctx, &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: operatorName}}); err != nil {
 		return fmt.Errorf("take the operator's rights: %w", err)
@@ -42,7 +44,8 @@ func (e *Env) Unbind(ctx context.Context) error {
 	return e.waitForRights(ctx, "default", false)
 }
 
-// waitForRights waits until the API server has noticed a binding.
+// waitForRights waits until a change of the operator's role bindings has taken effect. It polls until the operator's
+// permission to list Secrets in the namespace equals the want argument.
 func (e *Env) waitForRights(ctx context.Context, namespace string, want bool) error {
 	return wait.PollUntilContextTimeout(ctx, poll, patience, true, func(ctx context.Context) (bool, error) {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{

@@ -26,14 +26,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/figures"
 )
 
-// secrets learns every value that is ever in a Secret.
+// secrets collects every value that is stored in any Secret during a test run, so that the suite can search for leaks
+// at the end.
 type secrets struct {
 	canary.Values
 	client client.Client
 	stop   func()
 }
 
-// watchSecrets learns values until stop is called.
+// watchSecrets starts collecting the values of all Secrets in the cluster. It continues until the stop function of the
+// result is called.
 func watchSecrets(config *rest.Config) (*secrets, error) {
 	all, err := client.New(config, client.Options{})
 	if err != nil {
@@ -44,7 +46,7 @@ func watchSecrets(config *rest.Config) (*secrets, error) {
 		return nil, fmt.Errorf("create a client for Secrets: %w", err)
 	}
 	s := &secrets{client: all}
-	// An informer starts its watch again when the API server ends it.
+	// Use an informer instead of a plain watch, because an informer reconnects when the API server closes the watch.
 	_, informer := cache.NewInformerWithOptions(cache.InformerOptions{
 		ListerWatcher: cache.NewListWatchFromClient(core.RESTClient(), "secrets", corev1.NamespaceAll, fields.Everything()),
 		ObjectType:    &corev1.Secret{},
@@ -69,7 +71,8 @@ func watchSecrets(config *rest.Config) (*secrets, error) {
 	return s, nil
 }
 
-// learn leaves out addresses and names, which are no secrets.
+// learn adds the values of a Secret to the collection. It skips the keys that contain URLs, host names and user names,
+// which are not confidential.
 func (s *secrets) learn(secret *corev1.Secret) {
 	for key, value := range secret.Data {
 		if !slices.Contains([]string{v1alpha1.URLKey, v1alpha1.InternalURLKey, "host", "username"}, key) {
@@ -78,8 +81,8 @@ func (s *secrets) learn(secret *corev1.Secret) {
 	}
 }
 
-// searchSecrets returns an error for each secret value that is found in an object other
-// than a Secret, or in what the operator has logged, written or measured.
+// searchSecrets returns an error that lists every leaked secret value. It searches all Kubernetes objects except the
+// data of Secrets, as well as the operator's log, its metrics and the bodies of its write requests.
 func (e *Env) searchSecrets(s *secrets, suite string) error {
 	s.stop()
 	for _, key := range e.Network.issued() {
@@ -105,7 +108,7 @@ func (e *Env) searchSecrets(s *secrets, suite string) error {
 	return err
 }
 
-// objects returns everything that the API server has, by kind; of Secrets the metadata.
+// objects returns all objects in the cluster as JSON, grouped by kind. For Secrets, it returns only the metadata.
 func (s *secrets) objects(config *rest.Config) (map[string][]byte, error) {
 	api, err := discovery.NewDiscoveryClientForConfig(config)
 	if err != nil {
