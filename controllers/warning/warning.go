@@ -43,8 +43,8 @@ func Data(format string, args ...any) Warning {
 	return Warning{Severity: SeverityData, Text: fmt.Sprintf(format, args...)}
 }
 
-// Pending returns a [Data] warning about harm that will begin the next time that a child object is applied. The plan
-// command treats such a warning as new, even if the stored spec already contains its cause.
+// Pending returns a [Data] warning about harm that will begin the next time that a child object is applied. Except
+// during a rollback, the plan command treats such a warning as new, even if the stored spec already contains its cause.
 func Pending(format string, args ...any) Warning {
 	return Warning{Severity: SeverityData, Text: fmt.Sprintf(format, args...), Pending: true}
 }

@@ -3,9 +3,9 @@
 // it builds the desired state as an apply configuration. This package writes that configuration with server-side apply,
 // and corrects drift. Start reading at [Batch.Apply].
 //
-// Every child has an annotation with the hash of the last applied configuration. A child is settled (up to date) if
-// that hash matches the current configuration and managedFields shows that the operator owns every rendered field. A
-// settled child must not cause any API request.
+// Every child except a Secret has an annotation with the hash of the last applied configuration. A child is settled (up
+// to date) if that hash matches the current configuration and managedFields shows that the operator owns every rendered
+// field. A settled child must not cause any API request.
 //
 // Drift is detected through field ownership, not by comparing values. A user who changes a value takes over the
 // ownership of that field, whereas API defaults and admission policies change values without taking ownership. Only
@@ -105,7 +105,8 @@ func adoptable(live, owner client.Object) bool {
 
 // update applies the desired configuration to an existing object. It first repairs the object's managedFields where
 // necessary, so that the apply removes fields that are no longer desired. If the API server rejects the result because
-// of fields that other managers have set, update takes ownership of those fields and tries once more.
+// of fields that other managers have set, update takes ownership of those fields and tries once more. There is no
+// second attempt for an object that stores data.
 func (a *Applier) update(ctx context.Context, want *unstructured.Unstructured, live *metav1.PartialObjectMetadata) error {
 	// Setting the UID makes the apply fail, instead of recreating the object, if it was deleted after it was read.
 	want.SetUID(live.UID)

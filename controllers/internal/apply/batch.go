@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Batch applies and deletes the objects that belong to one custom resource (the owner) during one reconcile. It applies
-// nothing if the owner no longer exists or is being deleted. That check needs a read from the API server, so the Batch
-// remembers a positive result.
+// Batch applies and deletes the objects that belong to one custom resource (the owner) during one reconcile. Apply,
+// ApplyExact and ApplyData write nothing if the owner no longer exists or is being deleted. That check needs a read
+// from the API server, so the Batch remembers a positive result.
 //
 // The seen parameter of its methods is the existing object as the caller last read it, or nil if the caller found none.
 type Batch struct {

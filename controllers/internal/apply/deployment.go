@@ -23,8 +23,8 @@ import (
 // replaced while pods were terminating. See startAfterOldPods.
 //
 // The annotation is not included in the configuration hash, so a drift correction that sets it is rate limited and
-// reported like any other correction. The name keeps the prefix of the steward module, because running pods already
-// have it and renaming it would restart them.
+// reported like any other correction. The name must keep its platform.steward.sh prefix, because running pods already
+// have the annotation and renaming it would restart them.
 const afterDrainAnnotation = "platform.steward.sh/after-drain"
 
 // AppliedSpec extracts the fields that the operator applied to the spec of a Deployment and still owns. It leaves out

@@ -40,8 +40,9 @@ const (
 	CannotBeDowngraded = "cannot be downgraded"
 )
 
-// DatabaseOutOfMemory begins the warning that a PostgreSQL instance was killed for exceeding its memory limit. While the
-// DatabaseReady condition contains this phrase, the operator keeps reading the database pods even if they are healthy.
+// DatabaseOutOfMemory begins the warning that a PostgreSQL instance was killed for exceeding its memory limit. While
+// the DatabaseReady condition contains this phrase, the operator keeps reading the database pods even if they are
+// healthy.
 const DatabaseOutOfMemory = "PostgreSQL was killed for lack of memory"
 
 // LegacyPromotionRejected is the complete message with which operator versions up to 0.7 rejected the promotion request
@@ -49,7 +50,8 @@ const DatabaseOutOfMemory = "PostgreSQL was killed for lack of memory"
 const LegacyPromotionRejected = "the App has expired: set a later spec.expiry"
 
 // PromotionRejected returns the beginning of the message that rejects a promotion request of an expired App. The
-// Promotion condition is the only record of that rejection, so the message identifies the request and its optional image.
+// Promotion condition is the only record of that rejection, so the message identifies the request and its optional
+// image.
 func PromotionRejected(request, image string) string {
 	if image == "" {
 		return fmt.Sprintf("request %q was refused", request)

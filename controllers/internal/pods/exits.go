@@ -58,9 +58,12 @@ func InitFailure(pod *corev1.Pod) string {
 	return ""
 }
 
-// exitProblem describes why the kubelet has to restart a container. It returns nil if the container has become ready
-// since its last exit. It also returns nil for a first exit, unless the container ran out of memory, could not be
-// started or failed its startup probe. After one restart, an exit with code 0 is still ignored.
+// exitProblem describes why the kubelet has to restart a container. It returns nil in these cases:
+//
+//   - The container has never exited, or has become ready since its last exit.
+//   - The container has not been restarted, and the pod's restart policy is not Always.
+//   - The container has not been restarted yet, or was restarted once and exited with code 0. Such an early exit is
+//     still reported if the container ran out of memory, could not be started or failed its startup probe.
 func exitProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 	last := cmp.Or(s.State.Terminated, s.LastTerminationState.Terminated)
 	restarts := s.RestartCount > 0 || pod.Spec.RestartPolicy == corev1.RestartPolicyAlways

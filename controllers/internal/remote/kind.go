@@ -99,8 +99,8 @@ type Kind interface {
 	// Holders returns the other custom resources whose status refers to the object. A reference must match both the ID
 	// and the creation time (see [SameTime]).
 	Holders(ctx context.Context, o Object) ([]client.Object, error)
-	// Claimant returns another custom resource that has priority for the desired name, and nil if there is none. It is
-	// only consulted while no object on terdut-server has that name.
+	// Claimant returns another custom resource for which the desired name is reserved while no object on terdut-server
+	// has that name. It returns nil if there is no such resource.
 	Claimant(ctx context.Context) (client.Object, error)
 }
 

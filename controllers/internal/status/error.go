@@ -58,8 +58,8 @@ func (e *Error) Because(cause error) *Error {
 	return e
 }
 
-// AtFirst marks the error as expected while a resource is starting up, by appending [phrase.NormalAtFirst] to its message. The
-// error is then recorded as a Normal Event, unless the resource was already Ready. It returns e.
+// AtFirst marks the error as expected while a resource is starting up, by appending [phrase.NormalAtFirst] to its
+// message. The error is then recorded as a Normal Event, unless the resource was already Ready. It returns e.
 func (e *Error) AtFirst() *Error {
 	e.Message += phrase.NormalAtFirst
 	return e

@@ -4,8 +4,8 @@
 // Start with converge in converge.go, which shows the phases of a reconcile. read.go, render.go and observe.go each
 // list the parts for one phase, and execute.go and write.go apply the result.
 //
-// Two invariants protect users' services. First, nothing is applied or pruned if a read fails. Second, a child that is
-// not rendered gets pruned, so a child that has to wait must still be rendered, with SkipApply set.
+// Two invariants protect users' services. First, nothing is applied or pruned if the read phase fails. Second, a child
+// that has to wait must still be rendered, with SkipApply set, because a child that is not rendered is normally pruned.
 package application
 
 import (
@@ -37,9 +37,9 @@ import (
 type Reconciler struct {
 	Client client.Client
 	Live   client.Reader
-	// Unlabeled reads from a second cache, which holds objects that do not have the operator's label: the metadata of
-	// all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges, and the pods of highly available
-	// caches.
+	// Unlabeled reads from a second cache, which is not limited to objects with the operator's label. That cache holds
+	// the metadata of all Secrets and ConfigMaps, the default ServiceAccounts, the LimitRanges, and the pods of the
+	// Applications' highly available Redis caches.
 	Unlabeled client.Reader
 	Applier   *apply.Applier
 	Status    *status.Reporter

@@ -75,11 +75,11 @@ func (p *pass) collect(err error) {
 }
 
 // record stores the revision history, the state of the route and the location of the backups, and corrects credentials
-// that were restored from another namespace. These writes come before any child changes, so that a crash cannot lose
-// information that only the old child holds, such as the result of a migration.
+// that were restored from another namespace. These writes come before any step applies or prunes a child. Otherwise a
+// crash could lose information that only the old child holds, such as the result of a migration.
 //
 // The phase must also precede choose and Render, because it modifies the snapshot:
-//   - history.Write patches the ControllerRevisions in place. If a revision cannot be recorded, it may set
+//   - history.Write patches the existing ControllerRevisions in place. If a revision cannot be recorded, it may set
 //     snap.Revisions.Warning or clear snap.Retry.
 //   - guard.RewriteRestoredHosts removes a Secret from snap.Keys if pods must not use its credentials yet.
 //   - backup.RecordPlaces updates the annotations of the database Cluster and of the volume's claim.
@@ -119,13 +119,15 @@ func (p *pass) choose(ctx context.Context) (*rollout.Choice, error) {
 	return choice, nil
 }
 
-// execute performs the steps, and the writes that the parts make outside of server-side apply. It returns the result
-// for each rendered child, or status.ErrStale if the Application or a child changed after it was read.
+// execute performs the steps, and the additional writes that the parts make themselves. It returns the result for each
+// rendered child. It returns status.ErrStale if a rendered child could not be written because that child or the
+// Application changed after it was read.
 //
 // This phase also modifies the snapshot and the facts:
-//   - database.PatchStores and the steps update the children that they write in place, so later writes and the observe
-//     phase see the new state of those children.
-//   - drill.Advance provides facts.Drill, and database.GrowDisks updates facts.Database.Disks.
+//   - database.PatchStores, the steps and cutover.WakeForRollback update existing objects in snap.Objects in place, so
+//     later writes and the observe phase see their new state. Newly created children are not added to the snapshot.
+//   - monitoring.MonitorRetained may set snap.Site.MonitoringLabels.
+//   - drill.Advance provides facts.Drill and sets status.drill, and database.GrowDisks updates facts.Database.Disks.
 func (p *pass) execute(ctx context.Context, choice *rollout.Choice, steps []decide.Step) (child.Results, error) {
 	p.facts.Drill = drill.Advance(ctx, p.reader, p.w, p.batch, p.app, p.snap)
 	p.collect(database.PatchStores(ctx, p.w, p.app, p.snap, &p.facts.Database))
@@ -146,8 +148,8 @@ func (p *pass) execute(ctx context.Context, choice *rollout.Choice, steps []deci
 }
 
 // followUp makes the writes that come after the steps. MonitorRetained needs status.retained, which the steps set.
-// GrowDisks needs the size of the applied Cluster, and Tighten and StopRuns need the results. The calls in this function
-// do not depend on each other, and all of them run even if one fails.
+// GrowDisks needs the size of the applied Cluster, and Tighten and StopRuns need the results of the steps. No call in
+// this function uses the result of another, and all of them run even if one fails.
 func (p *pass) followUp(ctx context.Context, choice *rollout.Choice, results child.Results) {
 	p.collect(monitoring.MonitorRetained(ctx, p.reader, p.w, p.applier, p.app, p.snap))
 	p.collect(database.GrowDisks(ctx, p.w, p.app, p.snap, &p.facts.Database))

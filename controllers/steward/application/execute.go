@@ -46,8 +46,8 @@ func (x *executor) executeSteps(ctx context.Context, steps []decide.Step) (done 
 		case decide.Apply:
 			res := x.apply(ctx, done.CheckNeeds(step.Child))
 			done = append(done, res)
-			// This child depends on an object whose name is taken by another owner. Delete the child, so that it cannot
-			// act on that object.
+			// The child's name, or the name of an object that it depends on, is taken by another owner. If the child
+			// belongs to the Application, delete it so that it cannot act on the other owner's object.
 			if res.Conflict && child.IsDisposable(res.Child) {
 				err = x.prune(ctx, res.Ref)
 			}

@@ -38,9 +38,9 @@ type part struct {
 	condition string
 	// stoppable is true if a suspended Application becomes Ready only after the pods of this part have terminated.
 	stoppable bool
-	// observe checks the health of the part. It is called only if none of the part's children had an unexpected error.
-	// It returns the message for a True condition, or an error that describes the problem. If the Application does not
-	// use the part, it returns an empty message and no error.
+	// observe checks the health of the part. It is not called if one of the part's children has an error, unless that
+	// error is a harmless wait (see isExpectedWait). It returns the message for a True condition, or an error that
+	// describes the problem. If the Application does not use the part, it returns an empty message and no error.
 	observe func() (string, error)
 }
 
@@ -112,8 +112,9 @@ func observe(
 		case message != "", len(rep.Warnings[p.condition]) > 0:
 			found.SetCondition(status.True(p.condition, v1alpha1.ReasonReady, message))
 		case errs == nil && meta.FindStatusCondition(app.Status.Conditions, p.condition) != nil:
-			// The part is no longer used. If a step had failed, the part's data might still exist, so the condition
-			// would stay. RemoveStatusCondition copies all conditions, so it is called only if there is one to remove.
+			// The part is no longer used, so remove its condition. This is skipped after an error, because the part's
+			// data may still exist. It is also skipped if the condition is absent, because RemoveStatusCondition always
+			// copies all conditions.
 			meta.RemoveStatusCondition(&app.Status.Conditions, p.condition)
 		}
 	}
@@ -141,8 +142,8 @@ func warn(w *status.Writer, warnings map[string][]warning.Warning) {
 	}
 }
 
-// state returns the first unexpected error among the part's children. If there is none, it returns the result of the
-// part's observe function.
+// state returns the first error among the part's children that is not a harmless wait (see isExpectedWait). If there is
+// none, it returns the result of the part's observe function.
 func (p part) state(app *v1alpha1.Application, rep *report.Report) (string, error) {
 	for _, res := range rep.Results {
 		if res.Condition != p.condition || res.Err == nil {

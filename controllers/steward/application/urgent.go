@@ -15,7 +15,8 @@ import (
 )
 
 // patchUrgent makes the two changes that must reach a child even if the child cannot be applied. It stops the child's
-// pods if they should be stopped, and it records the Retain deletion policy on a child that holds data.
+// pods if they should be stopped. If the child holds data and its deletion policy is Retain, it records that policy in
+// an annotation.
 func (x *executor) patchUrgent(ctx context.Context, c child.Child, existing client.Object) error {
 	return apply.Patch(ctx, x.w.Client, existing, func(o client.Object) {
 		if c.Stop != "" {

@@ -82,8 +82,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 		isolation.WatchClients(ctx, r.reader, mgr, c),
 	)
 	for _, kind := range append([]*kinds.Kind{kinds.Revision}, kinds.Children...) {
-		// Ignore the error for a kind that the role of an earlier operator version may not list. The first reconcile
-		// tries to start that watch again.
+		// Ignore the error if the kind needs a permission that the RBAC role of an earlier operator version lacks. The
+		// first reconcile tries to start that watch again.
 		if _, watchErr := r.reader.Watches.Ensure(ctx, kind); !kind.NewRight {
 			err = errors.Join(err, watchErr)
 		}

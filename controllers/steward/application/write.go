@@ -63,8 +63,8 @@ func (x *executor) apply(ctx context.Context, res child.Result) child.Result {
 }
 
 // warnOfDrift adds a warning about manual edits that remain in the pod template of a child. Edits remain if the child
-// could not be applied, or if its drift corrections are rate-limited. A conflict needs no warning, because the write is
-// retried immediately.
+// could not be applied, or if its drift corrections are rate-limited. There is no warning if the write failed because
+// of stale data, since such a write is retried immediately.
 func (x *executor) warnOfDrift(res *child.Result) {
 	existing := x.snap.Owned(res.Ref)
 	hasPodTemplate := res.Kind == kinds.Deployment || res.Kind == kinds.CronJob

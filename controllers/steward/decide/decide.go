@@ -3,7 +3,8 @@
 // rendered.
 //
 // Start with [Steps], which sends no requests. The reconciler executes the steps, and the plugin's plan command prints
-// them. Data must never be destroyed while an earlier revision, a running pod or another Application still uses it.
+// them. The deletion of data must not begin while another Application uses that data. Unless the Application itself is
+// being deleted, the deletion must also wait until its earlier revisions and running pods no longer use the data.
 package decide
 
 import (

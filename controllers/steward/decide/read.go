@@ -40,8 +40,9 @@ func Read(
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.OwnPods(app))
 	cache := v1alpha1.CacheName(app.Name)
-	// Treat the pod template of the cache as a pod. The template is not part of any revision, and its next pod may not
-	// exist yet.
+	// Count the pod template of the cache's Deployment as a pod. Otherwise the cache's volume claim would look unused
+	// between the end of one cache pod and the creation of the next. The check for earlier revisions does not prevent
+	// that, because the cache's template is not part of any revision.
 	if d := snap.OwnedDeployment(cache); d != nil {
 		members = append(members, corev1.Pod{ObjectMeta: d.Spec.Template.ObjectMeta, Spec: d.Spec.Template.Spec})
 	}
