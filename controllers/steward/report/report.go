@@ -51,7 +51,7 @@ func (rep *Report) Warn(condition string, warnings ...warning.Warning) {
 // set, or if the spec stops the workload and there are no workers or jobs.
 func (rep *Report) IsSuspended(app *v1alpha1.Application) bool {
 	hasOnlyWorkload := len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) == 0
-	return app.Spec.Suspended || hasOnlyWorkload && rep.StopOf(kinds.Deployment.Named(app.Name)) == child.StopRequested
+	return app.Spec.Suspended || (hasOnlyWorkload && rep.StopOf(kinds.Deployment.Named(app.Name)) == child.StopRequested)
 }
 
 // StopOf returns the reason why a child object must not start pods. It returns an empty value if the child may run.

@@ -41,7 +41,10 @@ func (k Keeper) completeArchive(ctx context.Context, s spec.DataService, data cl
 	cluster := apply.As[cnpg.Cluster](data)
 	store, archive := cnpg.Archive(cluster)
 	failure := cnpg.ArchivingError(cluster)
-	if archive == "" || !cnpg.HasStarted(cluster) || cnpg.Hibernates(cluster) && failure == "" {
+	if archive == "" || !cnpg.HasStarted(cluster) {
+		return true, nil
+	}
+	if cnpg.Hibernates(cluster) && failure == "" {
 		return true, nil
 	}
 

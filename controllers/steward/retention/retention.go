@@ -125,10 +125,10 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	if data.GetDeletionTimestamp() != nil {
 		return waiting
 	}
-	switch definitionDeleted, err := k.Status.DefinitionDeleted(ctx); {
+	switch crdDeleted, err := k.Status.DefinitionDeleted(ctx); {
 	case err != nil:
 		return err
-	case definitionDeleted:
+	case crdDeleted:
 		return k.retainInstead(ctx, s, data, "the CRD of Applications is being deleted")
 	}
 	if err := k.Status.CheckFresh(ctx); err != nil {

@@ -61,8 +61,7 @@ func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 		if isEarly {
 			out.Unready = cmp.Or(out.Unready, to.Service)
 		}
-		switch {
-		case from != to && mayStay(app, snap, from) && !takesOver(app, snap, choice, target) && !turnsBack(app, snap, choice, from, to):
+		if staysOnOldBackend(app, snap, choice, from, to, target) {
 			out.Waits = append(out.Waits, fmt.Sprintf("%s stays on %s:%d until the pods of %s:%d are ready",
 				path.Prefix, from.Service, from.Port, to.Service, to.Port))
 			// Keep the old backend. No entry is needed if the route does not list this exact prefix yet and a shorter
@@ -70,16 +69,33 @@ func Paths(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choic
 			if hasPrefix(current, path.Prefix) || lookup(out.Paths, path.Prefix).Service == "" {
 				out.Paths = append(out.Paths, from)
 			}
-		case !hasPrefix(wanted, path.Prefix):
-		case isEarly:
+			continue
+		}
+		if !hasPrefix(wanted, path.Prefix) {
+			continue
+		}
+		if isEarly {
 			out.Waits = append(out.Waits, fmt.Sprintf("%s is added once the pods of %s:%d are ready", to.Prefix, to.Service, to.Port))
+			continue
+		}
 		// A worker's path is added only if the worker's Service exists. A worker that is still waiting to be created,
 		// or whose name is taken by another object, therefore does not block the route to the workload.
-		case target.IsWorkload(), snap.PodsOf(app, target.Ref).Service != nil:
+		if target.IsWorkload() || snap.PodsOf(app, target.Ref).Service != nil {
 			out.Paths = append(out.Paths, to)
 		}
 	}
 	return out
+}
+
+// staysOnOldBackend reports whether a path must keep its current backend, because the pods of its new backend are not
+// ready yet. The target parameter is the process behind the new backend.
+func staysOnOldBackend(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, from, to route.Path, target spec.Process,
+) bool {
+	if from == to || !mayStay(app, snap, from) {
+		return false
+	}
+	return !takesOver(app, snap, choice, target) && !turnsBack(app, snap, choice, from, to)
 }
 
 // processOf returns the process that serves the given path. The path must come from [wantedPaths].
@@ -127,7 +143,10 @@ func wantedPaths(running []spec.Process) (paths []route.Path) {
 		prefix := PathOf(p)
 		ports := spec.PortsOf(p)
 		isHeld := func(other spec.Process) bool { return other.Earlier != nil && PathOf(other) == prefix }
-		if prefix == "" || len(ports) == 0 || hasPrefix(paths, prefix) || p.Earlier == nil && slices.ContainsFunc(running, isHeld) {
+		if prefix == "" || len(ports) == 0 || hasPrefix(paths, prefix) {
+			continue
+		}
+		if p.Earlier == nil && slices.ContainsFunc(running, isHeld) {
 			continue
 		}
 		paths = append(paths, route.Path{Prefix: prefix, Service: p.Name, Port: ports[0].ContainerPort})
@@ -174,7 +193,7 @@ func takesOver(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 	// The status does not count the pods that are both updated and ready. Assuming that all old pods are ready gives a
 	// lower bound.
 	ready := d.Status.ReadyReplicas - (d.Status.Replicas - d.Status.UpdatedReplicas)
-	return isHalf(d, ready)
+	return isAtLeastHalf(d, ready)
 }
 
 // turnsBack reports whether a path should move back to the port of the old pods. This is the case when the route
@@ -184,18 +203,20 @@ func takesOver(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 func turnsBack(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, from, to route.Path) bool {
 	ref := kinds.Deployment.Named(to.Service)
 	existing := snap.PodsOf(app, ref)
-	hasServed := slices.ContainsFunc(snap.Revisions.History, func(r revision.Record) bool { return r.ID == choice.Run.ID && r.HasServed() })
+	hasServed := slices.ContainsFunc(snap.Revisions.History, func(r revision.Record) bool {
+		return r.ID == choice.Run.ID && r.HasServed()
+	})
 	if from.Service != to.Service || !exposes(existing, to.Port) || !hasServed || choice.HasRevision(app, snap, ref, choice.Run) {
 		return false
 	}
 	d := existing.Deployment
 	ports := declaredPorts(d)
-	return len(ports) > 0 && ports[0].ContainerPort == from.Port && isHalf(d, d.Status.ReadyReplicas-d.Status.UpdatedReplicas)
+	return len(ports) > 0 && ports[0].ContainerPort == from.Port && isAtLeastHalf(d, d.Status.ReadyReplicas-d.Status.UpdatedReplicas)
 }
 
-// isHalf reports whether a pod count, taken from the status of a Deployment, is positive and at least half of the
-// desired replicas. It returns false if the status does not reflect the current generation yet.
-func isHalf(d *appsv1.Deployment, pods int32) bool {
+// isAtLeastHalf reports whether a pod count, taken from the status of a Deployment, is positive and at least half of
+// the desired replicas. It returns false if the status does not reflect the current generation yet.
+func isAtLeastHalf(d *appsv1.Deployment, pods int32) bool {
 	return d.Status.ObservedGeneration >= d.Generation && pods > 0 && 2*pods >= ptr.Deref(d.Spec.Replicas, 1)
 }
 

@@ -31,11 +31,13 @@ func KeptPorts(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) [
 	for _, port := range existing.Service.Spec.Ports {
 		isFormer := !spec.HasPortNumber(wanted, port.Port)
 		isOurForm := port.Name != "" && cmp.Or(port.Protocol, corev1.ProtocolTCP) == corev1.ProtocolTCP
-		if !isOurForm || isFormer && wasAddedByOthers(existing.Service, port.Port) {
+		if !isOurForm || (isFormer && wasAddedByOthers(existing.Service, port.Port)) {
 			continue
 		}
 		ours = append(ours, port)
-		inUse = inUse || isFormer && (isRouted(snap, p.Name, port.Port) || spec.HasPortNumber(declaredPorts(d), port.Port))
+		if !inUse && isFormer {
+			inUse = isRouted(snap, p.Name, port.Port) || spec.HasPortNumber(declaredPorts(d), port.Port)
+		}
 	}
 	if !inUse {
 		return nil

@@ -18,9 +18,9 @@ import (
 // stored.
 
 const (
-	// image03 is the image of caches that were created by operator version 0.3 or earlier. These caches have no
+	// legacyImage is the image of caches that were created by operator version 0.3 or earlier. These caches have no
 	// annotation that records their image.
-	image03 = "docker.io/valkey/valkey:8.1"
+	legacyImage = "docker.io/valkey/valkey:8.1"
 	// annotationImage records the image that the operator chose for a cache. The image in the live object is not
 	// reliable, because a user or an admission webhook may have changed it.
 	annotationImage = v1alpha1.Domain + "/cache-image"
@@ -31,7 +31,10 @@ const (
 // settings, which may have been corrected in the meantime.
 func chooseSingleImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	deployment := facts.Pods.Deployment
-	if deployment == nil || deployment.Status.ReadyReplicas == 0 && isUnreadyFor(app, pods.ImagePullFailed, pods.RolloutFailed) {
+	if deployment == nil {
+		return siteImage(snap)
+	}
+	if deployment.Status.ReadyReplicas == 0 && isUnreadyFor(app, pods.ImagePullFailed, pods.RolloutFailed) {
 		return siteImage(snap)
 	}
 	image := ""
@@ -56,7 +59,7 @@ func chooseFailoverImage(app *v1alpha1.Application, snap *live.Snapshot, facts *
 	// RedisFailover.
 	case isUnreadyFor(app, pods.ImagePullFailed):
 		return siteImage(snap), kept != siteImage(snap)
-	case kept == image03 && isUnreadyFor(app, v1alpha1.ReasonProgressing, v1alpha1.ReasonNotReady):
+	case kept == legacyImage && isUnreadyFor(app, v1alpha1.ReasonProgressing, v1alpha1.ReasonNotReady):
 		// The old image may be the reason why the cache is not ready. The Redis operator's probe passes the password in
 		// an environment variable that valkey-cli reads only in version 9.0 and later. Updating the image in place
 		// preserves the keys, because the Redis operator replaces the replicas before the master.
@@ -77,13 +80,13 @@ func keptImage(snap *live.Snapshot, annotations map[string]string, liveImage str
 	if liveImage == siteImage(snap) {
 		return cmp.Or(annotations[annotationImage], liveImage)
 	}
-	return cmp.Or(annotations[annotationImage], image03)
+	return cmp.Or(annotations[annotationImage], legacyImage)
 }
 
 // imageAnnotations returns a new map with the annotation that records a cache's image. The map is empty for the image
 // of operator version 0.3, which is not recorded.
 func imageAnnotations(image string) map[string]string {
-	if image == image03 {
+	if image == legacyImage {
 		return map[string]string{}
 	}
 	return map[string]string{annotationImage: image}

@@ -17,7 +17,7 @@ const (
 	mirrored = "mirror.example.com/valkey:9.2"
 )
 
-func cacheSays(f *stewardtest.Fixture, reason string) {
+func setCacheNotReady(f *stewardtest.Fixture, reason string) {
 	f.App.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionCacheReady, reason, "")}
 }
 
@@ -30,13 +30,13 @@ func TestImageOfASingleCache(t *testing.T) {
 	f.Snap.Site.CacheImage = mirrored
 	f.App.Spec.Cache.Size = "large"
 	f.TakeDefaults("0.4")
-	cacheSays(f, v1alpha1.ReasonNotReady)
+	setCacheNotReady(f, v1alpha1.ReasonNotReady)
 	f.Expect(has()).To(Equal(valkey9), "it keeps its image through a restart and an outage")
 	f.Facts.Cache.Pods.Deployment.Spec.Template.Spec.Containers[0].Image = mirrored
 	f.Expect(has()).To(Equal(valkey9), "drift is undone")
 
 	for _, reason := range []string{"ImagePullFailed", "RolloutFailed"} {
-		cacheSays(f, reason)
+		setCacheNotReady(f, reason)
 		f.Expect(has()).To(Equal(mirrored), reason)
 	}
 	f.App.Status.Conditions = nil
@@ -45,7 +45,7 @@ func TestImageOfASingleCache(t *testing.T) {
 
 	f = stewardtest.New(t, "cache: {}")
 	f.Snap.Site.CacheImage = mirrored
-	createdBy03(f, "full.yaml")
+	givenLegacyObjects(f, "full.yaml")
 	f.Expect(has()).To(Equal(valkey8))
 }
 
@@ -72,7 +72,7 @@ func TestImageOfAFailover(t *testing.T) {
 			}
 			f.Snap.Site.CacheImage = c.site
 			if c.reason != "" {
-				cacheSays(f, c.reason)
+				setCacheNotReady(f, c.reason)
 			}
 			f.Expect(f.Field(failoverCache, "{.spec.redis.image} {.spec.sentinel.image}")).To(Equal(c.want + " " + c.want))
 			f.Expect(f.Child(failoverCache).Obsolete).To(Equal(c.replaced))

@@ -25,7 +25,7 @@ func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 	}
 	members := failoverLabels(app)
 	clients.WithFrom(child.PodPeer(members))
-	if keepsAnyOperator(snap, facts) {
+	if keepsLegacyPolicy(snap, facts) {
 		anyNamespace := metav1ac.LabelSelector()
 		clients.WithFrom(child.PodPeer(labels.Set{spec.LabelName: "redis-operator"}).WithNamespaceSelector(anyNamespace))
 		policy.Object = child.NetworkPolicy(app, snap, policy.Name, service.Name, members, clients)
@@ -33,24 +33,24 @@ func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 		return policy
 	}
 	var operator *child.IngressRule
-	switch {
 	// In a sandbox, the AppClass determines which outside pods may connect.
-	case snap.Network.Sandbox:
-	case snap.Site.Peers.Has(site.RoleCacheOperator):
-		ports := child.PortNumbers(spec.CachePort, sentinelPort)
-		operator = child.Admit(child.SitePeers(snap, site.RoleCacheOperator), ports...)
-	default:
-		policy.Warnings = []warning.Warning{operatorWarning("does not admit the Redis operator, which chooses the master")}
+	if !snap.Network.Sandbox {
+		if snap.Site.Peers.Has(site.RoleCacheOperator) {
+			ports := child.PortNumbers(spec.CachePort, sentinelPort)
+			operator = child.Admit(child.SitePeers(snap, site.RoleCacheOperator), ports...)
+		} else {
+			policy.Warnings = []warning.Warning{operatorWarning("does not admit the Redis operator, which chooses the master")}
+		}
 	}
 	policy.Object = child.NetworkPolicy(app, snap, policy.Name, service.Name, members, clients, operator).
 		WithAnnotations(defaults.Latest.Annotations())
 	return policy
 }
 
-// keepsAnyOperator reports whether a highly available cache keeps its NetworkPolicy from operator version 0.3, which
+// keepsLegacyPolicy reports whether a highly available cache keeps its NetworkPolicy from operator version 0.3, which
 // admits the Redis operator's pods from every namespace. The old policy is kept until the site settings specify where
 // the Redis operator runs. It is never kept in a sandbox.
-func keepsAnyOperator(snap *live.Snapshot, facts *Facts) bool {
+func keepsLegacyPolicy(snap *live.Snapshot, facts *Facts) bool {
 	policy := facts.Policy
 	isOld := facts.Failover != nil && policy != nil && policy.GetAnnotations()[v1alpha1.AnnotationDefaults] == ""
 	return isOld && !snap.Network.Sandbox && !snap.Site.Peers.Has(site.RoleCacheOperator)

@@ -20,8 +20,8 @@ const (
 	withFailover  = "cache: {highAvailability: true}\n"
 )
 
-// createdBy03 lets the objects exist that release 0.3 has rendered for a spec.
-func createdBy03(f *stewardtest.Fixture, file string) {
+// givenLegacyObjects lets the objects exist that release 0.3 has rendered for a spec.
+func givenLegacyObjects(f *stewardtest.Fixture, file string) {
 	text, err := os.ReadFile(filepath.Join("..", "..", "application", "testdata", "0.3", file))
 	f.Expect(err).NotTo(HaveOccurred())
 	for _, document := range strings.Split(string(text), "---\n")[1:] {

@@ -25,7 +25,8 @@ import (
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	snap.Network.Clients = map[string][]string{}
 	for _, service := range spec.DataServices(app) {
-		hasPolicy := app.Spec.Network != nil || service.Managed && service.Condition == v1alpha1.ConditionCacheReady
+		isManagedCache := service.Managed && service.Condition == v1alpha1.ConditionCacheReady
+		hasPolicy := app.Spec.Network != nil || isManagedCache
 		if !hasPolicy {
 			continue
 		}

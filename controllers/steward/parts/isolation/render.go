@@ -87,7 +87,7 @@ func missingPeers(app *v1alpha1.Application, snap *live.Snapshot, all []isolated
 	cache := spec.Cache(app)
 	return slices.DeleteFunc(slices.Clone(site.Roles), func(role site.Role) bool {
 		isNeeded := slices.ContainsFunc(all, func(pods isolatedPods) bool { return pods.needs(role) }) ||
-			role == site.RoleCacheOperator && cache.Managed && cache.Kind == kinds.RedisFailover
+			(role == site.RoleCacheOperator && cache.Managed && cache.Kind == kinds.RedisFailover)
 		return !isNeeded || snap.Site.Peers.Has(role)
 	})
 }

@@ -242,7 +242,7 @@ func TestPortsDuringARollout(t *testing.T) {
 
 func TestNothingOpensASandbox(t *testing.T) {
 	f := stewardtest.New(t, isolatedShop)
-	givenRelease03(f, "failover.yaml")
+	givenLegacyObjects(f, "failover.yaml")
 	f.Snap.Network.Sandbox = true
 	for _, peers := range [][]string{nil, allPeers} {
 		f.SetPeers(peers...)
@@ -268,7 +268,7 @@ func TestOperatorOfTheCache(t *testing.T) {
 	check(stewardtest.New(t, spec), false, false, ConsistOf(ContainSubstring("does not admit the Redis operator")))
 
 	f := stewardtest.New(t, spec)
-	givenRelease03(f, "failover.yaml")
+	givenLegacyObjects(f, "failover.yaml")
 	check(f, true, true, ConsistOf(ContainSubstring("from every namespace: ask the platform team")))
 	f.SetPeers(allPeers...)
 	check(f, true, false, BeEmpty())
@@ -291,8 +291,8 @@ func TestNetworkChangesNoPod(t *testing.T) {
 	f.Expect(others()).To(Equal(with))
 }
 
-// givenRelease03 lets the children exist that release 0.3 has rendered for a spec.
-func givenRelease03(f *stewardtest.Fixture, file string) {
+// givenLegacyObjects lets the children exist that release 0.3 has rendered for a spec.
+func givenLegacyObjects(f *stewardtest.Fixture, file string) {
 	text, err := os.ReadFile(filepath.Join("../../application/testdata/0.3", file))
 	f.Expect(err).NotTo(HaveOccurred())
 	for _, document := range strings.Split(string(text), "---\n")[1:] {

@@ -73,7 +73,7 @@ func WatchClients(ctx context.Context, reader *live.Reader, mgr ctrl.Manager, c 
 func changesPods(e event.UpdateEvent) bool {
 	before, isDeployment := e.ObjectOld.(*appsv1.Deployment)
 	return e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() ||
-		isDeployment && pods.RolledOut(before) != pods.RolledOut(e.ObjectNew.(*appsv1.Deployment))
+		(isDeployment && pods.RolledOut(before) != pods.RolledOut(e.ObjectNew.(*appsv1.Deployment)))
 }
 
 // providersOf maps a Deployment or CronJob to reconcile requests for the Applications whose data services it uses. It

@@ -39,5 +39,6 @@ func nodeAffinity(selector map[string]string) *corev1ac.NodeAffinityApplyConfigu
 		requirement := corev1ac.NodeSelectorRequirement().WithKey(key).WithOperator(corev1.NodeSelectorOpIn).WithValues(selector[key])
 		term.WithMatchExpressions(requirement)
 	}
-	return corev1ac.NodeAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(corev1ac.NodeSelector().WithNodeSelectorTerms(term))
+	required := corev1ac.NodeSelector().WithNodeSelectorTerms(term)
+	return corev1ac.NodeAffinity().WithRequiredDuringSchedulingIgnoredDuringExecution(required)
 }

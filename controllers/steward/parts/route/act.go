@@ -63,7 +63,8 @@ func Tighten(
 		ref := kind.Named(app.Name)
 		existing := snap.Owned(ref)
 		res := done.Find(ref)
-		if existing == nil || existing.GetDeletionTimestamp() != nil || res != nil && (res.Err == nil || res.Obsolete) {
+		isAppliedOrObsolete := res != nil && (res.Err == nil || res.Obsolete)
+		if existing == nil || existing.GetDeletionTimestamp() != nil || isAppliedOrObsolete {
 			continue
 		}
 		patched, err := patchSpec(ctx, w, existing, app.Spec.Route)

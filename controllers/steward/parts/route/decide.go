@@ -140,7 +140,8 @@ func (d *Decision) decidePaths(
 		isKept := indexOfPrefix(d.Paths, h.prefix) >= 0
 		isCovered := slices.ContainsFunc(d.Paths, func(path route.Path) bool { return route.Covers(path.Prefix, h.prefix) })
 		d.AwaitsSibling = d.AwaitsSibling || isKept
-		if isKept || isCovered && h.isProtected && !h.isServed {
+		awaitsProtectedSuccessor := isCovered && h.isProtected && !h.isServed
+		if isKept || awaitsProtectedSuccessor {
 			pending = cmp.Or(pending, &h)
 		}
 	}

@@ -22,7 +22,9 @@ func (facts *Facts) AssumeRecord(stored *v1alpha1.Route, revision string) {
 
 // EndsProtection reports whether a decision removes a filter or an annotation from the route in this reconcile.
 func (facts *Facts) EndsProtection(d *Decision) bool {
-	return slices.ContainsFunc(facts.lastRecord(d.Proxy).Protection, func(s Safeguard) bool { return d.Stored.Protection.find(s) == nil })
+	return slices.ContainsFunc(facts.lastRecord(d.Proxy).Protection, func(s Safeguard) bool {
+		return d.Stored.Protection.find(s) == nil
+	})
 }
 
 // ProtectionWarnings returns the warnings that a plan shows for filters and annotations that are removed or changed,

@@ -131,7 +131,9 @@ func (d *Decision) decideProtection(
 		}
 		return number
 	}
-	addsFilter := slices.ContainsFunc(wanted.filters(), func(f route.Filter) bool { return !slices.Contains(had.Protection.filters(), f) })
+	addsFilter := slices.ContainsFunc(wanted.filters(), func(f route.Filter) bool {
+		return !slices.Contains(had.Protection.filters(), f)
+	})
 	// release is the number of the new revision that this edit of the spec introduced, or 0 if the edit did not
 	// introduce one.
 	var release int64
@@ -199,7 +201,9 @@ func (d *Decision) explainProtection(wantedRevision int64, awaited *handover) {
 //   - The safeguard was kept for a release that has been superseded without ever serving. The warning is given even if
 //     a later revision has served, because that revision might be the old program under a different tag.
 //   - The safeguard is removed by a separate edit while a release is still in progress.
-func (d *Decision) earlyEndWarning(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, had Record) warning.Warning {
+func (d *Decision) earlyEndWarning(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, had Record,
+) warning.Warning {
 	history := snap.Revisions.History
 	var lost Protection
 	var unserved int64
@@ -239,5 +243,6 @@ func isReleased(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 		}
 		return r.ID == choice.Wanted.ID && (r.Number == running || r.Number == history.LastServed().Number)
 	}
-	return snap.Settled && !app.Spec.Suspended || slices.ContainsFunc(history, endsWait) || choice.Serves(app, snap, choice.Wanted)
+	isAssumedReleased := snap.Settled && !app.Spec.Suspended
+	return isAssumedReleased || slices.ContainsFunc(history, endsWait) || choice.Serves(app, snap, choice.Wanted)
 }

@@ -80,7 +80,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	if len(snap.Routes) == 0 && facts.Record != nil && len(facts.Record.Paths) > 0 {
 		snap.Routes = [][]route.Path{facts.Record.Paths}
 	}
-	if err = readNeighbours(ctx, reader, app, snap.Now, facts); err != nil {
+	if err = readOtherRoutes(ctx, reader, app, snap.Now, facts); err != nil {
 		return err
 	}
 	if facts.Ingress == nil && (!watched || kind != kinds.Ingress) {
@@ -101,11 +101,13 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 // comes first.
 func existingPaths(app *v1alpha1.Application, snap *live.Snapshot, wanted *kinds.Kind) (all [][]route.Path) {
 	for _, kind := range kinds.Routes {
-		switch existing := snap.Owned(kind.Named(app.Name)); {
-		case existing == nil:
-		case kind == wanted:
+		existing := snap.Owned(kind.Named(app.Name))
+		if existing == nil {
+			continue
+		}
+		if kind == wanted {
 			all = slices.Insert(all, 0, route.PathsOf(existing))
-		default:
+		} else {
 			all = append(all, route.PathsOf(existing))
 		}
 	}

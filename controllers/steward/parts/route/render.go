@@ -20,7 +20,9 @@ const annotationIssuer = "cert-manager.io/cluster-issuer"
 
 // Render returns the Application's HTTPRoute or Ingress, which sends requests to the workload and to each worker that
 // has a path.
-func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts) []child.Child {
+func Render(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
+) []child.Child {
 	if app.Spec.Route == nil {
 		return nil
 	}

@@ -32,15 +32,17 @@ func lossWarnings(
 		_, exists := existing.Annotations[key]
 		return exists && !stays && apply.Owns(existing, "metadata", "annotations", key)
 	}
+	losesIssuer := isLost(annotationIssuer)
+	losesTLS := len(existing.Spec.TLS) > 0 && len(next.Spec.TLS) == 0
+	// No warning about the certificate is needed if the spec explicitly removes the issuer.
+	isIntended := wanted.CertificateIssuer == v1alpha1.NoCertificateIssuer && losesIssuer
 	switch {
-	// The spec explicitly removes the issuer, so no warning is needed.
-	case wanted.CertificateIssuer == v1alpha1.NoCertificateIssuer && isLost(annotationIssuer):
-	case len(existing.Spec.TLS) > 0 && len(next.Spec.TLS) == 0:
+	case losesTLS && !isIntended:
 		warnings = append(warnings, warning.Data(
 			"the Ingress loses its certificate, because it has no issuer and Secret %s is missing: "+
 				"set spec.route.certificateIssuer, or ask the platform team for the site's certificateIssuer",
 			v1alpha1.CertificateSecretName(existing.Name)))
-	case isLost(annotationIssuer):
+	case losesIssuer && !isIntended:
 		warnings = append(warnings, warning.Data(
 			"the Ingress loses its issuer, so its certificate gets no new hostname, and may not be renewed: "+
 				"set spec.route.certificateIssuer, or ask the platform team for the site's certificateIssuer"))

@@ -66,11 +66,13 @@ func lacksPods(app *v1alpha1.Application, snap *live.Snapshot) bool {
 func strandedPods(members []corev1.Pod) (waiting []*corev1.Pod) {
 	for i := range members {
 		pod := &members[i]
-		switch {
-		case pods.HasEnded(pod):
-		case pod.Spec.NodeName != "":
+		if pods.HasEnded(pod) {
+			continue
+		}
+		if pod.Spec.NodeName != "" {
 			return nil
-		case pod.DeletionTimestamp == nil && waitsForVolume(pod):
+		}
+		if pod.DeletionTimestamp == nil && waitsForVolume(pod) {
 			waiting = append(waiting, pod)
 		}
 	}

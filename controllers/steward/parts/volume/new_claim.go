@@ -31,7 +31,7 @@ func StopForNewVolume(
 		isDeployment := c.Kind == kinds.Deployment && c.Condition != v1alpha1.ConditionCacheReady
 		switch {
 		case c.Ref == spec.MigrationJob(app):
-			c.Obsolete = c.Obsolete || migration.Stuck != nil && live.HasVolume(&migration.Job.Spec.Template)
+			c.Obsolete = c.Obsolete || (migration.Stuck != nil && live.HasVolume(&migration.Job.Spec.Template))
 		case isDeployment, c.Condition == v1alpha1.ConditionJobsReady:
 			if c.Stop.EndsPods() || startsPodsOnVolume(app, snap, c.Ref) {
 				c.Stop = child.StopForVolume
@@ -62,7 +62,7 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 	}
 	migration := snap.Migration.Job
 	startsPods := runsRestic ||
-		migration != nil && !live.JobHasEnded(migration) && live.HasVolume(&migration.Spec.Template) ||
+		(migration != nil && !live.JobHasEnded(migration) && live.HasVolume(&migration.Spec.Template)) ||
 		slices.ContainsFunc(snap.ExistingProcesses(app), func(ref kinds.Ref) bool { return startsPodsOnVolume(app, snap, ref) })
 	return awaitPodsEnded(app, startsPods, snap.Volume.Pods)
 }
@@ -71,7 +71,7 @@ func cannotCreateClaim(app *v1alpha1.Application, snap *live.Snapshot, choice *r
 // process mounts it.
 func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	isNew := snap.Claims[spec.Volume(app).Name] == nil
-	return guard.RestoresVolume(app, snap) || isNew && choice.NeedsMigratedVolume(app, snap)
+	return guard.RestoresVolume(app, snap) || (isNew && choice.NeedsMigratedVolume(app, snap))
 }
 
 // awaitPodsEnded returns a waiting error if any of the given pods has not finished, and nil otherwise. It also returns

@@ -29,7 +29,7 @@ func keepSettings(ctx context.Context, reader *live.Reader, app *v1alpha1.Applic
 	schedule, _ := snap.Children[spec.VolumeBackupCronJob(app)].(*batchv1.CronJob)
 	lacksStore := reader.Site.BackupStore == ""
 	lacksSecret := reader.Site.VolumeBackupSecret == ""
-	if schedule == nil || reader.SiteUnknown || !lacksStore && !lacksSecret {
+	if schedule == nil || reader.SiteUnknown || (!lacksStore && !lacksSecret) {
 		return nil
 	}
 	template := &schedule.Spec.JobTemplate.Spec.Template

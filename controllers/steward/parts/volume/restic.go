@@ -115,7 +115,7 @@ func ResticJob(
 // restricted profile and sets runAsUser.
 func resticUser(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	workload := app.Spec.Workload
-	if snap.Restricted || workload.SecurityProfile == child.ProfileRestricted && workload.RunAsUser != 0 {
+	if snap.Restricted || (workload.SecurityProfile == child.ProfileRestricted && workload.RunAsUser != 0) {
 		return cmp.Or(workload.RunAsUser, child.VolumeGroup)
 	}
 	return 0
@@ -196,7 +196,8 @@ func OneShotJob(
 	}
 	if existing != nil {
 		hasSucceeded := live.JobCondition(existing, batchv1.JobComplete) != nil
-		isOutdated := existing.Annotations[defaults.AnnotationTemplateHash] != hash && !hasSucceeded && !mayFinish(snap, existing, desired)
+		isOutdated := existing.Annotations[defaults.AnnotationTemplateHash] != hash &&
+			!hasSucceeded && !mayFinish(snap, existing, desired)
 		job.Obsolete = existing.Annotations[spec.AnnotationMadeFor] != subject || isOutdated || snap.RetriesJob(app, existing)
 	}
 	return job
@@ -211,10 +212,10 @@ func mayFinish(snap *live.Snapshot, existing *batchv1.Job, desired *batchv1ac.Jo
 	if live.JobHasEnded(existing) {
 		return false
 	}
-	has := resticContainer(&existing.Spec.Template)
-	wants := resticContainer(apply.As[corev1.PodTemplateSpec](desired.Template))
-	if equality.Semantic.DeepEqual(has.Resources, wants.Resources) {
-		return !slices.Equal(has.Command, wants.Command)
+	current := resticContainer(&existing.Spec.Template)
+	wanted := resticContainer(apply.As[corev1.PodTemplateSpec](desired.Template))
+	if equality.Semantic.DeepEqual(current.Resources, wanted.Resources) {
+		return !slices.Equal(current.Command, wanted.Command)
 	}
 	attempts := snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(existing.UID))
 	return slices.ContainsFunc(attempts, func(pod corev1.Pod) bool {

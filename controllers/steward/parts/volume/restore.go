@@ -41,7 +41,10 @@ const (
 // Application is suspended before the Job has succeeded, the Job is no longer rendered, which interrupts the restore.
 func RenderRestore(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	claim := snap.ClaimOrEmpty(spec.Volume(app))
-	if !guard.RestoresVolume(app, snap) || claim.DeletionTimestamp != nil || app.Spec.Suspended && !restoreSucceeded(app, snap) {
+	if !guard.RestoresVolume(app, snap) || claim.DeletionTimestamp != nil {
+		return nil
+	}
+	if app.Spec.Suspended && !restoreSucceeded(app, snap) {
 		return nil
 	}
 	source := guard.VolumeSource(app, snap)
@@ -106,15 +109,16 @@ func restoreSucceeded(app *v1alpha1.Application, snap *live.Snapshot) bool {
 // PersistentVolumeClaim. It returns nil if the claim was not created for a restore.
 func restoreAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[string]string {
 	source := guard.VolumeSource(app, snap)
-	state := guard.RestoreDone
-	switch {
-	case source == nil:
+	if source == nil {
 		return nil
-	case !guard.RestoresVolume(app, snap):
-	case restoreSucceeded(app, snap):
-		source = cmp.Or(guard.ParseRestore(guard.CurrentRestore(app, snap).Annotations), source)
-	default:
-		state = guard.RestorePending
+	}
+	state := guard.RestoreDone
+	if guard.RestoresVolume(app, snap) {
+		if restoreSucceeded(app, snap) {
+			source = cmp.Or(guard.ParseRestore(guard.CurrentRestore(app, snap).Annotations), source)
+		} else {
+			state = guard.RestorePending
+		}
 	}
 	return map[string]string{guard.AnnotationRestore: guard.FormatRestore(source), guard.AnnotationRestoreState: state}
 }

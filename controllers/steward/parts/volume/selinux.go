@@ -78,7 +78,9 @@ func detectRestart(existing *appsv1.Deployment, template *child.PodTemplate, p s
 		hash = spec.Digest(content)
 	}
 	restart := existing.Spec.Template.Annotations[spec.AnnotationRestartedAt]
-	return hash + "/" + restart, isRecorded && restart != lastRestart || lastHash != "" && hash != lastHash
+	restartRequested := isRecorded && restart != lastRestart
+	templateChanged := lastHash != "" && hash != lastHash
+	return hash + "/" + restart, restartRequested || templateChanged
 }
 
 // isInUse reports whether the workload's Deployment mounts the volume, and at least one Deployment that mounts the
@@ -135,12 +137,14 @@ func levelOf(app *v1alpha1.Application) string {
 // setLevel sets the SELinux level in a pod template. An empty level removes the SELinux options, which a template from
 // an earlier revision may contain.
 func setLevel(template *child.PodTemplate, level string) {
-	switch security := template.Spec.SecurityContext; {
+	security := template.Spec.SecurityContext
 	// The template has no security context if another field manager has taken over that field.
-	case security == nil:
-	case level == "":
+	if security == nil {
+		return
+	}
+	if level == "" {
 		security.SELinuxOptions = nil
-	default:
+	} else {
 		security.WithSELinuxOptions(corev1ac.SELinuxOptions().WithLevel(level))
 	}
 }

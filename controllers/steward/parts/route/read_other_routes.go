@@ -16,9 +16,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// readNeighbours reads the other routes and Applications that share a hostname with the Application. It reads only from
-// the cache.
-func readNeighbours(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, now time.Time, facts *Facts) error {
+// readOtherRoutes reads the other routes and Applications that share a hostname with the Application. It reads only
+// from the cache.
+func readOtherRoutes(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, now time.Time, facts *Facts) error {
 	for _, hostname := range app.Spec.Route.Hostnames {
 		// List the Application's namespace separately, because a user who runs a plan may not have permission to list
 		// routes in all namespaces.
@@ -33,7 +33,7 @@ func readNeighbours(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 		nearby = slices.DeleteFunc(nearby, func(other client.Object) bool { return other.GetName() == app.Name })
 		elsewhere := slices.DeleteFunc(everywhere, func(other client.Object) bool { return other.GetNamespace() == app.Namespace })
 		for _, other := range slices.Concat(nearby, elsewhere) {
-			facts.Neighbours = append(facts.Neighbours, neighbourOf(app, hostname, other))
+			facts.Neighbours = append(facts.Neighbours, describeOtherRoute(app, hostname, other))
 		}
 
 		others := &v1alpha1.ApplicationList{}
@@ -57,7 +57,7 @@ func readNeighbours(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 	return nil
 }
 
-func neighbourOf(app *v1alpha1.Application, hostname string, other client.Object) Neighbour {
+func describeOtherRoute(app *v1alpha1.Application, hostname string, other client.Object) Neighbour {
 	n := Neighbour{
 		Hostname:   hostname,
 		Proxies:    route.ProxiesOf(other),

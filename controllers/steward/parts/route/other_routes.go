@@ -96,7 +96,7 @@ func (facts *Facts) contestedPrefixes(app *v1alpha1.Application, proxy route.Pro
 	for _, n := range facts.Neighbours {
 		// Another Application's route counts even if it uses a different proxy, because that Application gives up its
 		// path as soon as this route is ready.
-		if n.IsOfApplication || n.competes(proxy) && (n.Name != "" || sharesHostname) {
+		if n.IsOfApplication || (n.competes(proxy) && (n.Name != "" || sharesHostname)) {
 			prefixes = append(prefixes, n.Prefixes...)
 		}
 	}
