@@ -101,7 +101,7 @@ func AwaitedRun(cronJob *batchv1.CronJob, now time.Time) Run {
 }
 
 // WhyNotStarted returns the reason why the main container has not started in the pods of a Job. It returns nil if no
-// cause is found. attempts must contain at least one pod.
+// cause is found. The caller must pass at least one pod.
 func WhyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
 	if problem := pods.Problem(attempts); problem != nil {
 		return problem

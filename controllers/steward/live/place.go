@@ -29,7 +29,7 @@ type Place struct {
 }
 
 // PlaceDigest returns a digest that identifies a backup location. It covers the name, endpoint, bucket and path of an
-// ObjectStore. It returns "" if content, the unstructured ObjectStore, is nil.
+// ObjectStore. It returns "" if the unstructured content of the ObjectStore is nil.
 func PlaceDigest(name string, content map[string]any) string {
 	if content == nil {
 		return ""

@@ -134,8 +134,8 @@ func (p Pods) HasNoPods() bool {
 	return p.IsScaledToZero() && p.ungatedPods() == 0 && p.Deployment.Status.ObservedGeneration >= p.Deployment.Generation
 }
 
-// ungatedPods returns the number of pods in the Deployment's status that are not blocked by the stop scheduling gate.
-// The Deployment must exist.
+// ungatedPods returns the number of pods that can run, according to the Deployment's status. It does not count pods
+// that the operator blocks with a scheduling gate. The Deployment must exist.
 func (p Pods) ungatedPods() int32 {
 	status := &p.Deployment.Status
 	if p.IsGated() {

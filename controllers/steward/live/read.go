@@ -150,7 +150,7 @@ func (reader *Reader) ReadProcess(
 	return nil
 }
 
-// readDeployment fills in existing with the named Deployment, its Service and the autoscalers that target it.
+// readDeployment stores the named Deployment, its Service and the autoscalers that target it in the given Pods value.
 func (reader *Reader) readDeployment(
 	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, name string, existing *Pods,
 ) error {

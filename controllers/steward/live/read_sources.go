@@ -37,8 +37,9 @@ func (reader *Reader) readSources(ctx context.Context, app *v1alpha1.Application
 	return errs
 }
 
-// HashValues returns a hash of the Secret and ConfigMap values that the pods of the named Deployment use, or "" if uses
-// is empty. The hash is stored in the pod template, so changing its format would restart all pods.
+// HashValues returns a hash of the given Secret and ConfigMap values, which the pods of the named Deployment read. It
+// returns "" if the list is empty. The hash is stored in the pod template, so changing its format would restart all
+// pods.
 func (reader *Reader) HashValues(
 	ctx context.Context, app *v1alpha1.Application, snap *Snapshot, uses []spec.Use, deployment string,
 ) (string, error) {
@@ -69,8 +70,8 @@ func (reader *Reader) HashValues(
 	})
 }
 
-// ReadValues adds the Secrets and ConfigMaps that uses refer to, and the names of their keys, to the snapshot. If a use
-// requires a non-empty value and the value is empty, the key is treated as missing.
+// ReadValues adds the Secrets and ConfigMaps that contain the given values to the snapshot, with the names of their
+// keys. If a value is empty although [spec.Use.NonEmpty] is set, its key is treated as missing.
 func (reader *Reader) ReadValues(ctx context.Context, app *v1alpha1.Application, snap *Snapshot, uses []spec.Use) error {
 	for _, use := range uses {
 		if err := reader.readSource(ctx, app, snap, use.Ref); err != nil {

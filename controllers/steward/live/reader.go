@@ -107,9 +107,9 @@ func (reader *Reader) ObjectStore(ctx context.Context, app *v1alpha1.Application
 	return store.(*unstructured.Unstructured).Object, nil
 }
 
-// ListPods lists the pods that match selector in the Application's namespace. It omits pods that the stop scheduling
-// gate keeps from running. Only the pods of highly available caches are cached, so source must read from the API server
-// for all other pods.
+// ListPods lists the pods that match selector in the Application's namespace. It omits pods that the operator blocks
+// with a scheduling gate because their Deployment is stopped. The only pods in the informer cache are those of
+// RedisFailovers. For all other pods, the given reader must query the API server.
 func ListPods(
 	ctx context.Context, app *v1alpha1.Application, source client.Reader, selector map[string]string,
 ) ([]corev1.Pod, error) {

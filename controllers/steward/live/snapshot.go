@@ -150,8 +150,9 @@ type Saved struct {
 // Revisions contains the state that was read from the Application's ControllerRevisions.
 type Revisions struct {
 	History revision.History
-	// Content is the data of the earlier revision that may run instead of the revision in the spec. It is nil if no
-	// such revision is needed, or if its ControllerRevision is missing or unreadable.
+	// Content is the data of the earlier revision that may run instead of the revision in the spec, or that the status
+	// may suggest as the target of a rollback. It is nil if no such revision is needed, or if its ControllerRevision is
+	// missing or unreadable.
 	Content *revision.Content
 	// Applied is the data of the revision that the workload currently has. It is read only if the processes may be held
 	// at an earlier revision and Content was read for a different one, such as the target of a rollback. It may be nil.
@@ -176,8 +177,9 @@ func NewSnapshot(settings site.Settings, now time.Time) *Snapshot {
 	}
 }
 
-// IsChild reports whether an object belongs to the Application. Either the Application controls it, or the object is
-// data or a restored object that the Application may take over.
+// IsChild reports whether an object belongs to the Application. This is the case if the Application controls the
+// object, or may adopt it because its controller reference was lost. Objects that store data have no owner reference,
+// and belong to the Application that their owner annotation names.
 func IsChild(app *v1alpha1.Application, o client.Object) bool {
 	return apply.Controls(app, o) || retention.Owns(app, o)
 }

@@ -119,8 +119,8 @@ func (c *SourceCache) Values(ctx context.Context, v *SourceVersion) (SourceData,
 	return values, err
 }
 
-// Derive returns the result of compute and caches it if there is no error. inputs is the cache key, so it must identify
-// everything that the result depends on, such as the versions of the Secrets that compute reads.
+// Derive returns the result of compute and caches it if there is no error. The inputs parameter is the cache key, so it
+// must identify everything that the result depends on, such as the versions of the Secrets that compute reads.
 func (c *SourceCache) Derive(inputs []byte, compute func() (string, error)) (string, error) {
 	key := sha256.Sum256(inputs)
 	result, found := c.results.Get(key)

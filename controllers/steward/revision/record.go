@@ -148,11 +148,11 @@ func (h History) LastServed() *Record {
 	return last
 }
 
-// Kept returns the records that must not be pruned. wanted is the number of the revision that the spec describes. The
-// result contains:
+// Kept returns the records that must not be pruned. The wanted parameter is the number of the revision that the spec
+// describes. The result contains:
 //   - the wanted revision and any revision with a higher number
 //   - the Limit-1 most recent revisions before the wanted one
-//   - the revision that served last
+//   - the revision that most recently had all its pods ready
 //   - the revisions listed in inUse
 func (h History) Kept(wanted int64, inUse ...int64) History {
 	inUse = append(inUse, wanted, h.LastServed().Number)

@@ -29,8 +29,8 @@ const annotationID = v1alpha1.Domain + "/revision-id"
 // revision has the same ID as before but a new number.
 type Key struct {
 	Number int64
-	// ID is the hash of the spec that produced the revision. It is empty if the revision was inferred from existing
-	// objects, such as those created by operator version 0.3.
+	// ID is the hash of the spec that produced the revision. It is empty if that spec is unknown, which can happen for
+	// a revision that was inferred from existing objects, such as those created by operator version 0.3.
 	ID string
 }
 
@@ -99,7 +99,8 @@ type identity struct {
 }
 
 // ID returns the revision ID of a spec, which is a hash of the settings of its processes. The spec must have a
-// workload. credentials names the Secrets of the data services whose credentials are injected into the pods.
+// workload. The credentials parameter lists the Secrets of the data services whose credentials are injected into the
+// pods.
 //
 // Settings that apply to whichever revision is running, such as scaling, are excluded. The function copies each process
 // in full and then clears those settings, so a field that is added to the API is hashed automatically.

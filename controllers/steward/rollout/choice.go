@@ -127,8 +127,8 @@ func revisionKeys(app *v1alpha1.Application, snap *live.Snapshot) (wanted, appli
 }
 
 // appliedKey returns the key of the revision that the workload's Deployment has, or had before it was deleted. It
-// prefers the Deployment's annotations, and falls back to reported, which is status.revision. id is the revision ID of
-// the current spec.
+// prefers the Deployment's annotations, falls back to status.revision, and otherwise infers the key from the
+// Deployment. The id parameter is the revision ID of the current spec.
 func appliedKey(app *v1alpha1.Application, snap *live.Snapshot, reported v1alpha1.RevisionStatus, id string) revision.Key {
 	var annotated revision.Key
 	deployment := snap.Workload.Deployment

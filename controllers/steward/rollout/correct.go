@@ -17,12 +17,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// correct reverts manual edits in a process that is held at an earlier revision. existing was reconstructed from the
-// live Deployment or CronJob, and recorded was loaded from the ControllerRevision.
+// correct reverts manual edits in a process that is held at an earlier revision. It takes two definitions of the
+// process, and modifies both: an existing one that was reconstructed from the live Deployment or CronJob, and a
+// recorded one that was loaded from the ControllerRevision.
 //
-// Fields that another field manager has changed or removed are copied from recorded into existing, unless keepsEdit
-// exempts them. All other fields keep their live values, so that pods that were not edited do not restart. The function
-// modifies both arguments.
+// Fields that another field manager has changed or removed are copied from the recorded definition into the existing
+// one, unless keepsEdit exempts them. All other fields keep their live values, so that pods that were not edited do not
+// restart.
 func (choice *Choice) correct(app *v1alpha1.Application, snap *live.Snapshot, existing, recorded *spec.EarlierProcess) {
 	dropOutdated(app, snap, existing.Template().Spec, recorded.Template().Spec)
 	object := snap.PodsOf(app, existing.Ref()).Object()

@@ -99,9 +99,9 @@ func (choice *Choice) NeedsMigratedVolume(app *v1alpha1.Application, snap *live.
 
 // RecordedResult is like [Choice.FinalResult], but it considers only recorded results and ignores the migration Job.
 //
-// The migration of the revision that served last still counts as done until another revision has served. It is not run
-// again when the spec returns to it, because the pods of that revision may still be running, and its migration may not
-// understand a newer schema.
+// A migration also counts as done if it belongs to the revision that most recently had all its pods ready. If the spec
+// returns to that revision before another one has become ready, the migration is not run again. The pods of that
+// revision may still be running, and its migration may not understand a newer schema.
 func (choice *Choice) RecordedResult(snap *live.Snapshot, id string) revision.Result {
 	history := snap.Revisions.History
 	wanted := history.Find(choice.Wanted.Number)
@@ -129,8 +129,8 @@ func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.S
 	return HasRecordedFailure(snap, id) || (snap.Migration.Is(id) && snap.Migration.Failed())
 }
 
-// MigrationResult returns the migration result to store in the ControllerRevision of the revision in the spec. before
-// is the result that is currently stored there.
+// MigrationResult returns the migration result to store in the ControllerRevision of the revision in the spec. The
+// before parameter is the result that is currently stored there.
 func (choice *Choice) MigrationResult(
 	app *v1alpha1.Application, snap *live.Snapshot, before revision.Migration,
 ) revision.Migration {

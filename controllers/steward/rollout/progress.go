@@ -162,8 +162,9 @@ func (choice *Choice) RanAlone(app *v1alpha1.Application, snap *live.Snapshot, p
 		slices.Contains(choice.recordOf(app, snap, choice.Run).Alone, p.Name)
 }
 
-// ReplacesSinglePod reports whether a process is moving to another revision while a pod may still exist that must be
-// the only one. The replica count must not be raised yet, because Kubernetes would scale up the old pod template first.
+// ReplacesSinglePod reports whether a Deployment that is limited to a single pod is moving to another revision, and its
+// old pod may still exist. The replica count must not be raised yet, because Kubernetes would scale up the old pod
+// template first.
 func (choice *Choice) ReplacesSinglePod(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) bool {
 	deployment := snap.PodsOf(app, p.Ref).Deployment
 	switch {

@@ -15,8 +15,8 @@ import (
 
 // RevertTarget detects whether the spec reverts to an older release. That is the case if the migration in the spec
 // first succeeded before the migration of the running revision did, on the same data. It returns the number of the
-// revision that last served with the older migration. It returns 0 if the change is not a revert or if that cannot be
-// determined.
+// revision that most recently had all its pods ready after the older migration. It returns 0 if the change is not a
+// revert or if that cannot be determined.
 func (choice *Choice) RevertTarget(app *v1alpha1.Application, snap *live.Snapshot) int64 {
 	history := snap.Revisions.History
 	id := MigrationID(app, snap)
@@ -45,8 +45,9 @@ func staysOnData(app *v1alpha1.Application, snap *live.Snapshot, running, target
 	return !spec.IsSwitch(spec.DatabaseSecretOf(&workload.Spec.Template.Spec), spec.WorkloadOf(app).DatabaseSecret())
 }
 
-// HowToSkipMigration returns a sentence that tells the user how to bypass a failed migration by rolling back to an
-// earlier revision that served with the same migration. It returns "" if there is no such revision.
+// HowToSkipMigration returns a sentence that tells the user how to bypass a failed migration with a rollback. The
+// target is an earlier revision that has the same migration and has had all its pods ready. It returns "" if there is
+// no such revision.
 func (choice *Choice) HowToSkipMigration(app *v1alpha1.Application, snap *live.Snapshot) string {
 	earlier := snap.Revisions.History.Before(choice.Wanted.Number)
 	targetRevision := earlier.WithMigration(MigrationID(app, snap), revision.Succeeded, revision.Tolerated).LastServed().Number

@@ -74,9 +74,10 @@ func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snaps
 	}
 }
 
-// awaitsAcceptance reports whether a user has requested the rollback and the status does not yet show it as accepted. A
-// rollback can be rejected for a missing dependency only until then. If the target revision loses a dependency later,
-// that is reported as a problem of its processes instead.
+// awaitsAcceptance reports whether a user has requested the rollback and the status does not yet show it as accepted.
+// Until then, the operator keeps checking that the target revision can start, even if the workload already has it. If a
+// Secret or ConfigMap goes missing later, that is reported as a problem of the processes and does not reject the
+// rollback.
 func (choice *Choice) awaitsAcceptance(app *v1alpha1.Application) bool {
 	reported := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{}).Rollback
 	isAccepted := reported != nil && reported.To == choice.RollbackTo && reported.Refusal == ""
@@ -179,9 +180,12 @@ func lacksVolume(app *v1alpha1.Application, snap *live.Snapshot, record *revisio
 	return record.Volume != "" && (record.Volume != claim.UID || claim.DeletionTimestamp != nil)
 }
 
-// lacksService returns a message if pods that read the given Secret and ConfigMap values could not work. Either a
-// required value or the Application's data is missing, or the values are credentials for a cache or queue that no
-// longer exists. Otherwise it returns "".
+// lacksService returns a message if pods that read the given Secret and ConfigMap values could not work, and ""
+// otherwise. It reports the first of these problems:
+//   - The values are credentials for a managed cache or queue that no longer exists.
+//   - [guard.MissingData] finds that the Application's data is lost, being restored or unsuitable for the spec. This
+//     check does not depend on the given values.
+//   - [guard.CheckUses] rejects the values, for example because a required one is missing.
 func lacksService(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) string {
 	cache := spec.Cache(app)
 	queue := spec.Queue(app)

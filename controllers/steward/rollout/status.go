@@ -19,7 +19,7 @@ import (
 const rollbackInterval = 45 * time.Second
 
 // Status returns the value of status.revision, which shows the running revision and the revision in the spec. It
-// returns nil if the Application has no workload. workload is the workload's Deployment after the writes of this
+// returns nil if the Application has no workload. The workload parameter is the Deployment after the writes of this
 // reconcile, and may be nil.
 func (choice *Choice) Status(
 	app *v1alpha1.Application, snap *live.Snapshot, workload *appsv1.Deployment,

@@ -13,13 +13,13 @@ import (
 )
 
 // AnnotationOldDatabase is set on the workload's Deployment during a cutover from one database to another. Its value is
-// the name of the Secret of the old database. The operator sets it when it starts to stop the processes, and removes it
-// when no pod uses the old database any more.
+// the name of the Secret of the old database. The operator sets it when it starts to stop the processes. It removes the
+// annotation when no pod uses the old database any more, or if the cutover is no longer due.
 const AnnotationOldDatabase = v1alpha1.Domain + "/old-database"
 
-// IsSwitch reports whether replacing the credentials Secret from with the Secret to is a cutover to a different
-// database. At least one of the two Secrets must belong to a database that the operator manages. A change between two
-// user-provided Secrets is not a cutover, because they are usually two versions of the same credentials.
+// IsSwitch reports whether a change from one credentials Secret to another is a cutover to a different database. At
+// least one of the two Secrets must belong to a database that the operator manages. A change between two user-provided
+// Secrets is not a cutover, because they are usually two versions of the same credentials.
 func IsSwitch(from, to string) bool {
 	return from != to && from != "" && to != "" && (Provider(from) != "" || Provider(to) != "")
 }
@@ -72,8 +72,10 @@ func (p Process) DatabaseSecret() string {
 }
 
 // HasLeftDatabase reports whether the spec no longer connects a process to the database whose credentials are in the
-// given Secret. This is the case if the spec moves the process to a different database. It is also the case if the
-// process has no database now, and no longer reads the given Secret of a managed database.
+// given Secret. This is the case if either of the following holds:
+//   - The spec assigns a different database to the process.
+//   - The spec assigns no database to the process, the given Secret belongs to a managed database, and the process no
+//     longer reads that Secret.
 func (p Process) HasLeftDatabase(secret string) bool {
 	if named := p.DatabaseSecret(); named != "" {
 		return IsSwitch(secret, named)

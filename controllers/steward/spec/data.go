@@ -199,8 +199,8 @@ func (s DataService) Host() string {
 	return s.Name
 }
 
-// Policy returns the effective deletion policy of a data service. annotations are the annotations of its existing
-// object, in which the operator has recorded the previous policy.
+// Policy returns the effective deletion policy of a data service. The caller passes the annotations of the service's
+// existing object, in which the operator has recorded the previous policy.
 //
 // A policy that is set explicitly in the spec always wins. Otherwise a recorded Retain stays in effect, so that
 // changing the tier or removing the service from the spec never downgrades it to Delete. In all other cases the tier's

@@ -18,9 +18,9 @@ const (
 	LabelInstance = "app.kubernetes.io/instance"
 	// LabelFailover is the label that contains the name of a RedisFailover on its server and Sentinel pods.
 	LabelFailover = "redisfailovers.databases.spotahome.com/name"
-	// AnnotationMadeFor is set on objects that perform a one-time operation, such as a backup or a restore Job. Its
-	// value identifies the database, archive or password that the object was created for, so that the operator can
-	// detect an outdated object.
+	// AnnotationMadeFor identifies the target that an object was created for, such as a database, a backup repository
+	// or the hash of a password. It is set on Backups, restore Jobs, RedisFailovers and other objects that are valid
+	// for only one target, so that the operator can detect an outdated object.
 	AnnotationMadeFor = v1alpha1.Domain + "/made-for"
 	// AnnotationRestartedAt is the pod template annotation that records when a restart was last requested, either with
 	// kubectl or with the kubectl-terdut plugin.
@@ -83,8 +83,8 @@ func VolumeRestoreJob(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Job.Named(app.Name + ".restore")
 }
 
-// ProcessLabel returns the value of LabelApplication for the pods of a worker, a scheduled job or the migration. object
-// is the name of the corresponding Deployment, CronJob or Job.
+// ProcessLabel returns the value of LabelApplication for the pods of a worker, a scheduled job or the migration. The
+// object parameter is the name of the corresponding Deployment, CronJob or Job.
 func ProcessLabel(app *v1alpha1.Application, object string) string {
 	return app.Name + "." + strings.TrimPrefix(object, app.Name+"-")
 }

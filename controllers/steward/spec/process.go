@@ -117,7 +117,7 @@ func jobOf(app *v1alpha1.Application, job *v1alpha1.Job) Process {
 }
 
 // inherit builds the process for a worker, a scheduled job or the migration. It starts from the settings in
-// spec.workload and overrides them with the settings in own.
+// spec.workload and overrides them with the settings of the process itself.
 func inherit(app *v1alpha1.Application, kind *kinds.Kind, name, field string, own *v1alpha1.Process) Process {
 	workload := *app.Spec.Workload
 	workload.Args = own.Args

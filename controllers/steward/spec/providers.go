@@ -45,8 +45,8 @@ func Providers(app *v1alpha1.Application) []string {
 }
 
 // MigrationSecrets returns the names of the Secrets that the migration depends on: the Secrets that its pod reads, and
-// the credentials of all data services in the spec. The general Secret that is named after the Application is not
-// included. The result is nil if the spec has no migration.
+// the credentials of all data services in the spec. Every process also loads a Secret that is named after the
+// Application, which is not included. The result is nil if the spec has no migration.
 func MigrationSecrets(app *v1alpha1.Application) sets.Set[string] {
 	if app.Spec.Migration == nil {
 		return nil

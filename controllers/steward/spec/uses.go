@@ -51,8 +51,8 @@ func Sources(app *v1alpha1.Application) (sources []kinds.Ref) {
 	return sources
 }
 
-// Uses returns the Secret and ConfigMap values that a process and its sidecars read. A change to one of these values
-// restarts the process.
+// Uses returns the Secret and ConfigMap values that a process and its sidecars read, except those in the ConfigMaps
+// that the operator renders itself. If the process is a Deployment, a change to one of these values restarts its pods.
 func (p Process) Uses() []Use {
 	uses := p.appendUses([]Use{{Ref: kinds.Secret.Named(p.Application.Name), Optional: true}})
 	for _, s := range p.Sidecars {
@@ -105,8 +105,8 @@ func WithoutOwnConfigMaps(app *v1alpha1.Application, uses []Use) []Use {
 	})
 }
 
-// DeclaredUses returns the Secret and ConfigMap values that env and envFrom refer to. process is the path of the
-// process in the spec, which is used to fill in [Use.Field].
+// DeclaredUses returns the Secret and ConfigMap values that env and envFrom refer to. The process parameter is the path
+// of the process in the spec, which is used to fill in [Use.Field].
 func DeclaredUses(process string, env []corev1.EnvVar, envFrom []corev1.EnvFromSource) (uses []Use) {
 	add := func(field string, ref kinds.Ref, key string, optional *bool) {
 		uses = append(uses, Use{Ref: ref, Key: key, Optional: ptr.Deref(optional, false), Field: field})
@@ -148,13 +148,13 @@ func IndexOfVariable(env []corev1.EnvVar, name string) int {
 	return slices.IndexFunc(env, func(e corev1.EnvVar) bool { return e.Name == name })
 }
 
-// InjectedAs returns the name of the environment variable through which a container receives the credential called
-// name. The result is:
-//   - name itself, in the normal case.
-//   - name with [AliasPrefix], if the spec defines a variable of that name that builds on the credential and the
-//     defaults d support this.
-//   - "", if the credential is not injected, because the spec overrides the variable or because the container is a
-//     sidecar that does not refer to $(name).
+// InjectedAs returns the name under which a credential variable, such as REDIS_URL, is injected into a container. The
+// result is:
+//   - The given name, in the normal case.
+//   - The name prefixed with [AliasPrefix], if the spec defines a variable of the same name that builds on the
+//     credential. The given set of defaults must support this.
+//   - "", if the credential is not injected. Either the spec overrides the variable, or the container is a sidecar that
+//     does not refer to $(name).
 func (p Process) InjectedAs(name string, d defaults.Set) string {
 	if p.IsSidecar && !p.refersTo(name) {
 		return ""
