@@ -118,7 +118,8 @@ func IsChanging(cluster *Cluster) bool {
 	return (changePhases.Has(status.Phase) && !awaitsStandby) || status.Instances < int(cluster.Spec.Instances)
 }
 
-// AcceptsWrites reports whether a Cluster can currently commit transactions, even if some of its instances are down.
+// AcceptsWrites reports whether a Cluster can currently commit transactions. That does not require all of its instances
+// to be ready.
 func AcceptsWrites(cluster *Cluster) bool {
 	status := &cluster.Status
 	return status.PrimaryIsReady() && !status.ChangesPrimary() && !restartPhases.Has(status.Phase) && !LacksStandby(cluster)

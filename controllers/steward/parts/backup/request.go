@@ -88,9 +88,9 @@ func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *s
 	return request
 }
 
-// failIfOverdue applies the timeouts to the database or volume portion of a requested backup. A running backup fails
-// after runTimeout, or already after startTimeout if its object could not be created. The rejection parameter is the
-// error from creating that object, or empty if there was none.
+// failIfOverdue applies the timeouts to the database or volume portion of a requested backup. A running backup normally
+// fails after runTimeout. If its Backup or Job could not be created, it fails after the shorter startTimeout. The
+// rejection parameter is the error from creating that object, or empty if there was none.
 func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.Time, rejection string) *steward.BackupPart {
 	if !part.Is(steward.BackupRunning) {
 		return part

@@ -80,8 +80,8 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 	return append([]child.Child{schedule}, jobs...)
 }
 
-// volumeStop returns the reason why no volume backup may start now: the Application is suspended, or the volume is
-// waiting for its SELinux level. It returns an empty value if backups may run.
+// volumeStop returns the reason why no volume backup may start now: the Application is suspended, or the workload has
+// not yet restarted with its fixed SELinux level. It returns an empty value if backups may run.
 func volumeStop(app *v1alpha1.Application, snap *live.Snapshot) child.Stop {
 	if app.Spec.Suspended {
 		return child.StopRequested

@@ -200,8 +200,8 @@ func stuckRun(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup does not start: %s", stuck.Message)
 }
 
-// getsNoPod reports whether a Job has existed long enough to have created a pod, but has none. Evicted pods are
-// ignored.
+// getsNoPod reports whether a Job has existed long enough to have created a pod, but has none. A Job whose only pods
+// were evicted also counts as having none.
 func getsNoPod(snap *live.Snapshot, job *batchv1.Job) bool {
 	if live.JobHasEnded(job) || job.DeletionTimestamp != nil || snap.Now.Sub(job.CreationTimestamp.Time) <= live.PodTimeout {
 		return false

@@ -16,8 +16,8 @@ import (
 // annotationAccount is the annotation that stores a JSON-encoded [account] on the ConfigMap <app>.db-account.
 const annotationAccount = v1alpha1.Domain + "/service-account"
 
-// account describes the identity that a Cluster's pods use to access the backup bucket. It contains either the name of
-// an existing ServiceAccount or a template for a new one, but never both.
+// account describes the identity that a Cluster's pods use to access the backup bucket. Name refers to an existing
+// ServiceAccount, and Template describes a new one. At most one of the two is set.
 type account struct {
 	Name     string                       `json:"name,omitempty"`
 	Template *cnpg.ServiceAccountTemplate `json:"template,omitempty"`

@@ -27,10 +27,10 @@ const archiveTime = "20060102t150405"
 // database's namespace and name, the timestamp up to the minute, the seconds, and the optional major version.
 var archiveName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})(\d*)(-\d+)?$`)
 
-// HasArchive reports whether the Cluster should be configured with the backup plugin, which requires backups to be
-// enabled. The plugin is first added only when the ObjectStore exists, because a missing ObjectStore stops
-// CloudNativePG from reconciling the Cluster, including failovers. Once added, the plugin stays even if the ObjectStore
-// is deleted.
+// HasArchive reports whether the Cluster should be configured with the backup plugin. That requires that backups are
+// enabled and that the site settings name an ObjectStore. The plugin is first added only when that ObjectStore exists,
+// because a missing ObjectStore stops CloudNativePG from reconciling the Cluster, including failovers. Once added, the
+// plugin stays even if the ObjectStore is deleted.
 func HasArchive(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return spec.Effective(app).BackupSchedule != "" && snap.Site.BackupStore != "" &&
 		(snap.BackupStoreExists || snap.ClusterOrEmpty().Previous().Archiver() != nil)
@@ -81,7 +81,8 @@ func backupPlugins(
 	app *v1alpha1.Application, snap *live.Snapshot, previous *cnpg.ClusterSpec, liveMajor, major int,
 ) []cnpg.Plugin {
 	// A copied Cluster must stop writing to the original's archive, so it is given a new archive even if backups are
-	// disabled. The operator cannot remove the plugin until it has applied that field once.
+	// disabled. Removing the backup plugin is not an option yet, because the operator can remove spec.plugins only
+	// after it has applied that field to this Cluster once.
 	isCopy := isArchiveOfOriginal(app, snap, previous.Archiver())
 	if !HasArchive(app, snap) && !isCopy {
 		return nil

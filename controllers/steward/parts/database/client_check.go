@@ -16,9 +16,9 @@ const (
 	clientCheckSince = 14
 )
 
-// clientCheck returns the value for the client_connection_check_interval parameter, or "" to leave it unset. Only new
-// databases receive the parameter; an existing database keeps the value that it was created with. The major parameter
-// is 0 for CloudNativePG's default image, which supports the parameter.
+// clientCheck returns the value for PostgreSQL's client_connection_check_interval setting, or "" to leave it unset. The
+// setting is added only to new databases; an existing database keeps the value that it was created with. If major is 0,
+// the Cluster uses CloudNativePG's default image, which supports the setting.
 func clientCheck(snap *live.Snapshot, previous *cnpg.ClusterSpec, major int) string {
 	switch {
 	case major != 0 && major < clientCheckSince:

@@ -77,8 +77,9 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 	)
 	downgrade := checkDowngrade(app, snap, desired.Major())
 	cluster.SkipApply = cmp.Or(
-		// Do not apply the Cluster if spec.database requests a restore that the existing Cluster would ignore. Those
-		// settings were written for a different database, and applying them could upgrade this one by mistake.
+		// Do not apply the Cluster if the spec would move the service to this database, and requests a restore that the
+		// existing Cluster would ignore. The settings in spec.database were then written for a different database, and
+		// applying them could upgrade this one by mistake.
 		guard.SwitchWithoutRestore(app, snap),
 		downgrade,
 		guard.LostDatabase(app, snap),

@@ -20,14 +20,16 @@ import (
 // it. It fails over only while both standbys are reachable, because either one could be the only one with the latest
 // commit.
 //
-// A failover therefore never loses an acknowledged commit, regardless of where the instances run. Their placement only
-// determines whether losing a node leads to a failover, or blocks writes until the node returns.
+// With these settings, a failover does not lose acknowledged commits, regardless of where the instances run. Their
+// placement only determines whether losing a node leads to a failover, or blocks writes until the node returns. A
+// database that still uses the defaults from before operator version 0.4 does not have this guarantee.
 
 // nodesForStandbys is the number of nodes needed to run the primary and both standbys on different nodes.
 const nodesForStandbys = 3
 
 // setStandbys sets the anti-affinity in the desired Cluster spec. For a database with standbys, it also configures
-// synchronous replication, the PodDisruptionBudget and the startup probe.
+// synchronous replication, the PodDisruptionBudget and the startup probe. The anti-affinity and the probe are omitted
+// if the database still uses the defaults from before operator version 0.4.
 func setStandbys(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, desired, previous *cnpg.ClusterSpec, d defaults.Set,
 ) {

@@ -11,8 +11,8 @@ import (
 // missing. This includes the source of a restore that finished long ago. CloudNativePG then does not even replace a
 // lost pod, so the functions in this file keep the references pointing to ObjectStores that exist.
 
-// Stores records whether the ObjectStores that matter to a Cluster exist. With the zero value, no ObjectStore counts as
-// missing or as available to replace another.
+// Stores records whether the ObjectStores that a Cluster refers to still exist, and which ObjectStore can replace a
+// missing one. The zero value means that none is missing and that there is no replacement.
 type Stores struct {
 	// Site is the name of the ObjectStore from the site settings. It is empty if that ObjectStore does not exist in the
 	// namespace.

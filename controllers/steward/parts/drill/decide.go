@@ -20,7 +20,7 @@ type Facts struct {
 	Now time.Time
 	// Retry is true if the user has changed the reconcile annotation to request that a failed drill be repeated.
 	Retry bool
-	// Objects lists the drill Jobs and the temporary Cluster, as far as they exist.
+	// Objects lists the drill Jobs and the temporary Cluster. Objects that do not exist are omitted.
 	Objects []Object
 	// Remains lists the PVCs, Services, Secrets and ServiceAccount whose names or labels belong to the drill's
 	// temporary Cluster. They are read only if needsRemains returns true.

@@ -34,7 +34,8 @@ func concernsDrills(ctx context.Context, reader *live.Reader, app *v1alpha1.Appl
 }
 
 // read loads the drill Jobs and the temporary Cluster into d.Facts. It reads them from the cache, and also queries the
-// API server while a drill is due or running.
+// API server while a drill is due or running. If needsRemains returns true, it also loads the objects that an earlier
+// temporary Cluster may have left behind.
 func (d *driller) read(ctx context.Context) error {
 	isRunning := d.app.Status.Drill != nil && d.app.Status.Drill.Running != nil
 	readers := []client.Reader{d.reader.Cached}

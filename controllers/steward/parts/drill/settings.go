@@ -52,7 +52,7 @@ func settingsOf(app *v1alpha1.Application) *settings {
 	var checked child.Child
 	checked.CheckSchedule("database.backup.drill", times)
 	schedule, _ := cron.ParseStandard(times)
-	// already validated by the API server
+	// The API server has already validated the timeout.
 	timeout, _ := time.ParseDuration(cmp.Or(string(drill.Timeout), defaultTimeout))
 	return &settings{
 		Schedule: schedule,

@@ -138,8 +138,8 @@ func (m *machine) restore() {
 	}
 }
 
-// checkCopy runs the third stage of a drill. It verifies that the restored database has replayed all the WAL recorded
-// in the first stage, and then evaluates the result of the user's query.
+// checkCopy runs the third stage of a drill. It verifies that the restored database has replayed the WAL up to the file
+// that the first stage recorded, and then evaluates the result of the user's query.
 func (m *machine) checkCopy() {
 	job := m.await(checkJob(m.app), "a drill checks the restored copy")
 	if job == nil {
