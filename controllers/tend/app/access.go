@@ -14,8 +14,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// grantOrRevoke gives Argo CD and the owner their rights in the sandbox. While blocked, it only pauses
-// Argo CD and revokes the rights of former owners.
+// grantOrRevoke gives Argo CD and the App's owner access to the sandbox.
+//
+// The blocked parameter is true if an earlier provisioning step failed. The owner then gets no new access, but former
+// owners still lose theirs. The Argo CD AppProject is then only applied if the sandbox is suspended, so that it blocks
+// syncs.
 func (r *Reconciler) grantOrRevoke(ctx context.Context, w *status.Writer, box sandbox.Sandbox, blocked bool) (found status.Findings) {
 	if !blocked || box.Stop != "" {
 		found.Add(r.applyProject(ctx, w, box))
@@ -28,7 +31,8 @@ func (r *Reconciler) grantOrRevoke(ctx context.Context, w *status.Writer, box sa
 	return found
 }
 
-// grant applies the RoleBinding of the owner.
+// grant applies the RoleBinding that gives the App's owner access to the sandbox, and reports the AccessReady
+// condition.
 func (r *Reconciler) grant(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	err := r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Binding(box.Subjects()))
 	if err == nil {
@@ -38,7 +42,8 @@ func (r *Reconciler) grant(ctx context.Context, w *status.Writer, box sandbox.Sa
 	return found
 }
 
-// checkOwnerRole returns an error if the role of owners is missing. Kubernetes admits a binding all the same.
+// checkOwnerRole returns an error if the ClusterRole for sandbox owners does not exist. This needs a separate check,
+// because Kubernetes accepts a RoleBinding that refers to a missing role.
 func (r *Reconciler) checkOwnerRole(ctx context.Context) error {
 	if err := r.Live.Get(ctx, client.ObjectKey{Name: sandbox.OwnerRole}, &rbacv1.ClusterRole{}); apierrors.IsNotFound(err) {
 		return notInstalled(v1alpha1.ConditionAccessReady, "the chart's ClusterRole "+sandbox.OwnerRole)
@@ -48,7 +53,7 @@ func (r *Reconciler) checkOwnerRole(ctx context.Context) error {
 	return nil
 }
 
-// revoke removes the subjects of the RoleBinding that no longer own the App, and adds none.
+// revoke removes former owners of the App from the sandbox's RoleBinding. It never adds a subject.
 func (r *Reconciler) revoke(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	live := &rbacv1.RoleBinding{}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: sandbox.BindingName}, live)
@@ -59,7 +64,8 @@ func (r *Reconciler) revoke(ctx context.Context, w *status.Writer, box sandbox.S
 	switch {
 	case sandbox.Owner(box.App) == "":
 		found.Add(status.Stalled(v1alpha1.ConditionAccessReady, v1alpha1.ReasonOwnerUnknown, "nobody may use the sandbox: set spec.owner.user"))
-	case len(kept) == len(box.Subjects()): // all owners have their rights already
+	// All current owners are already in the RoleBinding, so grant does not add any subject.
+	case len(kept) == len(box.Subjects()):
 		return r.grant(ctx, w, box)
 	default:
 		found.SetCondition(status.False(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing, "the owner gets rights when the rest of the sandbox is ready"))

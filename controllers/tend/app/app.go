@@ -1,6 +1,20 @@
-// Package app reconciles Apps: governed sandboxes with a budget and a reviewed way to
-// production. It reads, asks the packages sandbox, budget and promotion, and writes. Package review
-// keeps the pull requests.
+// Package app contains the controllers for Apps. An App is a sandbox: a namespace with the quotas, network policies,
+// budget and access rules that its AppClass prescribes. This package reads and writes the cluster, and leaves rendering
+// and most decisions to the packages sandbox, budget and promotion.
+//
+// Three controllers reconcile each App, so that enforcing a sandbox's rules never waits for an external system:
+//   - [Reconciler] provisions, suspends, resumes and deletes the sandbox. Start reading at [Reconciler.Reconcile].
+//   - [CostReconciler] reads the sandbox's costs from OpenCost, and records in the status whether they require a
+//     suspension.
+//   - The reconciler in package review manages the pull request that promotes the App to production. [SetupReviews]
+//     registers it.
+//
+// A sandbox's "perimeter" is the set of network policies that isolate it, and its "caps" are its resource limits and
+// budget.
+//
+// Changes must preserve two invariants. First, the owner and Argo CD only gain access after the quotas and network
+// policies are in place. Second, an unrelated failure must not prevent a suspension. Most steps therefore collect their
+// errors in a status.Findings, and the reconcile continues.
 package app
 
 import (
@@ -45,7 +59,7 @@ import (
 // +kubebuilder:rbac:groups=networking.k8s.io,resources=ingresses,verbs=list
 // +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
 
-// Reconciler reconciles Apps. All exported fields are required.
+// Reconciler provisions, suspends, resumes and deletes the sandbox of each App. All exported fields are required.
 type Reconciler struct {
 	Client  client.Client
 	Live    client.Reader
@@ -58,7 +72,8 @@ type Reconciler struct {
 // Reconcile implements reconcile.Reconciler.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	app := &v1alpha1.App{}
-	// Read live, because the steps below may stop or delete workloads.
+	// Read the App from the API server instead of the cache, because acting on a stale App could wrongly stop or delete
+	// workloads.
 	if err := r.Live.Get(ctx, req.NamespacedName, app); err != nil {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -67,14 +82,19 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	switch {
 	case w.Deleting():
 		return w.Finish(ctx, r.finalize(ctx, w, app))
-	case w.PauseRequested(): // a value that cannot be read must not block a suspension
+	// Use PauseRequested instead of Paused. Paused is also true for an App with an undecodable value, and such an App
+	// must still be suspended when that is due.
+	case w.PauseRequested():
 		return w.Pause(ctx)
-	case app.Spec.ClassRef.Name == "" && decode.Check(app) == nil: // the API server refuses a finalizer for such an App
+	// An App without a class was created by Tend, the predecessor of this module. It cannot be reconciled, because it
+	// fails the CRD's validation and the API server would reject the patch that adds the finalizer.
+	case app.Spec.ClassRef.Name == "" && decode.Check(app) == nil:
 		return w.Finish(ctx, status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonClassNotFound,
 			"the App was stored by Tend, and has no class: set spec.classRef, and in the same update write each of spec.dataScopes "+
 				"as {name: ...}, as docs/start/differences.md#tend shows"))
 	}
-	// Continue on error: oversized annotations must not block a suspension.
+	// Continue if the annotations cannot be updated, for example because they exceed the size limit. That failure must
+	// not prevent a suspension.
 	patched, patchErr := r.annotate(ctx, app)
 	if patched {
 		return ctrl.Result{}, nil // the patch triggers the next reconcile
@@ -105,13 +125,16 @@ func (r *Reconciler) reconcileSandbox(ctx context.Context, w *status.Writer, app
 	found.Merge(r.provision(ctx, w, box, err != nil))
 	found.Merge(r.suspendOrResume(ctx, w, box))
 	found.Add(r.recordBuild(ctx, w, box))
-	if app.Status.State == "" { // package review has it from here on, and need not write to an App without a promotion
+	// Only initialize the state here. Package review maintains it afterwards, and this way does not have to update Apps
+	// that have no promotion.
+	if app.Status.State == "" {
 		app.Status.State = v1alpha1.StateSandbox
 	}
 	return found
 }
 
-// read returns what the sandbox is rendered from. After an error, its class is empty.
+// read returns the Sandbox for an App, which includes its AppClass and the reason for a suspension, if any. If it
+// returns an error, the Sandbox is still usable, but its AppClass is empty.
 func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandbox, error) {
 	name, cost := app.Spec.ClassRef.Name, app.Status.CostStatus
 	box := sandbox.Sandbox{
@@ -130,7 +153,8 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandb
 		return box, fmt.Errorf("read AppClass %s: %w", name, err)
 	}
 	if err := decode.Check(class); err != nil {
-		status.Emit(r.Status.Recorder, class, corev1.EventTypeWarning, "Invalid", err.Error()) // a class has no status
+		// Report the problem on the AppClass as an Event, because an AppClass has no status.
+		status.Emit(r.Status.Recorder, class, corev1.EventTypeWarning, "Invalid", err.Error())
 		return box, status.Stalled(v1alpha1.ConditionClassReady, "Invalid",
 			"the platform team has to change AppClass %s, because %v", name, err)
 	}

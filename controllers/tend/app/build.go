@@ -19,7 +19,9 @@ import (
 
 var runKind = schema.GroupVersionKind{Group: "tekton.dev", Version: "v1", Kind: "PipelineRun"}
 
-// recordBuild copies the latest build into the status, where it outlives its PipelineRun.
+// recordBuild copies the results of the App's latest successful Tekton build into its status, so that they remain
+// available after the PipelineRun is deleted. It sets the Build condition if a newer PipelineRun could not be used as a
+// build.
 func (r *Reconciler) recordBuild(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	from, known := box.Class.Spec.Build, box.App.Status.SandboxArtifact
 	if from == nil {
@@ -27,13 +29,15 @@ func (r *Reconciler) recordBuild(ctx context.Context, w *status.Writer, box sand
 		return nil
 	}
 	objects, err := list(ctx, r.Live, runKind, client.InNamespace(from.Namespace), client.MatchingLabels{v1alpha1.LabelApp: box.App.Name})
-	if err != nil { // the condition holds back promotions, which would get an older build
+	// Setting the Build condition to Unknown blocks promotions, which might otherwise use an outdated build.
+	if err != nil {
 		return status.Unknown(v1alpha1.ConditionBuild, v1alpha1.ReasonApplyFailed, "%s", status.Shorten(err.Error())).Because(err)
 	}
 	var runs []promotion.Run
 	for _, o := range objects {
 		var run promotion.Run
-		if text, _ := o.MarshalJSON(); json.Unmarshal(text, &run) == nil { // else it is no PipelineRun that we know
+		// Skip PipelineRuns that do not have the expected structure.
+		if text, _ := o.MarshalJSON(); json.Unmarshal(text, &run) == nil {
 			runs = append(runs, run)
 		}
 	}
@@ -46,11 +50,13 @@ func (r *Reconciler) recordBuild(ctx context.Context, w *status.Writer, box sand
 		meta.RemoveStatusCondition(&box.App.Status.Conditions, v1alpha1.ConditionBuild)
 		return nil
 	}
-	return w.SaveConditions(ctx, *problem) // now, because a promotion reads it
+	// Save the condition immediately, because the review controller reads it before it accepts a promotion request.
+	return w.SaveConditions(ctx, *problem)
 }
 
-// annotate writes the last build into the annotations of the App, where pipelines and policies
-// look for it, and removes a resume that has had its effect. It reports whether anything changed.
+// annotate copies the latest build from the App's status to its annotations, where pipelines and policies read it. If
+// the sandbox is not suspended, it also removes a `resume` annotation that is empty or whose date has passed. It
+// reports whether it patched the App.
 func (r *Reconciler) annotate(ctx context.Context, app *v1alpha1.App) (bool, error) {
 	want := labels.Merge(app.Annotations, nil)
 	if built := app.Status.SandboxArtifact; built != nil {

@@ -12,18 +12,20 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// ready returns a True condition.
+// ready returns a condition with the status True and the reason Ready.
 func ready(conditionType, message string) metav1.Condition {
 	return status.True(conditionType, v1alpha1.ReasonReady, message)
 }
 
-// notInstalled is the error for an API or a role that the cluster lacks.
+// notInstalled returns the error for a CRD or ClusterRole that the AppClass needs, but that is not installed in the
+// cluster. The error causes a retry after status.PollInterval.
 func notInstalled(condition, what string) error {
 	return status.RetryAfter(status.Waiting(condition, v1alpha1.ReasonDependencyNotInstalled,
 		"the AppClass needs %s, which is not installed: ask the platform team", what), status.PollInterval)
 }
 
-// warnOwner records a warning on the App for the platform team, and one in the sandbox for the owner.
+// warnOwner records the same warning Event twice. The Event on the App is for the platform team. The Event on the
+// sandbox's ResourceQuota is for the owner, who can only read Events in the sandbox's namespace.
 func warnOwner(r *status.Reporter, app *v1alpha1.App, reason, format string, args ...any) {
 	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: v1alpha1.NamespaceName(app.Name), Name: sandbox.QuotaName}}
 	for _, o := range []runtime.Object{app, quota} {

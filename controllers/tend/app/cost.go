@@ -20,11 +20,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// CostTimeout ends the requests to OpenCost of one reconcile. The query of a large cluster takes minutes.
+// CostTimeout limits the total time that one reconcile spends on requests to OpenCost. It is long because a query can
+// take minutes in a large cluster.
 const CostTimeout = 3 * time.Minute
 
-// CostReconciler keeps status.costStatus and the condition CostKnown. It has workers of its own, so
-// that a slow OpenCost delays nothing else. All fields are required.
+// CostReconciler maintains status.costStatus and the CostKnown condition of each App. It runs as a separate controller,
+// so that a slow OpenCost does not delay other work on Apps. All fields are required.
 type CostReconciler struct {
 	Client client.Client
 	Status *status.Reporter
@@ -60,7 +61,9 @@ func (r *CostReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.
 	return ctrl.Result{RequeueAfter: r.Status.Resync}, nil
 }
 
-// update sets status.costStatus, and returns the condition CostKnown if the App has a budget.
+// update reads the sandbox's costs from OpenCost, sets status.costStatus in memory, and returns the CostKnown
+// condition. If the App has no budget or its AppClass does not configure OpenCost, it removes both from the status
+// instead.
 func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v1alpha1.AppClass) []metav1.Condition {
 	limit := sandbox.Caps(app, class).MonthlyCost
 	if class.Spec.Cost == nil || limit == "" {
@@ -75,20 +78,23 @@ func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v
 	for _, day := range ledger.Due(app.CreationTimestamp.Time) {
 		costs, err := r.readDay(ctx, class.Spec.Cost.URL, day, now)
 		if ledger.Record(day, costs, err); err != nil && ledger.Unknown != nil {
-			break // OpenCost is down
+			// OpenCost failed to return today's costs, so do not query it for earlier days.
+			break
 		}
 	}
 	cost := budget.Next(&before, ledger.Days, limit, ledger.Unknown == nil, now)
 	known := budget.Condition(cost, cmp.Or(ledger.Unknown, ledger.Gap))
 	app.Status.CostStatus = cost
 	if sandbox.StopsForCost(app, budget.Over(cost, class, now), now) {
-		cost.State = v1alpha1.CostSuspended // the other reconciler acts on it
+		// The sandbox Reconciler suspends the sandbox when it sees this state.
+		cost.State = v1alpha1.CostSuspended
 	}
 	return []metav1.Condition{known}
 }
 
-// readDay returns the costs of all namespaces on a day. Shortly after midnight, a working OpenCost may not have any
-// costs for the new day yet. That is not an error as long as it has costs for the previous day.
+// readDay returns the costs of all namespaces on one day. Shortly after midnight, a healthy OpenCost may not report any
+// costs for the new day yet. readDay does not treat that as an error, provided that OpenCost reports costs for the
+// previous day.
 func (r *CostReconciler) readDay(ctx context.Context, server string, day, now time.Time) (map[string]float64, error) {
 	costs, err := r.Costs.Day(ctx, server, day)
 	if errors.Is(err, opencost.ErrNoCosts) && now.Sub(day) < budget.DataDelay {
@@ -97,7 +103,8 @@ func (r *CostReconciler) readDay(ctx context.Context, server string, day, now ti
 	return costs, err
 }
 
-// warn records an Event if the cost has crossed a mark.
+// warn records a warning Event if the sandbox's cost has reached 75%, 90% or 100% of its budget since the previous
+// status.
 func (r *CostReconciler) warn(app *v1alpha1.App, before *v1alpha1.CostStatus) {
 	cost, none := app.Status.CostStatus, v1alpha1.CostStatus{}
 	if percent := budget.Crossed(ptr.Deref(before, none), ptr.Deref(cost, none)); percent > 0 {

@@ -15,8 +15,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// finalize deletes the namespace if the App says so. Else the sandbox runs on behind its policies and
-// quota. The finalizer stays until package review has tried to withdraw the pull request.
+// finalize handles the deletion of an App. If spec.deletionPolicy is Delete, it deletes the sandbox's namespace, unless
+// the App is only being deleted because its CRD is. Otherwise the namespace keeps running with its network policies and
+// quotas.
+//
+// The finalizer is only removed after package review has tried to withdraw any unmerged promotion pull request.
 func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alpha1.App) error {
 	if !w.HasFinalizer() {
 		return nil
@@ -48,8 +51,9 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	return w.RemoveFinalizer(ctx)
 }
 
-// deleteNamespace deletes the namespace if it belongs to this App, and returns an error with what
-// it waits for until it is gone.
+// deleteNamespace deletes the sandbox's namespace and the App's Argo CD AppProjects. It does nothing if the namespace
+// exists but does not belong to this App. Until the namespace is gone, it returns an error that describes what the
+// deletion is waiting for.
 func (r *Reconciler) deleteNamespace(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	live := &corev1.Namespace{}
 	err := r.Live.Get(ctx, client.ObjectKey{Name: box.Name()}, live)
@@ -59,7 +63,7 @@ func (r *Reconciler) deleteNamespace(ctx context.Context, w *status.Writer, box 
 	if err == nil && live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(box.App) {
 		return nil
 	}
-	// First what deploys into the namespace, which would make it again.
+	// Delete the AppProjects first, because Argo CD could otherwise recreate the namespace.
 	if projectErr := r.pruneProjects(ctx, w, box, ""); projectErr != nil || apierrors.IsNotFound(err) {
 		return projectErr
 	}
@@ -69,7 +73,8 @@ func (r *Reconciler) deleteNamespace(ctx context.Context, w *status.Writer, box 
 		}
 		w.Event(v1alpha1.EventNamespaceGone, "deletes Namespace %s, as spec.deletionPolicy says", live.Name)
 	}
-	// The namespace controller, which starts some seconds later, would give each pod its own grace period.
+	// Delete pods with a long termination grace period now, with a shorter one. The namespace controller starts a few
+	// seconds later, and would grant each pod its full grace period.
 	pods := &corev1.PodList{}
 	if err = r.Live.List(ctx, pods, client.InNamespace(live.Name)); err != nil {
 		return fmt.Errorf("list the pods in %s: %w", live.Name, err)

@@ -12,8 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// Metrics exports the state of all Apps. It reads the cache at each scrape, so that the series of
-// an App go with it.
+// Metrics is a Prometheus collector for the state, budget and expiry of all Apps. It lists the Apps from the cache on
+// each scrape, so the series of a deleted App disappear automatically.
 type Metrics struct{ Client client.Reader }
 
 var (
@@ -35,7 +35,8 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 	defer cancel()
 	apps := &v1alpha1.AppList{}
 	if m.Client.List(ctx, apps) != nil {
-		return // the cache is being filled; an invalid metric would hide all others
+		// The cache has not synced yet. Skip these metrics, because reporting an error would fail the whole scrape.
+		return
 	}
 	for i := range apps.Items {
 		app, cost, owner := &apps.Items[i], "", sandbox.Owner(&apps.Items[i])

@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// readNamespace returns the namespace of the sandbox, or nil. One that belongs to anybody else is an error.
+// readNamespace reads the sandbox's namespace from the API server. It returns nil if the namespace does not exist, and
+// an error if the namespace does not belong to this App or is being deleted.
 func (r *Reconciler) readNamespace(ctx context.Context, box sandbox.Sandbox) (*corev1.Namespace, error) {
 	name, live := box.Name(), &corev1.Namespace{}
 	switch err := r.Live.Get(ctx, client.ObjectKey{Name: name}, live); {
@@ -34,14 +35,16 @@ func (r *Reconciler) readNamespace(ctx context.Context, box sandbox.Sandbox) (*c
 	return live, nil
 }
 
-// claimNamespace applies the namespace, and reports whether it exists and belongs to the App. That may
-// be so despite an error.
+// claimNamespace creates or updates the sandbox's namespace, and reports whether the namespace exists and belongs to
+// the App. The result can be true together with an error, if an existing namespace could not be updated.
 func (r *Reconciler) claimNamespace(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (ours bool, err error) {
 	live, err := r.readNamespace(ctx, box)
 	if err != nil {
 		return false, err
 	}
-	if live != nil && live.Annotations[apply.OwnerAnnotation] == "" { // it was handed over
+	// An administrator has assigned an existing namespace to this App with the `app-ref` annotation. Add the owner
+	// annotation, which the apply package requires before it modifies an object.
+	if live != nil && live.Annotations[apply.OwnerAnnotation] == "" {
 		err = apply.Patch(ctx, r.Client, live, func(o *corev1.Namespace) { o.Annotations[apply.OwnerAnnotation] = ownerName(box.App) })
 		if err != nil {
 			return false, err
@@ -51,7 +54,8 @@ func (r *Reconciler) claimNamespace(ctx context.Context, w *status.Writer, box s
 	return err == nil || live != nil, err
 }
 
-// terminating is the error for a namespace that is being deleted, with what it waits for.
+// terminating returns the error for a namespace that is being deleted. Its message includes the namespace's conditions,
+// which describe what the deletion is waiting for.
 func terminating(live *corev1.Namespace) error {
 	var waits []string
 	for _, c := range live.Status.Conditions {

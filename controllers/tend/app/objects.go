@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// apply makes objects as rendered, in this order, and skips those that are nil.
+// apply applies the given objects in order, and skips those that are nil. It stops at the first failure. Name conflicts
+// and rejected objects are reported under the given condition type.
 func (r *Reconciler) apply(ctx context.Context, w *status.Writer, app *v1alpha1.App, condition string, objects ...runtime.ApplyConfiguration) error {
 	for _, object := range objects {
 		if object == nil {
@@ -39,7 +40,7 @@ func (r *Reconciler) apply(ctx context.Context, w *status.Writer, app *v1alpha1.
 	return nil
 }
 
-// delete deletes an object that the class no longer has.
+// delete deletes an object that the sandbox no longer needs, and records an Event.
 func (r *Reconciler) delete(ctx context.Context, w *status.Writer, kind string, o client.Object) error {
 	if err := apply.Delete(ctx, r.Client, o); err != nil {
 		return err
@@ -48,7 +49,7 @@ func (r *Reconciler) delete(ctx context.Context, w *status.Writer, kind string, 
 	return nil
 }
 
-// list returns the objects of a kind, and none if it is not installed.
+// list returns the objects of a kind. It returns an empty list if the kind is not installed.
 func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind, options ...client.ListOption) ([]unstructured.Unstructured, error) {
 	objects := &unstructured.UnstructuredList{}
 	objects.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
@@ -58,10 +59,10 @@ func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind,
 	return objects.Items, nil
 }
 
-// owns reports whether an object was applied for the App.
+// owns reports whether an object's owner annotation refers to the given App.
 func owns(app *v1alpha1.App, o client.Object) bool {
 	return o.GetAnnotations()[apply.OwnerAnnotation] == ownerName(app)
 }
 
-// ownerName returns the App as the annotation of its objects names it.
+// ownerName returns the value of the owner annotation on the objects that are applied for an App.
 func ownerName(app *v1alpha1.App) string { return "App/" + app.Name }

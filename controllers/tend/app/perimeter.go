@@ -19,8 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// applyPerimeter applies the network policies of the class, and deletes those that it no longer has.
-// It returns the policies of others that may open the perimeter.
+// applyPerimeter applies the AppClass's network policies to the sandbox, and deletes the policies that were removed
+// from the AppClass. It returns the names of any other policies in the sandbox that may allow additional traffic.
 func (r *Reconciler) applyPerimeter(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (foreign []string, failed error) {
 	rendered := map[string]bool{}
 	for _, policy := range box.Class.Spec.Policies {
@@ -31,16 +31,20 @@ func (r *Reconciler) applyPerimeter(ctx context.Context, w *status.Writer, box s
 		if apply.NotServed(err) {
 			err = notInstalled(v1alpha1.ConditionPerimeterReady, policy.Kind)
 		}
-		failed = cmp.Or(failed, err) // continue: a later policy may close an opening
+		// Continue after an error, because one of the remaining policies may block traffic that is currently allowed.
+		failed = cmp.Or(failed, err)
 		rendered[policy.Kind+" "+policy.Name] = true
 	}
 	if failed != nil {
-		return nil, failed // a retired policy stays: it may be the only one that denies traffic
+		// Do not delete old policies while a current one could not be applied. An old policy may be the only one that
+		// denies traffic.
+		return nil, failed
 	}
 	return r.prunePolicies(ctx, w, box.Name(), rendered)
 }
 
-// prunePolicies deletes the policies that are not rendered any more, and returns those of others.
+// prunePolicies deletes the network policies that the operator created for the sandbox but no longer renders. It
+// returns the names of the foreign policies, which do not come from the AppClass and may allow additional traffic.
 func (r *Reconciler) prunePolicies(ctx context.Context, w *status.Writer, namespace string, rendered map[string]bool) (foreign []string, err error) {
 	for _, kind := range sandbox.PolicyKinds {
 		list := &metav1.PartialObjectMetadataList{}
@@ -56,7 +60,9 @@ func (r *Reconciler) prunePolicies(ctx context.Context, w *status.Writer, namesp
 			name := kind.Kind + " " + policy.Name
 			switch {
 			case rendered[name]:
-			case metav1.GetControllerOf(policy) != nil: // an Application has one for its cache
+			// A policy that is owned by a controller can be legitimate. For example, an Application has one for its
+			// cache. Only report such a policy if it allows traffic across the namespace boundary.
+			case metav1.GetControllerOf(policy) != nil:
 				opens, checkErr := r.opensPerimeter(ctx, policy)
 				if checkErr != nil {
 					return nil, checkErr
@@ -77,8 +83,8 @@ func (r *Reconciler) prunePolicies(ctx context.Context, w *status.Writer, namesp
 	return foreign, nil
 }
 
-// opensPerimeter reports whether a policy may permit traffic from or to anything outside of its namespace.
-// Only a NetworkPolicy can be seen not to.
+// opensPerimeter reports whether a network policy may allow traffic from or to peers outside its namespace. It can only
+// analyze a standard NetworkPolicy, and returns true for any other kind.
 func (r *Reconciler) opensPerimeter(ctx context.Context, metadata *metav1.PartialObjectMetadata) (bool, error) {
 	if metadata.GroupVersionKind() != sandbox.PolicyKinds["NetworkPolicy"] {
 		return true, nil
@@ -95,22 +101,28 @@ func (r *Reconciler) opensPerimeter(ctx context.Context, metadata *metav1.Partia
 	return slices.ContainsFunc(policy.Spec.Ingress, entersFromOutside) || slices.ContainsFunc(policy.Spec.Egress, leavesToOutside), nil
 }
 
-// reachOutside reports whether the peers of a rule may be outside of its namespace. No peers means all.
+// reachOutside reports whether the peers of a NetworkPolicy rule may include anything outside the policy's namespace.
+// An empty list of peers matches everything.
 func reachOutside(peers []networkingv1.NetworkPolicyPeer) bool {
 	return len(peers) == 0 || slices.ContainsFunc(peers, func(peer networkingv1.NetworkPolicyPeer) bool {
 		return peer.NamespaceSelector != nil || peer.IPBlock != nil
 	})
 }
 
-// observeRoutes sets status.url to the first host name that is routed into the sandbox. It returns an error for
-// a route outside of the domain, which may be older than the admission policy, and a warning if it cannot see all routes.
+// observeRoutes checks the HTTPRoutes and Ingresses in the sandbox, and sets status.url from the first one that has a
+// hostname.
+//
+// It returns an error for a route with a hostname outside the sandbox's domain. The admission policy rejects such
+// routes, but a route may have been created before the policy was installed. It returns a warning if the operator is
+// not permitted to list Ingresses.
 func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (unchecked warning.Warning, failed error) {
 	routes, err := list(ctx, r.Live, route.Kind, client.InNamespace(box.Name()))
 	if err != nil {
 		return unchecked, err
 	}
 	ingresses := &networkingv1.IngressList{}
-	if box.Class.Spec.Domain != "" { // else there is nothing to check, and the request is saved
+	// Without a domain there are no hostnames to check, so skip the request for Ingresses.
+	if box.Class.Spec.Domain != "" {
 		switch err = r.Live.List(ctx, ingresses, client.InNamespace(box.Name())); {
 		case apierrors.IsForbidden(err):
 			unchecked = warning.Hint(

@@ -17,10 +17,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// provision applies the objects in the namespace. Argo CD and the owner get rights only when all steps
-// before them have succeeded; blocked says that an earlier one has failed. Revoking and pruning run in any case.
+// provision applies the quotas, network policies, data ConfigMap and pull Secret of the sandbox. It only grants access
+// to Argo CD and the owner if all of those were applied successfully and blocked is false. The caller sets blocked if
+// an earlier step failed. Former owners are removed and unused objects are deleted regardless of such failures.
 func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbox.Sandbox, blocked bool) (found status.Findings) {
-	found.Add(sandbox.CheckCaps(box.App, box.Class)) // not blocking: the limits of the class apply
+	// A limit that is too high does not block access, because the AppClass's limit is used instead.
+	found.Add(sandbox.CheckCaps(box.App, box.Class))
 
 	exceeded, quotaErr := r.applyQuota(ctx, w, box)
 	limits := sandbox.Describe(sandbox.Caps(box.App, box.Class))
@@ -44,8 +46,9 @@ func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbo
 	return found
 }
 
-// applyQuota applies the ResourceQuotas and the LimitRange. It returns an error until each quota has a status:
-// without one, it admits everything. The warnings name the quotas that are below what is used.
+// applyQuota applies the sandbox's ResourceQuotas and LimitRange. It returns an error until the status of each quota
+// shows the desired limits, because Kubernetes does not enforce a quota before then. The returned warnings name the
+// quotas that the current usage exceeds.
 func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandbox.Sandbox) ([]warning.Warning, error) {
 	caps := box.Quota(box.Hard())
 	if err := r.apply(ctx, w, box.App, v1alpha1.ConditionCapsEnforced, caps, box.LimitRange()); err != nil {
@@ -62,12 +65,14 @@ func (r *Reconciler) applyQuota(ctx context.Context, w *status.Writer, box sandb
 			live, err = r.readEnforced(ctx, quota)
 			exceeded = append(exceeded, box.QuotaWarnings(live)...)
 		}
-		failed = cmp.Or(failed, err) // continue: a mistake in one quota must not lift another
+		// Continue after an error, so that a mistake in one quota does not prevent the other from being applied.
+		failed = cmp.Or(failed, err)
 	}
 	return exceeded, failed
 }
 
-// readEnforced returns a quota, or an error until its status has the desired limits.
+// readEnforced reads a ResourceQuota from the API server. It returns an error if the quota's status does not show the
+// desired limits yet, which means that they are not enforced.
 func (r *Reconciler) readEnforced(ctx context.Context, desired *corev1ac.ResourceQuotaApplyConfiguration) (*corev1.ResourceQuota, error) {
 	key := client.ObjectKey{Namespace: *desired.Namespace, Name: *desired.Name}
 	quota := &corev1.ResourceQuota{}
@@ -83,7 +88,8 @@ func (r *Reconciler) readEnforced(ctx context.Context, desired *corev1ac.Resourc
 	return quota, nil
 }
 
-// pruneUnused deletes the objects for the fields that the class no longer has.
+// pruneUnused deletes the data ConfigMap and the optional ResourceQuotas if the AppClass no longer sets the
+// corresponding fields.
 func (r *Reconciler) pruneUnused(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (errs error) {
 	for _, o := range []struct {
 		kind, name string

@@ -19,7 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// applyPullSecret copies the pull secret of the class, and lets the pods of the sandbox use it.
+// applyPullSecret copies the AppClass's image pull Secret into the sandbox, and adds it to the default ServiceAccount
+// so that pods use it.
 func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) error {
 	if box.Class.Spec.PullSecretRef == nil {
 		return nil
@@ -41,7 +42,8 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 		return status.Conflict(v1alpha1.ConditionAccessReady, v1alpha1.ReasonNameConflict,
 			"Secret %s in the sandbox has the name of the pull secret of AppClass %s: rename it", from.Name, box.Class.Name)
 	case err == nil:
-		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type)) // a type cannot change
+		// Keep the type of the existing copy, because the type of a Secret is immutable.
+		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type))
 	}
 	if err != nil {
 		return status.Refused(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err), v1alpha1.ConditionAccessReady, "the pull secret")
@@ -49,7 +51,8 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 	return r.usePullSecret(ctx, box, from.Name, true)
 }
 
-// usePullSecret adds a pull secret to the default ServiceAccount, or removes it.
+// usePullSecret adds an image pull Secret to the sandbox's default ServiceAccount if use is true, and removes it
+// otherwise.
 func (r *Reconciler) usePullSecret(ctx context.Context, box sandbox.Sandbox, name string, use bool) error {
 	account, ref := &corev1.ServiceAccount{}, corev1.LocalObjectReference{Name: name}
 	err := r.Live.Get(ctx, client.ObjectKey{Namespace: box.Name(), Name: "default"}, account)
@@ -69,7 +72,8 @@ func (r *Reconciler) usePullSecret(ctx context.Context, box sandbox.Sandbox, nam
 	})
 }
 
-// prunePullSecrets deletes the copies of pull secrets that the class no longer names.
+// prunePullSecrets deletes the sandbox's copies of image pull Secrets that the AppClass no longer refers to, after
+// removing them from the default ServiceAccount.
 func (r *Reconciler) prunePullSecrets(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	copies := &corev1.SecretList{}
 	err := r.Client.List(ctx, copies, client.InNamespace(box.Name()), client.MatchingLabels(box.Labels()))

@@ -21,7 +21,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// warnOfExpiry warns the owner before the sandbox expires, and requeues the App for that time.
+// warnOfExpiry records a warning Event for the owner when the sandbox's expiry approaches, once for each warning
+// threshold. It also schedules a reconcile for the time of the expiry.
 func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
 	now, expiry := w.Now(), sandbox.Expiry(app)
 	due := sandbox.WarningDue(expiry, now)
@@ -34,7 +35,8 @@ func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
 	}
 }
 
-// suspendOrResume stops what runs in a suspended sandbox, and starts it again when the suspension ends.
+// suspendOrResume stops the workloads of a sandbox that must be suspended, and restarts them when the suspension ends.
+// It reports the result in the Running condition.
 func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	if box.Stop == "" {
 		found.Report(r.resume(ctx, w, box), ready(v1alpha1.ConditionRunning, box.RunningMessage(w.Now())))
@@ -62,8 +64,12 @@ func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box 
 	return found
 }
 
-// enforceWithoutClass revokes rights and stops the sandbox while its class cannot be read. Quota and
-// project keep the values that they have. Their failures go into Running, which each reconcile sets anew.
+// enforceWithoutClass removes former owners and carries out a suspension when the sandbox cannot be rendered, for
+// example because its AppClass is missing.
+//
+// To suspend the sandbox, it updates the existing ResourceQuota and AppProject and keeps their other values. Failures
+// of those updates are reported in the Running condition. Every reconcile sets that condition again, so an old failure
+// does not remain in the status.
 func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, box sandbox.Sandbox) (found status.Findings) {
 	if namespace, err := r.readNamespace(ctx, box); namespace == nil {
 		return status.Findings{Err: err}
@@ -71,7 +77,9 @@ func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, 
 	found.Merge(r.revoke(ctx, w, box))
 	warnOfExpiry(w, box.App)
 	if box.Stop == "" {
-		if meta.IsStatusConditionTrue(box.App.Status.Conditions, v1alpha1.ConditionRunning) { // it may still promise a budget
+		// Refresh the message of the Running condition. It may still describe a budget, which is not enforced without
+		// the AppClass.
+		if meta.IsStatusConditionTrue(box.App.Status.Conditions, v1alpha1.ConditionRunning) {
 			found.SetCondition(ready(v1alpha1.ConditionRunning, box.RunningMessage(w.Now())))
 		}
 		return found
@@ -92,25 +100,32 @@ func (r *Reconciler) enforceWithoutClass(ctx context.Context, w *status.Writer, 
 	return found
 }
 
-// suspend records the suspension, and carries it out. It returns the pods that should have ended by now.
+// suspend records the suspension in the App's status, and then stops the sandbox's workloads. It returns the names of
+// the pods that should have terminated by now but have not.
 func (r *Reconciler) suspend(ctx context.Context, w *status.Writer, box sandbox.Sandbox) ([]string, error) {
 	s := box.App.Status.Suspension
 	if s == nil {
 		s = &v1alpha1.Suspension{Reason: box.Stop, Since: metav1.NewTime(r.Status.Now())}
 		box.App.Status.Suspension = s
 	}
-	if box.Stop == v1alpha1.ReasonBudgetExceeded { // it stays the reason until a person resumes the sandbox
+	// An exceeded budget replaces any earlier reason. It then remains the recorded reason until a user resumes the
+	// sandbox.
+	if box.Stop == v1alpha1.ReasonBudgetExceeded {
 		s.Reason = box.Stop
 	}
-	// Recorded before anything is stopped: else nothing would start it again after a crash.
+	// Save the suspension before stopping anything. Workloads are only restarted if the status records a suspension, so
+	// a crash between the two steps could otherwise leave them stopped.
 	if err := w.Save(ctx); err != nil {
 		return nil, err
 	}
 	return r.stopAll(ctx, box, r.Status.Now().Sub(s.Since.Time))
 }
 
-// stopAll stops all workloads, and deletes the pods that remain after the grace period: those of other operators, of
-// StatefulSets that would lose claims, and of owners who found a way around. One that cannot be stopped protects no other.
+// stopAll stops all workloads in the sandbox, except for running migrations. The age parameter is the time since the
+// suspension began. If one workload cannot be stopped, the others are still processed.
+//
+// After sandbox.PodGrace, stopAll also deletes the remaining pods. These can belong to third-party operators, to
+// StatefulSets that cannot be scaled down without losing their claims, or to an owner who is evading the suspension.
 func (r *Reconciler) stopAll(ctx context.Context, box sandbox.Sandbox, age time.Duration) (overdue []string, err error) {
 	pods, inSandbox := &corev1.PodList{}, client.InNamespace(box.Name())
 	jobs, err := list(ctx, r.Live, sandbox.JobKind, inSandbox)
@@ -120,7 +135,9 @@ func (r *Reconciler) stopAll(ctx context.Context, box sandbox.Sandbox, age time.
 	exempt := sandbox.Exempt(jobs, pods.Items, age)
 	stopping := slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return exempt.Has(pod.UID) })
 	overdue = sandbox.Overdue(stopping, age)
-	// Before their controllers delete them: a kubelet keeps to the grace period of the first deletion.
+	// Delete pods with a long termination grace period before their workloads are stopped, so that the period can be
+	// capped. If their controllers deleted them first, the kubelet would keep using the long grace period of that first
+	// deletion.
 	err = r.deletePods(ctx, stopping, func(pod *corev1.Pod) bool {
 		return sandbox.HasLongGrace(pod) && (age >= sandbox.PodGrace || !sandbox.IsDatabase(pod))
 	})
@@ -136,7 +153,8 @@ func (r *Reconciler) stopAll(ctx context.Context, box sandbox.Sandbox, age time.
 	return overdue, err
 }
 
-// deletePods deletes the pods that are due, with a grace period of at most sandbox.MaxGraceSeconds.
+// deletePods deletes the pods for which isDue returns true. It caps their termination grace period at
+// sandbox.MaxGraceSeconds.
 func (r *Reconciler) deletePods(ctx context.Context, pods []corev1.Pod, isDue func(*corev1.Pod) bool) (errs error) {
 	for i := range pods {
 		pod := &pods[i]
@@ -152,7 +170,8 @@ func (r *Reconciler) deletePods(ctx context.Context, pods []corev1.Pod, isDue fu
 	return errs
 }
 
-// resume starts what was stopped, and removes the suspension from the status.
+// resume restarts the workloads that a suspension stopped, and then removes the suspension from the App's status. It
+// does nothing if no suspension is recorded.
 func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	if box.App.Status.Suspension == nil {
 		return nil
@@ -165,8 +184,9 @@ func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.S
 	return nil
 }
 
-// patchWorkloads changes the workloads of the sandbox, and writes those that are different then. It keeps no
-// ownership of the fields of their specs.
+// patchWorkloads calls change for each workload in the sandbox, and patches the workloads that were modified. It then
+// gives up the operator's ownership of the patched spec fields, so that users can still apply their manifests without a
+// conflict.
 func (r *Reconciler) patchWorkloads(ctx context.Context, box sandbox.Sandbox, change func(*sandbox.Workload, *unstructured.Unstructured)) (errs error) {
 	for _, w := range sandbox.Workloads {
 		objects, err := list(ctx, r.Live, w.Kind, client.InNamespace(box.Name()))
@@ -189,7 +209,9 @@ func (r *Reconciler) patchWorkload(ctx context.Context, w *sandbox.Workload, bef
 			return err
 		}
 	}
-	if !w.CanStop(after) { // module steward patches its children under the same field manager
+	// Do not give up fields of an object that a controller owns. The steward module patches an Application's objects
+	// under the same field manager, and those fields must remain owned.
+	if !w.CanStop(after) {
 		return nil
 	}
 	if err := apply.ReleaseField(ctx, r.Client, after, "spec", w.Field); err != nil {

@@ -31,8 +31,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// SetupWithManager adds the controller to the manager. secrets is a cache with the metadata of all
-// Secrets.
+// SetupWithManager registers the sandbox controller with the manager. The secrets parameter is a cache that contains
+// the metadata of all Secrets.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, secrets cache.Cache) error {
 	b := fairqueue.For(mgr, &v1alpha1.App{}, controller.Options{}).
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client))
@@ -42,7 +42,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	} {
 		b.Watches(o, owner)
 	}
-	// Policies of other owners affect the perimeter too, and the copy of a pull secret has no owner annotation.
+	// Map NetworkPolicies and Secrets to their App by namespace instead of by the owner annotation. Policies that the
+	// App does not own also affect the sandbox's isolation, and the copy of a pull Secret does not have that
+	// annotation.
 	inSandbox := handler.EnqueueRequestsFromMapFunc(appOfNamespace)
 	b.Watches(&networkingv1.NetworkPolicy{}, inSandbox).Watches(&corev1.Secret{}, inSandbox)
 	b.WatchesRawSource(watchSecrets(r.Client, secrets, func(class *v1alpha1.AppClass) *v1alpha1.NamespacedRef {
@@ -68,7 +70,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, sec
 	return r.watches.EnsureAll(ctx, runKind, sandbox.ProjectKind, ciliumPolicyKind)
 }
 
-// appOfNamespace returns the App whose sandbox contains an object, if any.
+// appOfNamespace returns a reconcile request for the App whose sandbox contains the object. It returns nil for an
+// object in any other namespace.
 func appOfNamespace(_ context.Context, o client.Object) []reconcile.Request {
 	if name, found := strings.CutPrefix(o.GetNamespace(), v1alpha1.NamespaceName("")); found {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: name}}}
@@ -76,7 +79,8 @@ func appOfNamespace(_ context.Context, o client.Object) []reconcile.Request {
 	return nil
 }
 
-// builtApp returns the App that a PipelineRun builds, if any.
+// builtApp returns a reconcile request for the App named in a PipelineRun's `app` label. It returns nil if the label is
+// not set.
 func builtApp(_ context.Context, run client.Object) []reconcile.Request {
 	if name := run.GetLabels()[v1alpha1.LabelApp]; name != "" {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: name}}}
@@ -84,7 +88,7 @@ func builtApp(_ context.Context, run client.Object) []reconcile.Request {
 	return nil
 }
 
-// optionalKindsOf returns the kinds of other projects that a class uses.
+// optionalKindsOf returns the third-party kinds (from Tekton, Argo CD and Cilium) that an AppClass uses.
 func optionalKindsOf(class *v1alpha1.AppClass) (used []schema.GroupVersionKind) {
 	if class.Spec.Build != nil {
 		used = append(used, runKind)
@@ -102,14 +106,15 @@ func optionalKindsOf(class *v1alpha1.AppClass) (used []schema.GroupVersionKind) 
 
 var ciliumPolicyKind = sandbox.PolicyKinds["CiliumNetworkPolicy"]
 
-// SetupWithManager adds the controller to the manager.
+// SetupWithManager registers the cost controller with the manager.
 func (r *CostReconciler) SetupWithManager(mgr ctrl.Manager) error {
 	options := controller.Options{ReconciliationTimeout: 2 * CostTimeout}
 	return fairqueue.For(mgr, &v1alpha1.App{}, options).Named("app_cost").
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).Complete(logging.Reconciles(r))
 }
 
-// SetupReviews adds the controller of reviews to the manager. secrets is a cache with the metadata of all Secrets.
+// SetupReviews registers the controller that manages promotion pull requests with the manager. The secrets parameter is
+// a cache that contains the metadata of all Secrets.
 func SetupReviews(mgr ctrl.Manager, secrets cache.Cache, r *review.Reconciler) error {
 	options := controller.Options{MaxConcurrentReconciles: review.Workers}
 	tokens := watchSecrets(r.Client, secrets, func(class *v1alpha1.AppClass) *v1alpha1.NamespacedRef {
@@ -122,14 +127,15 @@ func SetupReviews(mgr ctrl.Manager, secrets cache.Cache, r *review.Reconciler) e
 		Watches(&v1alpha1.AppClass{}, enqueueMembers(r.Client)).WatchesRawSource(tokens).Complete(logging.Reconciles(r))
 }
 
-// enqueueMembers enqueues the Apps of a class, also of one that was deleted.
+// enqueueMembers returns an event handler that enqueues all Apps of an AppClass when the class is created, updated or
+// deleted.
 func enqueueMembers(c client.Reader) handler.EventHandler {
 	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, class client.Object) []reconcile.Request {
 		return membersOf(ctx, c, class.GetName())
 	})
 }
 
-// membersOf returns the Apps of a class.
+// membersOf returns a reconcile request for each App that refers to the named AppClass.
 func membersOf(ctx context.Context, c client.Reader, class string) (requests []reconcile.Request) {
 	apps := &v1alpha1.AppList{}
 	if err := c.List(ctx, apps, client.UnsafeDisableDeepCopy); err != nil {
@@ -143,7 +149,8 @@ func membersOf(ctx context.Context, c client.Reader, class string) (requests []r
 	return requests
 }
 
-// watchSecrets enqueues the Apps of a class when the Secret changes that secretOf returns for it.
+// watchSecrets returns a source that enqueues the Apps of an AppClass when a Secret that the class refers to changes.
+// The secretOf function selects that Secret reference from an AppClass, and may return nil.
 func watchSecrets(c client.Reader, secrets cache.Cache, secretOf func(*v1alpha1.AppClass) *v1alpha1.NamespacedRef) source.Source {
 	users := func(ctx context.Context, secret *metav1.PartialObjectMetadata) (requests []reconcile.Request) {
 		classes := &v1alpha1.AppClassList{}

@@ -1,5 +1,5 @@
-// Package budget adds up the daily costs of a sandbox, and compares them with its budget. It has no
-// client and no clock.
+// Package budget adds up the daily costs of a sandbox, compares them with its monthly budget, and decides whether they
+// are reliable enough to suspend the sandbox. It does not use a client or read the clock.
 package budget
 
 import (
@@ -17,18 +17,23 @@ import (
 )
 
 const (
-	// confirmedAfter is how long a sandbox is over budget before it is stopped. Costs are read
-	// anew meanwhile.
+	// confirmedAfter is how long a sandbox must have been over budget before it is suspended. The costs are read from
+	// OpenCost again during this time.
 	confirmedAfter = 15 * time.Minute
-	// plausible is how many times the median day a day counts at most, and leastDays the number of
-	// days that a median needs: prices may be wrong by a factor of 100 after an upgrade.
+	// plausible and leastDays protect against wrong prices, which can be off by a factor of 100 after an upgrade. A day
+	// with doubtful prices counts as at most plausible times the sandbox's median daily cost. leastDays is the minimum
+	// number of days with costs that is needed to compute a median.
 	plausible, leastDays = 5, 3
-	// priceJump is how many times their median the other namespaces must cost for prices to be in doubt.
+	// priceJump is the threshold for doubting a day's prices. They are doubted if the rest of the cluster cost more
+	// than priceJump times its own daily median on that day.
 	priceJump = 2
 )
 
-// Next returns the cost of a month from the costs of its days. Each mark is set once for a
-// month and a limit.
+// Next returns the new cost status of a sandbox, computed from its previous status and its daily costs. If known is
+// false, today's cost could not be read, and the state is set to unknown.
+//
+// The status records when the cost first reached 75%, 90% and 100% of the budget. Each of these timestamps is set only
+// once, until a new month begins or the limit is raised above the amount spent.
 func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known bool, now time.Time) *v1alpha1.CostStatus {
 	next := was.DeepCopy()
 	next.Days, next.Month, next.Limit = days, now.Format("2006-01"), limit
@@ -38,7 +43,8 @@ func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known boo
 			spent += Number(day.Amount)
 		}
 	}
-	// A limit that is raised again and again, and is spent all the same, begins nothing anew.
+	// A raised limit only resets the timestamps if it is above the amount already spent. Otherwise, an owner could
+	// postpone a suspension indefinitely by raising the limit in small steps.
 	if next.Month != was.Month || Number(limit) > max(Number(was.Limit), spent) {
 		next.Warning75At, next.Warning90At, next.ExceededAt = nil, nil, nil
 	}
@@ -62,8 +68,11 @@ func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known boo
 	return next
 }
 
-// believable reports whether the budget is spent even if prices were wrong on some days. A day counts in
-// full if the other namespaces cost about the usual, and else at most some times the median day.
+// believable reports whether the budget would still be used up after discounting the days on which OpenCost's prices
+// may have been wrong.
+//
+// A day counts in full if the cost of the other namespaces on that day is known and is at most priceJump times its
+// median. Any other day is capped at a multiple of the sandbox's median daily cost.
 func believable(cost *v1alpha1.CostStatus) bool {
 	usual := median(cost.Days, func(d v1alpha1.Day) string { return d.Amount })
 	usualOthers := median(cost.Days, func(d v1alpha1.Day) string { return d.Others })
@@ -80,7 +89,8 @@ func believable(cost *v1alpha1.CostStatus) bool {
 	return counted >= Number(cost.Limit)
 }
 
-// median returns the median of the positive amounts, or 0 if there are too few.
+// median returns the median of the positive amounts that the amount function selects from the days. It returns 0 if
+// there are fewer than leastDays such amounts.
 func median(days []v1alpha1.Day, amount func(v1alpha1.Day) string) float64 {
 	var amounts []float64
 	for _, day := range days {
@@ -95,28 +105,33 @@ func median(days []v1alpha1.Day, amount func(v1alpha1.Day) string) float64 {
 	return amounts[len(amounts)/2]
 }
 
-// Over reports whether the sandbox has to be stopped for its cost.
+// Over reports whether a sandbox must be suspended for exceeding its budget. All of these must be true:
+//   - The AppClass sets onExceeded to Suspend.
+//   - The budget has been exceeded for at least 15 minutes.
+//   - The budget is still exceeded after discounting days with doubtful prices.
 func Over(cost *v1alpha1.CostStatus, class *v1alpha1.AppClass, now time.Time) bool {
 	return cost != nil && class.Spec.Cost != nil && class.Spec.Cost.OnExceeded == v1alpha1.Suspend &&
 		cost.State == v1alpha1.CostExceeded && now.Sub(cost.ExceededAt.Time) >= confirmedAfter && believable(cost)
 }
 
-// IsSpent reports whether the budget is spent by what is known. While a sandbox is stopped, OpenCost
-// knows no costs of today.
+// IsSpent reports whether the recorded costs have used up the budget. It compares the amounts instead of checking the
+// state. The state can be unknown during a suspension, because OpenCost reports no costs for a day on which nothing
+// runs.
 func IsSpent(cost *v1alpha1.CostStatus) bool {
 	return cost != nil && Number(cost.Spent) >= Number(cost.Limit)
 }
 
-// money formats an amount.
+// money formats an amount with two decimal places.
 func money(amount float64) string { return strconv.FormatFloat(amount, 'f', 2, 64) }
 
-// Number parses what money or a validated spec has written. Empty is 0.
+// Number parses an amount from an App's cost status or from a validated spec. It returns 0 for an empty string.
 func Number(text string) float64 {
 	value, _ := strconv.ParseFloat(text, 64)
 	return value
 }
 
-// Crossed returns the highest mark that is new, in percent, or 0.
+// Crossed returns the highest budget threshold (75, 90 or 100 percent) that was newly reached between two cost
+// statuses. It returns 0 if no threshold was newly reached.
 func Crossed(before, after v1alpha1.CostStatus) int {
 	isNew := func(old, mark *metav1.Time) bool { return mark != nil && !mark.Equal(old) }
 	switch {
@@ -130,7 +145,8 @@ func Crossed(before, after v1alpha1.CostStatus) int {
 	return 0
 }
 
-// Condition returns the condition CostKnown. missing says why costs could not be read, or is nil.
+// Condition returns the CostKnown condition for a cost status. The missing parameter is the reason why some costs could
+// not be read, or nil if all were read. It must not be nil if the state is unknown.
 func Condition(cost *v1alpha1.CostStatus, missing error) metav1.Condition {
 	const known = v1alpha1.ConditionCostKnown
 	switch {

@@ -12,22 +12,25 @@ import (
 
 const (
 	oneDay = 24 * time.Hour
-	// readable is how far back OpenCost can be asked: Prometheus keeps 15 days by default.
+	// readable is how far into the past OpenCost is queried. It is limited because Prometheus retains 15 days of data
+	// by default.
 	readable = 14 * oneDay
-	// DataDelay is how long a new day may have no data.
+	// DataDelay is how long after midnight (UTC) it is normal for OpenCost to have no data for the new day.
 	DataDelay = time.Hour
-	// MaxDays is the length of a ledger.
+	// MaxDays is the maximum number of days that a Ledger keeps.
 	MaxDays = 40
-	// maxAmount is more than a day costs in any currency. The status has no room for much longer numbers.
+	// maxAmount is an upper bound for a valid daily cost, high enough for any currency. Much larger numbers would
+	// exceed the length limit of the status fields.
 	maxAmount = 1e15
 )
 
-// Ledger has the daily costs of a namespace, the latest day first.
+// Ledger collects the daily costs of one namespace. Its Days are sorted with the most recent day first.
 type Ledger struct {
 	Namespace string
 	Now       time.Time
 	Days      []v1alpha1.Day
-	// Unknown is why the cost of today is missing. Gap is why that of an earlier day is, or why an amount does not count.
+	// Unknown is the reason why today's cost is missing. Gap is the reason why the cost of an earlier day is missing,
+	// or why a reported amount was ignored as invalid. Both are nil if there is no such problem.
 	Unknown, Gap error
 }
 
@@ -35,7 +38,9 @@ func (l *Ledger) find(day time.Time) (index int, found bool) {
 	return slices.BinarySearchFunc(l.Days, day.Format(time.DateOnly), func(d v1alpha1.Day, date string) int { return cmp.Compare(date, d.Date) })
 }
 
-// Due returns the days to read, beginning with today. A day without costs is read again, because its data may come late.
+// Due returns the days whose costs must be read from OpenCost, starting with today. It goes back at most 14 days, and
+// not before the given creation time. A day is skipped if its cost was recorded after the day ended. Days with a cost
+// of zero are read again, because their data may arrive late.
 func (l *Ledger) Due(created time.Time) (days []time.Time) {
 	for day := l.Now.Truncate(oneDay); l.Now.Sub(day) < readable && !day.Before(created.Truncate(oneDay)); day = day.Add(-oneDay) {
 		if i, found := l.find(day); !found || !l.Days[i].Closed || Number(l.Days[i].Amount) == 0 {
@@ -45,12 +50,15 @@ func (l *Ledger) Due(created time.Time) (days []time.Time) {
 	return days
 }
 
-// Record enters the costs of all namespaces on a day, or the failure to read them.
+// Record updates the ledger with the result of querying OpenCost for one day. The costs parameter contains the cost of
+// each namespace, and err is the error of the query.
 func (l *Ledger) Record(day time.Time, costs map[string]float64, err error) {
 	amount, found := costs[l.Namespace]
 	age, date := l.Now.Sub(day), day.Format(time.DateOnly)
 	switch closed := age >= oneDay; {
-	case found && !isCost(amount): // not Unknown, which would turn off the budget for as long as it lasts
+	// Report an invalid amount as a Gap. Setting Unknown would disable budget enforcement for as long as OpenCost
+	// reports that amount.
+	case found && !isCost(amount):
 		l.Gap = fmt.Errorf("%s: OpenCost reports a cost of %.4g for %s, which cannot be right", date, amount, l.Namespace)
 	case found:
 		entry := v1alpha1.Day{Date: date, Amount: money(amount), Closed: closed}
@@ -72,12 +80,14 @@ func (l *Ledger) Record(day time.Time, costs map[string]float64, err error) {
 	}
 }
 
-// isCost reports whether an amount can be a cost. OpenCost is known to report negative ones.
+// isCost reports whether an amount is a plausible cost. OpenCost is known to report negative amounts.
 func isCost(amount float64) bool { return amount >= 0 && amount < maxAmount }
 
-// sum adds up the amounts that can be costs.
+// sum returns the total cost of all namespaces, ignoring amounts that are negative or implausibly large.
 func sum(costs map[string]float64) (total float64) {
-	for _, amount := range slices.Sorted(maps.Values(costs)) { // the order decides how it is rounded
+	// Sort the amounts to get a deterministic total, because floating-point rounding depends on the order of the
+	// additions.
+	for _, amount := range slices.Sorted(maps.Values(costs)) {
 		if isCost(amount) {
 			total += amount
 		}

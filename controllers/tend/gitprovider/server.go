@@ -11,26 +11,29 @@ import (
 )
 
 const (
-	// MaxSessions is the number of callers that work with one server at the same time.
+	// MaxSessions is the maximum number of callers that may use one Git server concurrently.
 	MaxSessions = 4
-	// timeoutsToOpen in a row open the circuit breaker of a server, and probePause later one request is let through.
+	// timeoutsToOpen is the number of consecutive timeouts that opens the circuit breaker of a Git server. probePause
+	// is how long the breaker stays open before it allows one trial request.
 	timeoutsToOpen = 3
 	probePause     = time.Second
 )
 
-// errNoAnswer is the cause of a request that has timed out.
+// errNoResponse is the error for a request to a Git server that timed out.
 var errNoAnswer = errors.New("no answer")
 
-// server is what all accounts on one host share. Its sessions bound the workers that a slow server can hold, and
-// its circuit breaker spares the callers of a hanging one their timeouts.
+// server contains the state that all accounts on one Git host share. The sessions limit how many workers a slow server
+// can occupy. The circuit breaker makes requests fail immediately while the server is unresponsive, so that callers do
+// not each wait for a timeout.
 type server struct {
 	sessions chan struct{}
 	breaker  *gobreaker.CircuitBreaker[answer]
-	// lastTimeout is what blocked requests return, so that a status says the same during the whole outage.
+	// lastTimeout is the most recent timeout error. Requests that the circuit breaker blocks return this error, so that
+	// an App's condition message stays the same throughout an outage.
 	lastTimeout atomic.Pointer[error]
 }
 
-// server returns the server at the host of a URL.
+// server returns the shared state for the Git host in the given URL, and creates it on first use.
 func (c *Clients) server(address string) *server {
 	if parsed, err := url.Parse(address); err == nil {
 		address = strings.ToLower(parsed.Host)
@@ -43,7 +46,8 @@ func (c *Clients) server(address string) *server {
 			breaker: gobreaker.NewCircuitBreaker[answer](gobreaker.Settings{
 				Timeout:     probePause,
 				ReadyToTrip: func(n gobreaker.Counts) bool { return n.ConsecutiveFailures >= timeoutsToOpen },
-				// A quick failure holds nobody up, and may concern only one account, as a wrong ca.crt does.
+				// Only timeouts count as failures. Other errors do not keep workers waiting, and they may affect only
+				// one account, for example if its ca.crt is wrong.
 				IsSuccessful: func(err error) bool { return !errors.Is(err, errNoAnswer) },
 			}),
 		}
@@ -51,7 +55,8 @@ func (c *Clients) server(address string) *server {
 	return c.servers[address]
 }
 
-// Session takes one of the MaxSessions of a server, and returns the function that ends it. It returns nil if all are taken.
+// Session reserves one of a Git server's MaxSessions sessions, and returns a function that frees it. It does not wait,
+// and returns nil if all sessions are in use.
 func (c *Clients) Session(address string) (end func()) {
 	s := c.server(address)
 	select {
@@ -62,7 +67,8 @@ func (c *Clients) Session(address string) (end func()) {
 	}
 }
 
-// call runs send unless the circuit breaker is open.
+// call runs send through the server's circuit breaker. If the breaker is open, it returns the last timeout error
+// instead.
 func (s *server) call(send func() (answer, error)) (answer, error) {
 	a, err := s.breaker.Execute(func() (answer, error) {
 		a, err := send()

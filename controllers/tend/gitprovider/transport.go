@@ -24,16 +24,18 @@ import (
 
 const (
 	maxAnswer = 16 << 20
-	// cachedAnswers of up to maxCached bytes are kept for conditional requests, for each account.
+	// cachedResponses is the number of responses that are cached per account for conditional requests. maxCached is the
+	// size of the largest response body that is cached.
 	cachedAnswers, maxCached = 1024, 64 << 10
-	// cacheTTL is how long an unused answer or client is kept.
+	// cacheTTL is how long an unused response or HTTP client stays cached.
 	cacheTTL = time.Hour
-	// readTimeout and writeTimeout end a request, reading the answer included. A write gets longer because
-	// Gitea runs Git for it, and rolls it back when the client hangs up: no retry would get further.
+	// readTimeout and writeTimeout limit the duration of a request, including reading the response. Writes get more
+	// time because Gitea runs Git commands for them, and rolls them back if the client disconnects. With a timeout that
+	// is too short, every retry would fail in the same way.
 	readTimeout, writeTimeout = 10 * time.Second, 30 * time.Second
 )
 
-// Clients makes the HTTP clients for Git servers. It is safe for concurrent use.
+// Clients creates and caches the HTTP clients for Git servers. It is safe for concurrent use.
 type Clients struct {
 	next     http.RoundTripper
 	now      func() time.Time
@@ -43,13 +45,16 @@ type Clients struct {
 	servers map[string]*server
 }
 
-// NewClients returns Clients that send requests through next, or the default transport if next is nil.
+// NewClients returns a Clients that sends requests through next. If next is nil, it uses http.DefaultTransport.
 func NewClients(next http.RoundTripper, now func() time.Time) *Clients {
 	return &Clients{next: cmp.Or(next, http.DefaultTransport), now: now, accounts: utilcache.NewExpiring(), servers: map[string]*server{}}
 }
 
-// For returns the client of an account, which has its own rate limit and cache. With ca, it trusts
-// only those certificates. Each answer but a success is an error, so no redirect takes the token elsewhere.
+// For returns the HTTP client for one account on a Git server. Each account has its own rate limit state and response
+// cache. If ca is not empty, the client only trusts those CA certificates.
+//
+// The client returns an error for every unsuccessful response, including redirects. This prevents a redirect from
+// sending the token to another host.
 func (c *Clients) For(address, token string, ca []byte) (*http.Client, error) {
 	key := [...]string{address, token, string(ca)}
 	account, found := c.accounts.Get(key)
@@ -70,18 +75,20 @@ func (c *Clients) For(address, token string, ca []byte) (*http.Client, error) {
 	return account.(*http.Client), nil
 }
 
-// transport turns failures into errors, sends nothing during a rate limit, and repeats reads as
-// conditional requests, which GitHub does not count.
+// transport is the http.RoundTripper for one account on a Git server. It converts unsuccessful responses to errors, and
+// does not send requests while the account is rate limited. It repeats earlier reads as conditional requests, which
+// GitHub does not count against the rate limit if nothing has changed.
 type transport struct {
 	next    http.RoundTripper
 	server  *server
 	now     func() time.Time
 	token   string
 	answers *utilcache.LRUExpireCache
-	// limitedUntil is a Unix time.
+	// limitedUntil is the Unix time at which the account's current rate limit ends.
 	limitedUntil atomic.Int64
 }
 
+// bufferedResponse is an HTTP response whose body has been read completely.
 type answer struct {
 	status int
 	header http.Header
@@ -114,7 +121,8 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: a.status, Header: a.header.Clone(), Body: io.NopCloser(bytes.NewReader(a.body)), Request: request}, nil
 }
 
-// send sends a request and reads its answer, within the timeout for its method.
+// send sends a request and reads the whole response. GET requests are limited to readTimeout, and all others to
+// writeTimeout.
 func (t *transport) send(request *http.Request) (answer, error) {
 	timeout := writeTimeout
 	if request.Method == http.MethodGet {
@@ -133,14 +141,17 @@ func (t *transport) send(request *http.Request) (answer, error) {
 	return answer{response.StatusCode, response.Header, body}, errors.Join(err, response.Body.Close())
 }
 
-// failure returns the error for an answer: a Refused, unless a retry may help.
+// failure converts an unsuccessful response to an error. The error is a *Refused, except for rate limits, request
+// timeouts and server errors, where a retry may succeed.
 func (t *transport) failure(a answer) error {
 	var said struct {
-		Message, Error any // GitLab has texts, lists and objects
+		// GitLab returns strings, lists or objects in these fields.
+		Message, Error any
 		Description    any `json:"error_description"`
 		Errors         []struct{ Message string }
 	}
-	_ = json.Unmarshal(a.body, &said) // the page of a proxy says nothing
+	// The body may not be JSON, for example if it is a proxy's error page. The HTTP status text is used in that case.
+	_ = json.Unmarshal(a.body, &said)
 	message := fmt.Sprint(cmp.Or[any](said.Message, said.Description, said.Error, http.StatusText(a.status)))
 	for _, detail := range said.Errors {
 		message += " " + detail.Message
@@ -158,7 +169,8 @@ func (t *transport) failure(a answer) error {
 	return &Refused{a.status, message}
 }
 
-// retryAfter returns the seconds until a rate limit ends: a minute if the server does not say, and at most an hour.
+// retryAfter returns the number of seconds until a rate limit ends, according to the response headers. It defaults to
+// one minute, and is capped at one hour.
 func (t *transport) retryAfter(header http.Header) int64 {
 	seconds, _ := strconv.ParseInt(header.Get("Retry-After"), 10, 64)
 	if reset, err := strconv.ParseInt(header.Get("X-RateLimit-Reset"), 10, 64); err == nil && header.Get("X-RateLimit-Remaining") == "0" {

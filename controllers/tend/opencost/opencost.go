@@ -1,4 +1,4 @@
-// Package opencost reads from OpenCost what namespaces cost.
+// Package opencost reads the daily costs of namespaces from the OpenCost API, and caches them.
 package opencost
 
 import (
@@ -16,11 +16,11 @@ import (
 )
 
 const (
-	// fresh is how long the costs of today are good for.
+	// todayTTL is how long the costs of the current day are cached.
 	fresh = 10 * time.Minute
-	// closed is how long the costs of an earlier day are kept.
+	// pastDayTTL is how long the costs of a day that has ended are cached.
 	closed = 24 * time.Hour
-	// retry is the time between two requests after a failure.
+	// failureTTL is how long an error is cached before the request is retried.
 	retry     = time.Minute
 	maxAnswer = 32 << 20
 )
@@ -29,33 +29,38 @@ const (
 // costs something, so OpenCost lacks either its metrics or its prices.
 var ErrNoCosts = errors.New("OpenCost reports no costs for the whole cluster: check its data source and its prices")
 
-// Cache reads the costs of all namespaces with one request, and remembers them for a while. It
-// is safe for concurrent use.
+// Cache reads the daily costs of namespaces from OpenCost and caches the results. A single request returns the costs of
+// all namespaces for one date. Cache is safe for concurrent use.
 type Cache struct {
 	HTTP *http.Client
 	Now  func() time.Time
 
-	// servers has the answers of each URL, so that a slow server delays no other.
+	// servers maps each OpenCost URL to its *serverCache. Each server has its own lock, so that a slow server does not
+	// delay requests to the others.
 	servers sync.Map
 }
 
+// serverCache contains the cached results of one OpenCost server, keyed by date.
 type answers struct {
 	mu    sync.Mutex
 	known map[string]*answer
 }
 
+// dayResult is the cached result of the query for one day. It expires at the time in until.
 type answer struct {
 	costs map[string]float64
 	err   error
 	until time.Time
 }
 
-// Day returns what each namespace cost on a day in UTC, so far if it is today. A namespace
-// without costs is missing. If no namespace has costs, the error is [ErrNoCosts].
+// Day returns the cost of each namespace on one day in UTC. For the current day, it returns the costs so far.
+// Namespaces for which OpenCost reports no cost are omitted. If no namespace has any cost, the error is [ErrNoCosts].
 func (c *Cache) Day(ctx context.Context, server string, day time.Time) (map[string]float64, error) {
 	entry, _ := c.servers.LoadOrStore(server, &answers{known: map[string]*answer{}})
 	s := entry.(*answers)
-	s.mu.Lock() // all Apps want the same answer
+	// Hold the lock during the request. All Apps need the same result, so concurrent callers wait for it instead of
+	// sending their own requests.
+	s.mu.Lock()
 	defer s.mu.Unlock()
 	now, begin := c.Now().UTC(), day.UTC().Truncate(24*time.Hour)
 	maps.DeleteFunc(s.known, func(_ string, a *answer) bool { return !now.Before(a.until) })
@@ -63,13 +68,15 @@ func (c *Cache) Day(ctx context.Context, server string, day time.Time) (map[stri
 	if a := s.known[key]; a != nil {
 		return a.costs, a.err
 	}
-	// The window covers the whole day, even if that has not ended. An OpenCost without Prometheus responds from the
-	// single bucket whose length is closest to the window, so a shorter window could return only the first hour.
+	// Query the whole day, even if it has not ended yet. An OpenCost installation without Prometheus responds with the
+	// single stored time bucket whose length is closest to the requested window. A shorter window could therefore
+	// return only the costs of the first hour.
 	a, end := &answer{until: now.Add(closed)}, begin.Add(24*time.Hour)
 	if now.Before(end) {
 		a.until = now.Add(fresh)
 		if end.Before(a.until) {
-			a.until = end // from then on, the day is complete
+			// Expire the result at midnight, when the costs of the complete day can be read.
+			a.until = end
 		}
 	}
 	if a.costs, a.err = c.read(ctx, server, begin, end); a.err != nil {
@@ -92,12 +99,14 @@ func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (
 	if err != nil {
 		return nil, fmt.Errorf("ask OpenCost: %w", err)
 	}
-	defer func() { _ = response.Body.Close() }() // it was read
+	// An error from Close does not matter, because the body has already been read.
+	defer func() { _ = response.Body.Close() }()
 	var body struct {
 		Code    int    `json:"code"`
 		Message string `json:"message"`
 		Data    []map[string]struct {
-			TotalCost *float64 `json:"totalCost"` // null if it could not be computed
+			// TotalCost is null if OpenCost could not compute the cost.
+			TotalCost *float64 `json:"totalCost"`
 		} `json:"data"`
 	}
 	err = json.NewDecoder(io.LimitReader(response.Body, maxAnswer)).Decode(&body)

@@ -14,14 +14,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// pinned is an image with its digest, and nothing else that a manifest would take for YAML.
+// pinned matches an image reference that includes a digest. It only allows characters that are safe to insert into a
+// YAML manifest without quoting.
 var pinned = regexp.MustCompile(`^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$`)
 
-// maxResult is how long a result of a build may be. With a longer one, the API server would refuse
-// the whole status.
+// maxResult is the maximum length of a build result. It matches the limit of the App's status fields, because one
+// longer value would make the API server reject the whole status update.
 const maxResult = 512
 
-// Run is what is read of a Tekton PipelineRun.
+// Run contains the fields that the operator reads from a Tekton PipelineRun.
 type Run struct {
 	Metadata struct{ Name, Namespace string }
 	Spec     struct {
@@ -42,8 +43,11 @@ type param struct {
 	Value any
 }
 
-// LatestBuild returns the latest build of the runs and the known one, or nil. If a run that began
-// later has ended and does not count, the condition says why.
+// LatestBuild returns the most recent valid build among the completed PipelineRuns and the already known build. It
+// returns a nil build if there is none. The pipelines parameter lists the pipelines that the AppClass allows.
+//
+// If a completed run is newer than the returned build but is not valid, LatestBuild also returns a Build condition that
+// explains why the run was ignored.
 func LatestBuild(runs []Run, pipelines []string, known *v1alpha1.Artifact) (*v1alpha1.Artifact, *metav1.Condition) {
 	runs = slices.DeleteFunc(slices.Clone(runs), func(r Run) bool { return r.Status.CompletionTime == nil })
 	slices.SortFunc(runs, func(a, b Run) int { return compareBuilds(a.artifact(), b.artifact()) })
@@ -53,14 +57,17 @@ func LatestBuild(runs []Run, pipelines []string, known *v1alpha1.Artifact) (*v1a
 		case known != nil && compareBuilds(run.artifact(), known) <= 0:
 		case reason == "":
 			known, problem = run.artifact(), nil
-		case problem == nil || problem.Reason == reason || reason == v1alpha1.ReasonResultsMissing: // which no other run may hide
+		// Report the newest invalid run, except that ResultsMissing is never replaced by a different reason.
+		// ResultsMissing blocks promotions, so an unrelated run must not hide it.
+		case problem == nil || problem.Reason == reason || reason == v1alpha1.ReasonResultsMissing:
 			problem = new(status.False(v1alpha1.ConditionBuild, reason, fmt.Sprintf("PipelineRun %s does not count: %s", run.Metadata.Name, why)))
 		}
 	}
 	return known, problem
 }
 
-// compareBuilds orders builds by their start, and then by their end. 0.2 recorded only the end.
+// compareBuilds orders builds by their start time. It uses the completion time instead if the start times are equal or
+// one is missing. Builds recorded by operator version 0.2 have no start time.
 func compareBuilds(a, b *v1alpha1.Artifact) int {
 	if a.StartedAt != nil && b.StartedAt != nil && !a.StartedAt.Equal(b.StartedAt) {
 		return a.StartedAt.Compare(b.StartedAt.Time)
@@ -75,6 +82,8 @@ func (r Run) artifact() *v1alpha1.Artifact {
 	}
 }
 
+// result returns the value of the named PipelineRun result. It returns an empty string if the result is missing, is not
+// a string, or is longer than maxResult.
 func (r Run) result(name string) string {
 	for _, result := range r.Status.Results {
 		if text, ok := result.Value.(string); ok && result.Name == name && len(text) <= maxResult {
@@ -84,10 +93,13 @@ func (r Run) result(name string) string {
 	return ""
 }
 
-// cacheModes are parameters of the cluster resolver that do not choose the pipeline.
+// cacheModes contains the parameters of Tekton's cluster resolver that only control caching. They are ignored when
+// determining which pipeline a run uses.
 var cacheModes = sets.New("cache=always", "cache=never", "cache=auto")
 
-// pipeline returns the name by which a class allows the pipeline of the run, or "" if the run has steps of its own.
+// pipeline returns the name of the run's pipeline in the form used in an AppClass's build.pipelines. For a pipeline
+// from a remote resolver, that is the resolver's name followed by its sorted parameters. It returns an empty string if
+// the run embeds its own pipeline definition.
 func (r Run) pipeline() string {
 	ref, params, name := r.Spec.PipelineRef, sets.New[string](), ""
 	for _, p := range ref.Params {
@@ -104,8 +116,11 @@ func (r Run) pipeline() string {
 	return ref.Resolver + ":" + strings.Join(sets.List(params), ",")
 }
 
-// check returns why a run does not count, or no reason. Anybody can write results with steps of their own,
-// and a result is missing if its task was skipped.
+// check returns a condition reason and an explanation if a PipelineRun is not a valid build, and empty strings if it
+// is.
+//
+// The run must use a pipeline that the AppClass allows, because a run with an embedded pipeline could report arbitrary
+// results. All results are checked even if the run succeeded, because a skipped task does not produce its result.
 func (r Run) check(pipelines []string) (reason, why string) {
 	missing := slices.DeleteFunc([]string{"image", "attestation-digest", "prompt-hash", "model"}, func(name string) bool { return r.result(name) != "" })
 	switch pipeline := r.pipeline(); {

@@ -8,10 +8,12 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// This file tells the reviewer what becomes of production's data. Module steward may run in another cluster, so its site
-// settings are unknown, and what its tiers imply is repeated here. A test compares both.
+// The functions in this file generate the parts of a pull request's description that tell reviewers how production data
+// is backed up and when it is deleted. The steward module may run in a different cluster, so its site settings are not
+// available here. The defaults of its tiers are duplicated in this file, and a test checks that they match the steward
+// module's.
 
-// has reports whether the spec has a field, or any field below it.
+// has reports whether the Application's spec contains the given field, or any field nested below it.
 func (v values) has(field string) bool {
 	for name := range v {
 		if name == field || strings.HasPrefix(name, field+".") {
@@ -21,14 +23,17 @@ func (v values) has(field string) bool {
 	return false
 }
 
-// storesData reports whether a block is in the spec, and the operator keeps data for it.
+// storesData reports whether the operator stores persistent data for a section of the Application's spec, such as
+// "database" or "volume". That is not the case if the section is missing, refers to an external service through
+// secretRef, or is a cache without storage.
 func (v values) storesData(block string) bool {
 	return v.has(block) && !v.has(block+".secretRef") && (block != "cache" || v.has("cache.storage"))
 }
 
 func (v values) isDevelopment() bool { return v["tier"] == string(steward.TierDevelopment) }
 
-// whyNoBackups returns the setting that leaves the database or the volume without backups, or "" if it asks for them.
+// whyNoBackups describes the setting that disables backups for the "database" or "volume" section of the Application's
+// spec. It returns an empty string if backups are enabled.
 func (v values) whyNoBackups(block string) string {
 	enabled := v[block+".backup.enabled"]
 	isRequested := enabled == "true" || v.has(block+".backup.schedule") || block == "volume" && v.has("volume.backup")
@@ -41,7 +46,8 @@ func (v values) whyNoBackups(block string) string {
 	return ""
 }
 
-// whyDeleted returns the setting by which the data of a block is deleted with the Application, or "" if it is retained.
+// whyDeleted describes the setting that causes the data of a spec section, such as "database", to be deleted together
+// with the Application. It returns an empty string if the data is retained.
 func (v values) whyDeleted(block string) string {
 	switch policy := v[block+".deletionPolicy"]; {
 	case policy == string(steward.RetentionDelete):
@@ -52,7 +58,8 @@ func (v values) whyDeleted(block string) string {
 	return ""
 }
 
-// backupRequirements returns what the namespace of an Application needs for the backups that it asks for.
+// backupRequirements returns rows for the pull request's description that list the objects which must exist in the
+// production namespace for the Application's backups to work.
 func backupRequirements(application *unstructured.Unstructured) (rows [][2]string) {
 	production := valuesOf(application)
 	isBackedUp := func(block string) bool { return production.storesData(block) && production.whyNoBackups(block) == "" }
@@ -70,7 +77,9 @@ func backupRequirements(application *unstructured.Unstructured) (rows [][2]strin
 	return rows
 }
 
-// dataRisks returns the settings of an Application that can lose data. isInGit is true if the base branch has its manifest.
+// dataRisks returns rows for the pull request's description that list the Application's settings that can cause data
+// loss, followed by advice on how to change them. The advice depends on isInGit, which is true if the Application's
+// manifest is already on the base branch.
 func dataRisks(application *unstructured.Unstructured, isInGit bool) (rows [][2]string) {
 	production := valuesOf(application)
 	add := func(risk, block, cause string) {

@@ -18,22 +18,27 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 )
 
-// The files in the folder of an App.
+// These are the names of the files in an App's folder in the production repository.
 const (
+	// ManifestFile contains the App's Application.
 	ManifestFile = "application.yaml"
-	// EvidenceFile is JSON. With that extension, kubectl and Argo CD would take it for a manifest.
+	// EvidenceFile contains the [Evidence] as JSON. It does not use the .json extension, because kubectl and Argo CD
+	// would then treat it as a manifest.
 	EvidenceFile = "evidence.txt"
-	// evidenceFile02 is its name in 0.2. The next promotion deletes it.
+	// legacyEvidenceFile is the name that operator version 0.2 used for the evidence file. The next promotion deletes a
+	// file with this name.
 	evidenceFile02 = "evidence.json"
 )
 
-// Files are all files that a promotion may change.
+// Files lists the names of all files that a promotion may change in an App's folder.
 var Files = []string{ManifestFile, EvidenceFile, evidenceFile02}
 
-// Folder has the content of those Files that exist.
+// Folder represents an App's folder in the production repository. It maps file names to their content, and only
+// includes those of [Files] that exist.
 type Folder map[string]string
 
-// Evidence is what an approver has to know.
+// Evidence is the record of a promotion that is committed for its reviewers. It states who requested the promotion,
+// what the App is for, which data it uses, and how its image was built.
 type Evidence struct {
 	App         string         `json:"app"`
 	UID         types.UID      `json:"uid"`
@@ -44,14 +49,15 @@ type Evidence struct {
 	Expiry      metav1.Time    `json:"expiry"`
 	v1alpha1.Answers
 	Build v1alpha1.Artifact `json:"build"`
-	// DeclaredBy is who named the image, if no build has reported it.
+	// DeclaredBy is the user who specified the image in spec.promotion.image. It is empty if the image came from a
+	// build.
 	DeclaredBy string `json:"declaredBy,omitempty"`
 }
 
-// Digest identifies the content of the folder.
+// Digest returns a hash of the names and contents of the folder's files.
 func (f Folder) Digest() string { return digest(f) }
 
-// Evidence returns the evidence, which is empty if there is none that can be read.
+// Evidence parses the folder's evidence file. It returns the zero value if the file is missing or invalid.
 func (f Folder) Evidence() (e Evidence) {
 	if json.Unmarshal([]byte(cmp.Or(f[EvidenceFile], f[evidenceFile02])), &e) != nil {
 		return Evidence{}
@@ -59,14 +65,16 @@ func (f Folder) Evidence() (e Evidence) {
 	return e
 }
 
-// manifest returns the Application, which is empty if there is none that can be read.
+// manifest parses the folder's Application manifest. It returns an empty object if the file is missing or invalid.
 func (f Folder) manifest() *unstructured.Unstructured {
 	o := &unstructured.Unstructured{}
-	_ = yaml.Unmarshal([]byte(f[ManifestFile]), &o.Object) // WithImage says what is wrong
+	// The error is ignored here, because WithImage reports an invalid manifest.
+	_ = yaml.Unmarshal([]byte(f[ManifestFile]), &o.Object)
 	return o
 }
 
-// Production returns what the folder puts into production.
+// Production returns the value for status.production that describes the folder: the image that it deploys, and a hash
+// of the purpose and data scopes that were approved.
 func (f Folder) Production() *v1alpha1.Production {
 	e := f.Evidence()
 	production := &v1alpha1.Production{Image: e.Build.Image}
@@ -76,12 +84,16 @@ func (f Folder) Production() *v1alpha1.Production {
 	if e.Purpose != nil {
 		production.AnswersDigest = answersDigest(e.Answers)
 	}
-	production.Image = fmt.Sprintf("%.*s", maxResult, production.Image) // anybody may have written it
+	// Truncate the image to fit into the status. It comes from Git, where users can write any value.
+	production.Image = fmt.Sprintf("%.*s", maxResult, production.Image)
 	return production
 }
 
-// belongsTo reports whether an App may propose changes to the folder: it is empty, comes from the
-// App or its owner, runs another version of the image, or was handed over.
+// belongsTo reports whether the App described by next may propose changes to the folder. One of these must be true:
+//   - The folder is empty.
+//   - The folder was last promoted by the same App, or by an App with the same name and owner.
+//   - The folder deploys the same image, ignoring the tag and digest.
+//   - The folder was assigned to the App by setting the `app` label on its Application.
 func (f Folder) belongsTo(next Evidence) bool {
 	last := f.Evidence()
 	return len(f) == 0 || last.App == next.App && (last.UID == next.UID || last.Owner.User == next.Owner.User) ||
@@ -90,10 +102,11 @@ func (f Folder) belongsTo(next Evidence) bool {
 
 var imageVersion = regexp.MustCompile(`(:[^/@]*)?(@.*)?$`)
 
-// imageName returns an image without tag and digest.
+// imageName returns an image reference without its tag and digest.
 func imageName(image string) string { return imageVersion.ReplaceAllString(image, "") }
 
-// OtherFiles returns the changed paths that no promotion writes: those in the App's folder, and those outside of it.
+// OtherFiles returns the paths changed by a pull request that are not among the files that a promotion writes. It
+// returns the paths inside the App's folder separately from those outside it.
 func OtherFiles(p *v1alpha1.Promotion, changed []string) (inFolder, outside []string) {
 	others := sets.New(changed...)
 	for _, name := range Files {
@@ -109,14 +122,16 @@ func OtherFiles(p *v1alpha1.Promotion, changed []string) (inFolder, outside []st
 	return inFolder, outside
 }
 
-// IsRebased reports whether head makes the proposed change to a base whose manifest was edited during
-// the review: it brings the same evidence, and replaces nothing but the image.
+// IsRebased reports whether head is the result of applying the proposed change to a newer base. This happens if the
+// manifest on the base branch was edited during the review. In that case head must contain the proposed evidence file,
+// and its manifest must differ from the base's only in the promoted image.
 func IsRebased(p *v1alpha1.Promotion, proposed, base, head Folder) bool {
 	var err error
 	want := maps.Clone(proposed)
-	if want[ManifestFile] = base[ManifestFile]; proposed[ManifestFile] != "" { // else only the evidence was proposed
+	// If the proposal had no manifest, only the evidence file changes and the base's manifest is expected unmodified.
+	if want[ManifestFile] = base[ManifestFile]; proposed[ManifestFile] != "" {
 		want[ManifestFile], err = WithImage(base[ManifestFile], p.Snapshot.Image)
 	}
-	// A base that equals the head already has the merge, and shows nothing.
+	// Reject a base that equals head. Such a base already contains the merge, so comparing with it proves nothing.
 	return err == nil && proposed.Digest() == p.Digest && maps.Equal(head, want) && !maps.Equal(base, head)
 }

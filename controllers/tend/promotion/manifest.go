@@ -9,17 +9,20 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 )
 
-// WithImage replaces the image of the workload in a manifest, and that of each worker, job,
-// migration and sidecar which names the same one. Everything else stays as people have written it.
+// WithImage replaces the workload's image in the YAML text of an Application. It also replaces the image of each
+// worker, job, migration and sidecar that uses the same image as the workload. All other text, including comments and
+// formatting, is preserved.
 func WithImage(manifest, image string) (string, error) {
 	nodes, err := imagesOf(manifest)
 	if err != nil {
 		return "", err
 	}
-	slices.SortFunc(nodes, func(a, b *yaml.Node) int { return b.Column - a.Column }) // a replacement moves the rest of its line
+	// Replace from right to left, because a replacement shifts the columns of later images on the same line.
+	slices.SortFunc(nodes, func(a, b *yaml.Node) int { return b.Column - a.Column })
 	lines := strings.SplitAfter(manifest, "\n")
 	for _, node := range nodes {
-		if node.Line <= len(lines) { // YAML knows more line breaks
+		// The line number can be out of range, because YAML also counts characters other than "\n" as line breaks.
+		if node.Line <= len(lines) {
 			line := []rune(lines[node.Line-1])
 			column := min(node.Column-1, len(line))
 			lines[node.Line-1] = string(line[:column]) + strings.Replace(string(line[column:]), node.Value, image, 1)
@@ -32,7 +35,8 @@ func WithImage(manifest, image string) (string, error) {
 	return manifest, nil
 }
 
-// imagesOf returns the node of spec.workload.image, and then those of the same image.
+// imagesOf returns the YAML node of spec.workload.image, followed by the image nodes of all other containers that use
+// the same image.
 func imagesOf(manifest string) ([]*yaml.Node, error) {
 	var document struct{ Spec yaml.Node }
 	if err := yaml.Unmarshal([]byte(manifest), &document); err != nil {
@@ -60,7 +64,7 @@ func unusable(why string) error {
 	return refuse(v1alpha1.ReasonRepositoryRefused, "application.yaml in the repository cannot be changed, because %s: mend it", why)
 }
 
-// child returns the value of a key in a mapping, or an empty node.
+// child returns the value of a key in a YAML mapping. It returns an empty node if the key does not exist.
 func child(node *yaml.Node, key string) *yaml.Node {
 	for i := 0; i+1 < len(node.Content); i += 2 {
 		if node.Content[i].Value == key {

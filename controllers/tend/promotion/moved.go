@@ -5,12 +5,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// copiedAgain is the warning of a proposal that may add a second Application beside a manifest that was moved in Git.
+// copiedAgain is the warning for a promotion of an App that was promoted before, but whose manifest is no longer in its
+// folder. If the manifest was moved elsewhere in Git, the promotion adds a duplicate Application.
 const copiedAgain = "(copied from the sandbox: " + ManifestFile + " was missing after an earlier promotion. " +
 	"If it was moved, this adds a duplicate: move it back and make a new request)"
 
-// RecordProduction sets status.production from the App's folder on the base branch. The digest of the answers outlasts the
-// folder, so that a folder that was moved is not taken for a first promotion.
+// RecordProduction sets status.production from the App's folder on the base branch.
+//
+// If the folder of a promoted App has disappeared, status.production.answersDigest stays set. It serves as the record
+// of the earlier promotion, so that the next request is not mistaken for a first promotion after the folder was moved.
 func RecordProduction(app *v1alpha1.App, base Folder) {
 	production := base.Production()
 	switch {
@@ -23,7 +26,8 @@ func RecordProduction(app *v1alpha1.App, base Folder) {
 	app.Status.Production = production
 }
 
-// wasPromoted reports whether the base branch has or had the evidence of a promotion.
+// wasPromoted reports whether the App's folder on the base branch contains the evidence file of a promotion, or did so
+// in the past.
 func wasPromoted(app *v1alpha1.App) bool {
 	return app.Status.Production != nil && app.Status.Production.AnswersDigest != ""
 }
@@ -32,9 +36,10 @@ func isMerged(app *v1alpha1.App) bool {
 	return app.Status.Promotion != nil && app.Status.Promotion.Decision == v1alpha1.Merged
 }
 
-// MissingManifest returns a warning if the base branch has lost the manifest of the merged request.
+// MissingManifest returns a warning if the App's promotion was merged, but its manifest is no longer in the App's
+// folder on the base branch.
 func MissingManifest(app *v1alpha1.App, base Folder) warning.Warning {
-	// A folder that is still as proposed has never had a manifest.
+	// If the folder is still exactly as proposed, the promotion never included a manifest, so nothing is missing.
 	if !isMerged(app) || base[ManifestFile] != "" || base.Digest() == app.Status.Promotion.Digest {
 		return warning.Warning{}
 	}

@@ -16,12 +16,15 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/tend/v1alpha1"
 )
 
-// The spec of an Application is read as a tree, so that these rules also cover fields that are added later.
+// The functions in this file treat an Application's spec as a generic tree instead of a Go type, so that their rules
+// also cover fields that are added to the API later.
 
-// values has the values of a spec by field, such as workload.env[DEBUG].value.
+// values is a flattened Application spec. It maps the path of each field, such as workload.env[DEBUG].value, to its
+// value as a string.
 type values map[string]string
 
-// walk replaces each value of a tree by the result of visit. An empty object is a value.
+// walk calls visit for each leaf of a decoded JSON tree, and replaces the leaf with the result. An empty object counts
+// as a leaf. In the paths passed to visit, a list item is identified by its name, or by its index if it has no name.
 func walk(field string, node any, visit func(field string, value any) any) any {
 	switch node := node.(type) {
 	case map[string]any:
@@ -44,7 +47,9 @@ func walk(field string, node any, visit func(field string, value any) any) any {
 func valuesOf(application *unstructured.Unstructured) values {
 	all := values{}
 	walk("", application.Object["spec"], func(field string, value any) any {
-		if number, ok := value.(float64); ok { // the API server returns integers, and a file does not
+		// Numbers parsed from a file are float64, while the API server's client returns integers. Format both in the
+		// same way, so that they can be compared.
+		if number, ok := value.(float64); ok {
 			all[field] = strconv.FormatFloat(number, 'f', -1, 64)
 		} else if value != nil {
 			all[field] = fmt.Sprint(value)
@@ -54,15 +59,19 @@ func valuesOf(application *unstructured.Unstructured) values {
 	return all
 }
 
-// quotedFields may be integers in a sandbox. Git gets strings, which the operator of production reads in any version.
+// quotedFields lists the fields that may be written as integers in a sandbox, but are committed to Git as strings.
+// Production may run an older operator version, and all versions accept strings.
 var quotedFields = []string{"database.version", "observability.objectives.availability"}
 
-// productionNamespace returns the namespace of an App in production, or "" if the class leaves that to the GitOps tool.
+// productionNamespace returns the namespace in which an App's Application runs in production. It returns an empty
+// string if the AppClass leaves the choice to the GitOps tool.
 func productionNamespace(class *v1alpha1.AppClass, app string) string {
 	return strings.ReplaceAll(class.Spec.Git.Namespace, "__APP__", app)
 }
 
-// forProduction returns the Application of a sandbox with the values of production. It keeps its data, and restores none.
+// forProduction returns a copy of a sandbox's Application that is adapted for production. It uses the production
+// namespace and applies the AppClass's replacements. It also changes each deletionPolicy of Delete to Retain, and
+// removes the suspended and restore fields.
 func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) *unstructured.Unstructured {
 	replacements := slices.Clone(ptr.Deref(class.Spec.Production, v1alpha1.ProductionRules{}).Replacements)
 	namespace := productionNamespace(class, source.GetName())
@@ -79,7 +88,8 @@ func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) 
 				value = strings.ReplaceAll(text, named.Replace(r.From), named.Replace(r.To))
 			}
 		}
-		if _, key, _ := strings.Cut(field, "."); key == "deletionPolicy" && value == v1alpha1.Delete { // of any block with data
+		// This matches the deletionPolicy of any top-level section, such as the database or the volume.
+		if _, key, _ := strings.Cut(field, "."); key == "deletionPolicy" && value == v1alpha1.Delete {
 			return v1alpha1.Retain
 		}
 		return value
@@ -97,17 +107,20 @@ func forProduction(source *unstructured.Unstructured, class *v1alpha1.AppClass) 
 const secretName = `(passw(or)?d|passphrase|[-_](pass|pwd)|secret|token|credentials?|key_base|(api|app|access|secret|private|master|encryption|signing|license)[-_]?key)`
 
 var (
-	// credential matches a secret wherever it stands: a password in a URL, a private key, or a token of a well-known form.
+	// credential matches text that is recognizable as a secret in any context: a password in a URL, a private key, or a
+	// token with a well-known format.
 	credential = regexp.MustCompile(`://[^/\s:@]*:[^/\s@$][^/\s@]*@|PRIVATE KEY-----|\b(gh[pousr]_|github_pat_|glpat-|xox[abp]-|sk-|[sr]k_live_|AKIA|AIza|eyJ)[-\w]{16,}|hooks\.slack\.com/services/`)
-	// assignment matches a setting that is named like a secret, with its value.
+	// assignment matches a "name=value" or "name: value" pair whose name suggests a secret, and captures the value.
 	assignment = regexp.MustCompile(`(?i)` + secretName + `["']?[ \t]*[=:][ \t]*["']?(?P<value>[^\s"',;]+)`)
-	// harmless matches values that are no secret: references, paths, flags and switches.
+	// harmless matches values that are not secrets even if they are assigned to a secret-like name: references, paths,
+	// URLs, flags and booleans.
 	harmless = regexp.MustCompile(`(?i)^([$<{/]|--|https?://|(true|false|yes|no|on|off|null|0|1)$)`)
 	variable = regexp.MustCompile(`\.env\[(.+)\]\.value$`)
 	argument = regexp.MustCompile(`^(.+\.(?:args|command))\[(\d+)\]$`)
 )
 
-// isSecret reports whether a value looks like a secret, by itself or by the name of its variable or flag.
+// isSecret reports whether the value of a field looks like a secret. It checks the value itself, and also the name of
+// the environment variable or command-line flag that the value is assigned to.
 func (v values) isSecret(field string) bool {
 	text := v[field]
 	if m := variable.FindStringSubmatch(field); m != nil {
@@ -123,7 +136,8 @@ func (v values) isSecret(field string) bool {
 	})
 }
 
-// sandboxNames matches what exists only for the sandbox: its namespace, its ConfigMap and its host names.
+// sandboxNames returns a pattern that matches names which are only valid in a sandbox: sandbox namespaces, the
+// sandbox's data ConfigMap, and the hostnames of the Application's route.
 func (v values) sandboxNames() *regexp.Regexp {
 	names := []string{v1alpha1.NamespaceName(""), v1alpha1.DataConfigMap}
 	for field, value := range v {
@@ -134,7 +148,9 @@ func (v values) sandboxNames() *regexp.Regexp {
 	return regexp.MustCompile(strings.Join(names, "|"))
 }
 
-// checkPromotable returns an error that names the fields which must not get into Git, and none of their values.
+// checkPromotable returns an error if an Application must not be committed to Git for production. That is the case if
+// it has no workload image, or if a field looks like a secret or refers to the sandbox. The error names the affected
+// fields, but never includes their values.
 func checkPromotable(source, production values) error {
 	var secret, bound, problems []string
 	names := source.sandboxNames()
@@ -162,7 +178,8 @@ func checkPromotable(source, production values) error {
 	return refuse(v1alpha1.ReasonNotPromotable, "the Application cannot go to production; %s", strings.Join(problems, "; "))
 }
 
-// references are the fields that name something outside of the Application, by its kind.
+// references maps each kind of external object that an Application can refer to, such as a Secret, to a pattern for the
+// fields that contain such a reference.
 var references = map[string]*regexp.Regexp{
 	"Secret":     regexp.MustCompile(`\.(secretRef|secretKeyRef|imagePullSecrets\[.*\])\.name$|^(workload|.*\.sidecars\[.*\])\.secretFiles\.`),
 	"ConfigMap":  regexp.MustCompile(`\.configMap(Key)?Ref\.name$`),
@@ -176,7 +193,8 @@ var references = map[string]*regexp.Regexp{
 	"PriorityClass": regexp.MustCompile(processField + `priorityClassName$`),
 }
 
-// processField matches the beginning of a field of the workload, the migration, a worker or a job.
+// processField is a regular expression that matches the path prefix of a field in the workload, the migration, a worker
+// or a job.
 const processField = `^(?:workload|migration|(?:workers|jobs)\[[^]]*\])\.`
 
 var (
@@ -185,8 +203,9 @@ var (
 	accountAnnotation = regexp.MustCompile(`^workload\.serviceAccountAnnotations\.(.+)$`)
 )
 
-// podRequirement returns the row for a field that chooses the nodes or the cloud identity of pods. Those of production
-// often differ from the sandbox's. The second result is false for any other field.
+// podRequirement returns a row for the pull request's description if the field sets a node selector, a toleration or a
+// cloud identity. Reviewers need to check those settings, because they often differ between a sandbox and production.
+// The boolean result is false for any other field.
 func (v values) podRequirement(field string) ([2]string, bool) {
 	if m := nodeLabel.FindStringSubmatch(field); m != nil {
 		return [2]string{"Nodes with the label", m[1] + "=" + v[field]}, true
@@ -200,8 +219,9 @@ func (v values) podRequirement(field string) ([2]string, bool) {
 	return [2]string{}, false
 }
 
-// ownSecret returns a row for the Secret with the name of the Application, if that Secret has keys in the sandbox. No field
-// names it: each Application reads variables from it.
+// ownSecret returns a row for the pull request's description that lists the Secret with the same name as the
+// Application. Every Application reads environment variables from that Secret without referring to it in its spec. The
+// keys parameter lists the Secret's keys in the sandbox. If it is empty, no row is returned.
 func ownSecret(application *unstructured.Unstructured, keys []string) [][2]string {
 	if len(keys) == 0 {
 		return nil
@@ -209,7 +229,8 @@ func ownSecret(application *unstructured.Unstructured, keys []string) [][2]strin
 	return [][2]string{{"Secret", application.GetName() + ", with the variables " + strings.Join(keys, ", ")}}
 }
 
-// requirements returns the kinds and names of what an Application needs in production.
+// requirements returns rows for the pull request's description that list what the Application depends on in production,
+// such as its namespace, Secrets and access to images.
 func requirements(application *unstructured.Unstructured) (rows [][2]string) {
 	if namespace := application.GetNamespace(); namespace != "" {
 		rows = append(rows, [2]string{"Namespace", namespace + ": if it is missing, add it outside of this branch"})
@@ -237,8 +258,9 @@ func requirements(application *unstructured.Unstructured) (rows [][2]string) {
 	return slices.Compact(rows)
 }
 
-// differences returns the fields in which two Applications differ, apart from the promoted image. It
-// has no values, because those of the sandbox may be secret.
+// differences returns rows for the pull request's description that list the fields in which the sandbox's Application
+// differs from production's. It ignores the promoted image and spec.suspended. The rows do not include values, because
+// the sandbox's values may be secret.
 func differences(source, production *unstructured.Unstructured) (rows [][2]string) {
 	if source == nil {
 		return nil

@@ -1,5 +1,20 @@
-// Package promotion decides what an App proposes for production, and what has become of it. It has
-// no client and no clock.
+// Package promotion contains the rules for promoting an App to production through a pull request. It decides what the
+// pull request contains, and what its outcome means for the App. The package does not use a client or read the clock.
+// Package review makes the calls to Kubernetes and the Git server.
+//
+// A promotion has four steps, which are a good order for reading:
+//  1. [Accept] validates a new request in spec.promotion, and returns the record for status.promotion.
+//  2. [Propose] generates the files and the description of the pull request.
+//  3. [Decide] records whether the pull request was merged or closed.
+//  4. [Observe] derives the App's state and its Promotion condition.
+//
+// The "answers" are the App's purpose and data scopes, which reviewers approve together with the image. The "evidence"
+// is a file that records the answers and the build. The App's "folder" in the repository contains the evidence and the
+// manifest of the Application. The "base" is the branch that the pull request targets.
+//
+// Changes must preserve two invariants. The image and the answers are fixed when a request is accepted, so that a later
+// build or edit cannot change what reviewers approve. Values that look like secrets must never be written to Git or to
+// the pull request.
 package promotion
 
 import (
@@ -20,41 +35,46 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 )
 
+// refuse returns an error that explains, in the Promotion condition, why a promotion cannot proceed.
 func refuse(reason, format string, args ...any) error {
 	return status.Waiting(v1alpha1.ConditionPromotion, reason, format, args...)
 }
 
 func digest(value any) string {
-	text, _ := json.Marshal(value) // all values are plain data
+	// Marshal cannot fail, because callers only pass plain data.
+	text, _ := json.Marshal(value)
 	return fmt.Sprintf("%x", sha256.Sum256(text))
 }
 
-// AnswersOf returns the answers in the spec of an App.
+// AnswersOf returns the purpose and the data scopes from an App's spec.
 func AnswersOf(app *v1alpha1.App) v1alpha1.Answers {
 	return v1alpha1.Answers{Purpose: app.Spec.Purpose, DataScopes: app.Spec.DataScopes}
 }
 
-// answersDigest ignores the order of the scopes.
+// answersDigest returns a hash of an App's purpose and data scopes. The order of the data scopes does not affect it.
 func answersDigest(a v1alpha1.Answers) string {
 	a.DataScopes = slices.SortedFunc(slices.Values(a.DataScopes), func(x, y v1alpha1.DataScope) int { return cmp.Compare(x.Name, y.Name) })
 	return digest(a)
 }
 
-// Path returns the folder of an App in the repository.
+// Path returns the path of an App's folder in the production repository.
 func Path(app *v1alpha1.App, git *v1alpha1.Git) string {
 	return strings.Trim(strings.ReplaceAll(git.Path, "__APP__", app.Name), "/")
 }
 
-// IsNew reports whether the spec has a request that was not accepted yet.
+// IsNew reports whether spec.promotion contains a request that the operator has not accepted yet. A request is new if
+// its request value or its image differs from the one in the status.
 func IsNew(app *v1alpha1.App) bool {
 	want, last := app.Spec.Promotion, app.Status.Promotion
 	return want != nil && (last == nil || last.Request != want.Request || last.DeclaredImage != want.Image)
 }
 
-// IsWanted reports whether the accepted request still stands: it was not removed, and its answers are true.
+// IsWanted reports whether the accepted promotion request is still valid. It becomes invalid if spec.promotion is
+// removed, or if the App's purpose or data scopes change.
 func IsWanted(app *v1alpha1.App) bool { return app.Spec.Promotion != nil && !answersChanged(app) }
 
-// NeedsWithdrawal reports whether the accepted request may have left a branch or an open pull request in Git.
+// NeedsWithdrawal reports whether the App has an accepted promotion request that was not merged as proposed. Such a
+// request may still have a branch or an open pull request on the Git server.
 func NeedsWithdrawal(app *v1alpha1.App) bool {
 	return app.Status.Promotion != nil && app.Status.Promotion.Decision != v1alpha1.Merged
 }
@@ -64,7 +84,7 @@ func answersChanged(app *v1alpha1.App) bool {
 	return accepted != nil && answersDigest(*accepted) != answersDigest(AnswersOf(app))
 }
 
-// CheckClass returns an error for a class without promotions.
+// CheckClass returns an error if the AppClass does not configure a Git repository, which promotions require.
 func CheckClass(class *v1alpha1.AppClass) error {
 	if class.Spec.Git == nil {
 		return refuse(v1alpha1.ReasonNoRepository, "AppClass %s has no repository for production: ask the platform team", class.Name)
@@ -72,7 +92,9 @@ func CheckClass(class *v1alpha1.AppClass) error {
 	return nil
 }
 
-// Accept freezes the image and the answers of a new request. The API server has checked that the spec is complete.
+// Accept validates a new promotion request and returns the value for status.promotion. That value fixes the image, the
+// purpose and the data scopes, so that later builds and edits do not change the request. Accept assumes that the spec
+// has all fields that a promotion requires, which the CRD's validation guarantees.
 func Accept(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) (*v1alpha1.Promotion, error) {
 	if err := checkExpiry(app, now); err != nil {
 		return nil, err
@@ -85,17 +107,20 @@ func Accept(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) (*v1alph
 	return &v1alpha1.Promotion{
 		Request: want.Request, RequestedBy: want.RequestedBy, RequestedAt: metav1.NewTime(now.Truncate(time.Second)),
 		Snapshot: *snapshot, DeclaredImage: want.Image, Answers: new(AnswersOf(app.DeepCopy())),
-		// The text of a request may come again. Its generation does not.
+		// Derive the branch name from the App's generation, which never repeats. A user can reuse an earlier value of
+		// spec.promotion.request.
 		Branch: fmt.Sprintf("promote/%s/%.12s", app.Name, digest([]any{app.UID, app.Generation})),
 	}, nil
 }
 
-// artifact returns what a new request promotes.
+// artifact returns the build that a new request promotes. If spec.promotion.image is set, it returns that image,
+// provided that the AppClass allows its registry. Otherwise it returns the App's latest build.
 func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, error) {
 	if image := app.Spec.Promotion.Image; image != "" {
 		registries := ptr.Deref(class.Spec.Production, v1alpha1.ProductionRules{}).Registries
 		for _, registry := range registries {
-			// A name without a slash is one on Docker Hub, even if it looks like a host.
+			// Require a slash, because a name without one refers to an image on Docker Hub even if it looks like a
+			// registry host.
 			if name := imageName(image); strings.Contains(name, "/") && strings.HasPrefix(name+"/", strings.ReplaceAll(registry, "__APP__", app.Name)+"/") {
 				return &v1alpha1.Artifact{Image: image}, nil
 			}
@@ -104,7 +129,9 @@ func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, 
 			class.Name, cmp.Or(strings.Join(registries, ", "), "none"))
 	}
 	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionBuild); c != nil && c.Reason == v1alpha1.ReasonResultsMissing {
-		return nil, refuse(v1alpha1.ReasonNoBuild, "%s", c.Message) // an older build is not what was asked for
+		// The newest build lacks its results. Do not fall back to an older build, which the user did not intend to
+		// promote.
+		return nil, refuse(v1alpha1.ReasonNoBuild, "%s", c.Message)
 	}
 	if app.Status.SandboxArtifact == nil {
 		return nil, refuse(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline, or set spec.promotion.image")
@@ -112,17 +139,20 @@ func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, 
 	return app.Status.SandboxArtifact, nil
 }
 
-// Verdict is how a pull request compares with the proposal.
+// Verdict is the result of comparing a pull request with the changes that the operator proposed.
 type Verdict struct {
-	// Intact is true if the App's folder is as proposed. An open pull request must also change nothing else.
+	// Intact is true if the App's folder contains exactly the proposed change. For an open pull request, it also
+	// requires that no files outside the folder are changed.
 	Intact bool
-	// OtherFiles were merged outside of the App's folder.
+	// OtherFiles lists the files outside the App's folder that a merged pull request also changed.
 	OtherFiles []string
-	// Conflict is true if the pull request is open, and cannot be merged.
+	// Conflict is true if the pull request is open and has a merge conflict in the App's folder.
 	Conflict bool
 }
 
-// DescribeOthers names what was merged along with the proposal, or returns "" if there is nothing to warn of.
+// DescribeOthers returns text for a warning about additional files that were merged together with an intact promotion.
+// It returns an empty string if there are none, if the pull request is not merged, or if the App's folder is not as
+// proposed.
 func DescribeOthers(pull gitprovider.PullRequest, verdict Verdict) string {
 	names := verdict.OtherFiles
 	if pull.Truncated {
@@ -134,14 +164,18 @@ func DescribeOthers(pull gitprovider.PullRequest, verdict Verdict) string {
 	return "other files than were proposed: " + status.Shorten(strings.Join(names, ", "))
 }
 
-// Decide records the state of a pull request. One that is open and should not or cannot be merged is an error.
+// Decide records the outcome of a pull request in p. It returns an error if the pull request is still open and either
+// contains changes that the operator did not propose or has a merge conflict.
 func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict) error {
 	p.URL, p.Decision, p.DecidedBy, p.DecidedAt = cmp.Or(p.URL, pull.URL), "", pull.MergedBy, nil
 	switch {
 	case pull.State == gitprovider.Merged && verdict.Intact:
 		p.Decision = v1alpha1.Merged
-		if others := DescribeOthers(pull, verdict); others != "" { // added once, because this decision is final
-			const room = 170 // what the longest list of files leaves of the field's 512 characters
+		// The warning is not appended twice, because Decide is not called again after the decision is Merged.
+		if others := DescribeOthers(pull, verdict); others != "" {
+			// room is how much of the existing warning is kept. The field is limited to 512 characters, and the longest
+			// list of files needs the rest.
+			const room = 170
 			p.Warning = strings.TrimSpace(fmt.Sprintf("%.*s (with %s)", room, p.Warning, others))
 		}
 	case pull.State == gitprovider.Merged:
@@ -160,16 +194,17 @@ func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict
 	return nil
 }
 
-// AddWarning adds a remark to the warning of a promotion, unless it is there. The condition Promotion shows it to the
-// owner, who cannot read the Events of an App.
+// AddWarning appends a remark to status.promotion.warning, unless the warning already contains it. The warning is
+// included in the Promotion condition, because the App's owner is not permitted to read the App's Events.
 func AddWarning(p *v1alpha1.Promotion, remark string) {
-	const maxLength = 512 // of the field
+	// maxLength is the CRD's length limit for the warning field.
+	const maxLength = 512
 	if !strings.Contains(p.Warning, remark) {
 		p.Warning = fmt.Sprintf("%.*s", maxLength, strings.TrimSpace(p.Warning+" "+remark))
 	}
 }
 
-// Observe returns the state of an App and its condition Promotion.
+// Observe computes status.state and the Promotion condition of an App from its recorded promotion.
 func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	p := ptr.Deref(app.Status.Promotion, v1alpha1.Promotion{})
 	wayOut := askAgain + " " + p.Warning
@@ -190,11 +225,15 @@ func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonRejected, "the pull request was closed: %s. %s", p.URL, wayOut)
 }
 
-// observeMerged compares a merged request with what the base branch has now.
+// observeMerged computes the state and the Promotion condition of an App whose pull request was merged. The App only
+// counts as promoted while the base branch still contains the promoted image, and the approved purpose and data scopes
+// still match the spec.
 func observeMerged(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	p := app.Status.Promotion
 	switch inGit := app.Status.Production; {
-	case inGit == nil: // 0.2 saw the merge, and Git has not answered since
+	// Operator version 0.2 recorded the merge without setting status.production, and the base branch has not been read
+	// since. There is nothing to compare with yet.
+	case inGit == nil:
 	case inGit.Image != p.Snapshot.Image:
 		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProductionChanged, "Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, askAgain)
 	case inGit.AnswersDigest != answersDigest(AnswersOf(app)) || answersChanged(app):

@@ -19,27 +19,30 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// Proposal is the commit and the pull request of an accepted request.
+// Proposal contains the files to commit and the text of the pull request for an accepted promotion request.
 type Proposal struct {
-	// Title has no text of people, so it is safe in a commit message.
+	// Title and Body are the title and the description of the pull request. The title contains no free-form user input,
+	// so it is safe to use in a commit message.
 	Title, Body string
-	// Warning tells the owner what is left out, or is "".
+	// Warning tells the App's owner what the promotion does not include. It is empty if there is nothing to report.
 	Warning string
-	Folder  Folder
+	// Folder is the proposed content of the App's folder.
+	Folder Folder
 }
 
-// Contents is what runs in a sandbox.
+// Contents describes the workloads in a sandbox at the time of a promotion.
 type Contents struct {
-	// Application has the name of the App, or is nil.
+	// Application is the sandbox's Application that has the same name as the App. It is nil if there is none.
 	Application *unstructured.Unstructured
-	// SecretKeys are the names of the keys in the own Secret of that Application.
+	// SecretKeys lists the keys of the Secret that has the same name as the Application.
 	SecretKeys []string
-	// Others are the kinds and names of the other workloads, which are not promoted.
+	// Others lists the kind and name of each other workload in the sandbox. These workloads are not promoted.
 	Others []string
 }
 
-// Propose returns the proposal for the accepted request of an App. base is the folder on the base branch. A manifest that
-// exists gets only the new image.
+// Propose generates the files and the pull request text for an App's accepted promotion request. The base parameter is
+// the App's folder on the base branch. If that folder already contains a manifest, only its image is changed. Otherwise
+// the manifest is generated from the sandbox's Application.
 func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, contents Contents, base Folder) (*Proposal, error) {
 	accepted := app.Status.Promotion
 	source := contents.Application
@@ -96,7 +99,7 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, contents Contents, bas
 	return p, nil
 }
 
-// leftBehind returns a row for each workload that is not promoted.
+// leftBehind returns a row for the pull request's description for each workload that is not promoted.
 func leftBehind(others []string) (rows [][2]string) {
 	for _, other := range others {
 		rows = append(rows, [2]string{"Not promoted", other})
@@ -104,7 +107,9 @@ func leftBehind(others []string) (rows [][2]string) {
 	return rows
 }
 
-// manifestOf returns the Application for production, or "" if there is none.
+// manifestOf returns the YAML of the production Application with the given image. It uses the manifest from the base
+// branch if there is one, and otherwise converts the sandbox's Application. It returns an empty string if neither
+// exists.
 func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, base Folder, image string) (string, error) {
 	if manifest := base[ManifestFile]; manifest != "" {
 		return WithImage(manifest, image)
@@ -126,6 +131,7 @@ func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, bas
 	return WithImage(string(text), image)
 }
 
+// summary returns the rows of the "Evidence" section in the pull request's description.
 func summary(e Evidence, base Folder, warning string) (rows [][2]string) {
 	var scopes []string
 	for _, scope := range e.DataScopes {
@@ -151,12 +157,16 @@ func summary(e Evidence, base Folder, warning string) (rows [][2]string) {
 	return rows
 }
 
-// reference matches what a server takes for an issue or a person. A squashed commit has the text of its
-// pull request, and "closes #1" in a commit closes the issue even if it is indented.
+// reference matches text that a Git server interprets as a reference to an issue or as a mention of a user. Such text
+// must be defused even inside a code block. A squash merge copies the pull request's description into the commit
+// message, where "closes #1" closes the issue even if it is indented.
 var reference = regexp.MustCompile(`(?i)([#!]|\bG[HL]-|/(?:issues|incident|pulls?|merge_requests|work_items)/)(\d)|(\B@)(\w)`)
 
-// section returns a heading with rows, or "" without rows. Each row is one indented line, so servers show it as
-// code: people cannot write links, or the quick actions of GitLab, which begin a line.
+// section formats a heading and its rows for the pull request's description. It returns an empty string if no row has a
+// value.
+//
+// Each row is a single indented line, which Git servers render as code. This prevents user input from creating links,
+// or from triggering GitLab's quick actions, which must be at the start of a line.
 func section(heading string, rows [][2]string) string {
 	const maxRows = 40
 	text := ""

@@ -18,8 +18,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// readSandbox returns the Application with the name of the App, and the other workloads. It leaves out Jobs, which run once,
-// and the children of other objects.
+// readSandbox returns the sandbox's Application that has the same name as the App, and a list of the other workloads in
+// the sandbox. That list omits Jobs, because they only run once, and objects that are owned by a controller or are
+// being deleted.
 func (p *promoter) readSandbox(ctx context.Context) (promotion.Contents, error) {
 	application, err := p.application(ctx)
 	if err != nil {
@@ -52,7 +53,7 @@ func (p *promoter) readSandbox(ctx context.Context) (promotion.Contents, error) 
 	return contents, nil
 }
 
-// application returns the Application in the sandbox that has the name of the App, or nil.
+// application returns the sandbox's Application that has the same name as the App. It returns nil if there is none.
 func (p *promoter) application(ctx context.Context) (*unstructured.Unstructured, error) {
 	o := &unstructured.Unstructured{}
 	o.SetGroupVersionKind(sandbox.ApplicationKind)
@@ -63,7 +64,8 @@ func (p *promoter) application(ctx context.Context) (*unstructured.Unstructured,
 	return o, err
 }
 
-// secretKeys returns the names of the keys in the own Secret of an Application, which may be nil.
+// secretKeys returns the sorted keys of the Secret that has the same name as the given Application. It returns no keys
+// if the Application is nil or the Secret does not exist.
 func (p *promoter) secretKeys(ctx context.Context, application *unstructured.Unstructured) ([]string, error) {
 	if application == nil {
 		return nil, nil

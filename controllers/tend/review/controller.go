@@ -23,49 +23,57 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Workers is the number of Apps that are reviewed at the same time. One Git server gets at most a fifth of them.
+// Workers is the number of Apps whose promotions are reconciled concurrently. A single Git server can occupy at most a
+// fifth of these workers.
 const Workers = 5 * gitprovider.MaxSessions
 
 const (
-	// busyRetry is the least time until an App tries again to get a session with its Git server.
+	// busyRetry is the minimum delay before a reconcile is retried when all sessions of the App's Git server are in
+	// use.
 	busyRetry = 500 * time.Millisecond
-	// withdrawalGrace is how long the deletion of an App waits for a failing Git server, which is asked every withdrawalRetry.
+	// withdrawalGrace is how long the deletion of an App is delayed if its pull request cannot be closed because the
+	// Git server fails. withdrawalRetry is the interval between attempts during that time.
 	withdrawalGrace, withdrawalRetry = time.Minute, 15 * time.Second
 )
 
-// Reconciler keeps status.promotion, status.production, status.state and the condition Promotion. It has
-// workers of its own, so that nothing that governs a sandbox waits for Git. All fields are required.
+// Reconciler maintains status.promotion, status.production, status.state and the Promotion condition of each App. It
+// runs as a separate controller, so that enforcing a sandbox's rules never waits for a Git server. All fields are
+// required.
 type Reconciler struct {
 	Client client.Reader
 	Live   client.Reader
-	// Secrets is a cache with the metadata of all Secrets.
+	// Secrets is a cache that contains the metadata of all Secrets.
 	Secrets client.Reader
 	Status  *status.Reporter
 	Git     *gitprovider.Clients
-	// Polls has the last poll of each App, by its UID.
+	// Polls records the last poll of the Git server for each App, keyed by the App's UID.
 	Polls *utilcache.Expiring
 }
 
-// poll is a reconcile that was free to ask the Git server, whether it succeeded or not.
+// poll records a reconcile that was allowed to query the Git server, regardless of whether the queries succeeded. The
+// server is not polled again before the time in next, unless the inputs change.
 type poll struct {
 	inputs inputs
 	next   time.Time
 }
 
-// inputs are the things whose change is a reason to poll before the interval has passed.
+// inputs contains the values that determine whether an App's Git server is polled early. If any of them changes, the
+// next reconcile polls without waiting for the interval to pass.
 type inputs struct {
 	generation int64
-	// class and secret are resource versions.
+	// class and secret are the resource versions of the AppClass and of the Secret with the Git token.
 	class, secret string
-	// forced is the annotation reconcile.
+	// forced is the value of the App's `reconcile` annotation.
 	forced string
-	// build identifies the latest build while a request waits to be accepted.
+	// build identifies the App's latest build. It is only set while a promotion request is waiting to be accepted.
 	build string
-	// waiver is the annotation resume while a request waits to be accepted.
+	// waiver is the value of the App's `resume` annotation, which can postpone the App's expiry. It is only set while a
+	// promotion request is waiting to be accepted.
 	waiver string
 }
 
-// Reconcile implements reconcile.Reconciler. It sends no request for an App without a promotion, or between polls.
+// Reconcile implements reconcile.Reconciler. It does not send any requests if the App has no promotion, or if the next
+// poll of the Git server is not due yet.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	app := &v1alpha1.App{}
 	if err := r.Client.Get(ctx, req.NamespacedName, app); err != nil {
@@ -75,12 +83,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if !p.hasWork() {
 		return ctrl.Result{}, nil
 	}
-	// A deletion goes on without the class.
+	// A missing AppClass ends the reconcile, unless the App is being deleted. A deletion must be able to finish without
+	// the AppClass.
 	err := r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, p.class)
 	if client.IgnoreNotFound(err) != nil || err != nil && !p.w.Deleting() {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
-	if decode.Check(p.class) != nil && !p.w.Deleting() { // the condition Ready says so
+	// Skip an App whose AppClass cannot be decoded. The sandbox controller reports that problem in the Ready condition.
+	if decode.Check(p.class) != nil && !p.w.Deleting() {
 		return ctrl.Result{}, nil
 	}
 	var next time.Duration
@@ -98,8 +108,11 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return ctrl.Result{RequeueAfter: next}, err
 }
 
-// hasWork reports whether there is a promotion to look at. It waits until the reconciler of sandboxes has seen the
-// current spec: the namespace then belongs to the App, and a new request finds the latest build in the status.
+// hasWork reports whether the App has a promotion that can be processed now.
+//
+// Unless the App is being deleted, it returns false until the sandbox controller has reconciled the current generation.
+// That ensures that the sandbox's namespace belongs to the App, and that a new request finds the latest build in the
+// status.
 func (p *promoter) hasWork() bool {
 	if p.w.Deleting() {
 		return p.w.HasFinalizer() && promotion.NeedsWithdrawal(p.app)
@@ -116,7 +129,8 @@ func (p *promoter) hasWork() bool {
 	return !p.w.Paused() && !meta.IsStatusConditionPresentAndEqual(conditions, v1alpha1.ConditionBuild, metav1.ConditionUnknown)
 }
 
-// begin takes a session with the Git server, and checks that the cache has shown the latest App. The caller calls end.
+// begin reserves one of the Git server's sessions, and checks that the cached App is up to date. If it succeeds, the
+// caller must call the returned function to free the session.
 func (p *promoter) begin(ctx context.Context) (end func(), err error) {
 	end = func() {}
 	if git := p.class.Spec.Git; git != nil {
@@ -131,8 +145,9 @@ func (p *promoter) begin(ctx context.Context) (end func(), err error) {
 	return end, nil
 }
 
-// pollIfDue brings the promotion up to date, and returns the time until the next poll. Most reconciles have other
-// causes, and must not use up the rate limit of the Git server.
+// pollIfDue synchronizes the promotion with the Git server if the poll interval has passed or a relevant input has
+// changed. It returns the time until the next poll. Most reconciles are triggered by unrelated changes to the App, and
+// polling on each of them would use up the Git server's rate limit.
 func (p *promoter) pollIfDue(ctx context.Context) (time.Duration, error) {
 	secret, err := p.secretVersion(ctx)
 	if err != nil {
@@ -153,7 +168,9 @@ func (p *promoter) pollIfDue(ctx context.Context) (time.Duration, error) {
 	if err = p.report(ctx, problem); err != nil {
 		return 0, err
 	}
-	if problem == nil && promotion.IsNew(p.app) { // an outdated request was dropped, and the spec's is accepted next
+	// The previous request was dropped, but the request in the spec has not been accepted yet. Requeue the App so that
+	// the next reconcile accepts it.
+	if problem == nil && promotion.IsNew(p.app) {
 		return 0, status.ErrStale
 	}
 	interval := p.pollInterval(problem)
@@ -161,7 +178,8 @@ func (p *promoter) pollIfDue(ctx context.Context) (time.Duration, error) {
 	return interval, nil
 }
 
-// secretVersion returns the resource version of the Secret with the token, or "" if there is none.
+// secretVersion returns the resource version of the Secret that contains the Git token. It returns an empty string if
+// the AppClass does not configure Git or the Secret does not exist.
 func (p *promoter) secretVersion(ctx context.Context) (string, error) {
 	git := p.class.Spec.Git
 	if git == nil {
@@ -195,18 +213,21 @@ func (p *promoter) inputs(secretVersion string) inputs {
 	return in
 }
 
-// pollInterval returns the time until the Git server is asked again.
+// pollInterval returns the time until the next poll of the Git server. The interval is shorter while a pull request is
+// in review or after a problem.
 func (p *promoter) pollInterval(problem error) time.Duration {
 	switch git := p.class.Spec.Git; {
 	case problem == nil && p.app.Status.State != v1alpha1.StateInReview:
 		return p.w.Resync
-	case git != nil && git.Provider == v1alpha1.GitHub: // it allows 5,000 requests an hour
+	// Poll GitHub less often, because it allows only 5,000 requests per hour.
+	case git != nil && git.Provider == v1alpha1.GitHub:
 		return min(5*time.Minute, p.w.Resync)
 	}
 	return min(time.Minute, p.w.Resync)
 }
 
-// report writes the status. A problem goes into the condition Promotion, and does not keep the sandbox from being Ready.
+// report writes the App's state and Promotion condition to its status. If problem is not nil, it is reported in the
+// Promotion condition, which does not affect the App's Ready condition.
 func (p *promoter) report(ctx context.Context, problem error) error {
 	state, condition := promotion.Observe(p.app)
 	p.app.Status.State = state
@@ -223,7 +244,7 @@ func (p *promoter) report(ctx context.Context, problem error) error {
 	return p.w.SaveConditions(ctx, condition)
 }
 
-// asCondition returns the condition Promotion for an error.
+// asCondition converts an error to a Promotion condition with the status False.
 func asCondition(err error) metav1.Condition {
 	reason, message := v1alpha1.ReasonUnreachable, status.Shorten(err.Error())
 	if known, isKnown := errors.AsType[*status.Error](err); isKnown {
@@ -234,8 +255,9 @@ func asCondition(err error) metav1.Condition {
 	return status.False(v1alpha1.ConditionPromotion, reason, message)
 }
 
-// finalize withdraws the pull request of an App that is being deleted, and removes it from the status, for which the
-// finalizer waits. It gives up after withdrawalGrace, with an Event.
+// finalize withdraws the pull request of an App that is being deleted. It then clears status.promotion, which allows
+// the sandbox controller to remove the App's finalizer. If the withdrawal still fails after withdrawalGrace, finalize
+// gives up and records a warning Event.
 func (p *promoter) finalize(ctx context.Context) error {
 	end, err := p.begin(ctx)
 	if err != nil {
@@ -243,13 +265,16 @@ func (p *promoter) finalize(ctx context.Context) error {
 	}
 	defer end()
 	if err = p.withdraw(ctx); err != nil {
-		_, isMisconfigured := errors.AsType[*status.Error](err) // the class or its Secret is gone
+		// A status.Error means that the AppClass or its token Secret is missing. Retrying would not help, so give up
+		// immediately.
+		_, isMisconfigured := errors.AsType[*status.Error](err)
 		if !isMisconfigured && time.Since(p.app.DeletionTimestamp.Time) < withdrawalGrace {
 			return status.Later(withdrawalRetry)
 		}
 		p.warnNotClosed(err)
 	}
-	// The reconciler of sandboxes has reported the deletion meanwhile, and a conflict would repeat the attempt.
+	// Read the App again, because the sandbox controller has probably updated its status to report the deletion. A
+	// conflict while saving would cause the whole withdrawal to be repeated.
 	if err = p.w.Refresh(ctx); err != nil {
 		return err
 	}

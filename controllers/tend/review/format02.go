@@ -7,8 +7,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
 )
 
-// convert02 adds the answers and the digest to a request that 0.2 has accepted. They come from its commit,
-// or from the spec if it has no pull request yet.
+// convertLegacyRequest fills in the fields of status.promotion that operator version 0.2 did not record: the answers
+// (purpose and data scopes), the folder's path and its digest. It reads them from the proposed commit. If the request
+// has no pull request yet, it only sets the answers, and takes them from the spec.
 func (r *pullRequest) convert02(ctx context.Context) error {
 	accepted := r.accepted()
 	if accepted.Answers != nil {

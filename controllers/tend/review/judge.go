@@ -9,9 +9,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
 )
 
-// judge compares the pull request with the proposal: if its branch has moved, and at the merge.
+// judge checks whether the pull request still contains exactly the changes that the operator proposed. It only reads
+// the changed files if the pull request was merged, or if it is open and its branch no longer points to the operator's
+// commit.
 func (r *pullRequest) judge(ctx context.Context) (verdict promotion.Verdict, err error) {
-	unmoved := r.pull.Head == r.accepted().SnapshotRef || r.pull.Head == "" // GitLab fills in a new merge request later
+	// An empty head counts as unchanged, because GitLab fills in the head of a new merge request with a delay.
+	unmoved := r.pull.Head == r.accepted().SnapshotRef || r.pull.Head == ""
 	if r.pull.State == gitprovider.Closed || r.pull.State == gitprovider.Open && unmoved {
 		return promotion.Verdict{Intact: unmoved}, nil
 	}
@@ -31,8 +34,9 @@ func (r *pullRequest) judge(ctx context.Context) (verdict promotion.Verdict, err
 	return verdict, err
 }
 
-// isProposed reports whether the App's folder at a commit is the proposed one, or the proposal applied to one of the
-// versions of the base branch that bases returns.
+// isProposed reports whether the App's folder at the given commit contains exactly the proposed change. The folder must
+// either equal the proposed one, or be the result of applying the proposal to another version of the base branch. The
+// bases function returns the versions to try.
 func (r *pullRequest) isProposed(ctx context.Context, commit string, bases func(context.Context) ([]string, error)) (bool, error) {
 	accepted := r.accepted()
 	result, err := readFolder(ctx, r.repository, commit, accepted.Path)
@@ -56,7 +60,8 @@ func (r *pullRequest) isProposed(ctx context.Context, commit string, bases func(
 	return false, nil
 }
 
-// mergeBase returns the commit that the server compares the branch with, or none while it computes that.
+// mergeBase returns a list that contains the pull request's merge base. The list is empty while the Git server is still
+// computing it.
 func (r *pullRequest) mergeBase(ctx context.Context) ([]string, error) {
 	base, err := r.repository.MergeBase(ctx, r.pull)
 	if err != nil || base == "" {
@@ -65,15 +70,20 @@ func (r *pullRequest) mergeBase(ctx context.Context) ([]string, error) {
 	return []string{base}, nil
 }
 
-// basesOfBranch returns the merge base, and the base branch itself: the merge base lags behind an update of the branch.
+// basesOfBranch returns the versions of the base branch that an open pull request may be based on: its merge base and
+// the current base branch. The latter is needed because the server reports an outdated merge base for a while after the
+// pull request's branch is updated.
 func (r *pullRequest) basesOfBranch(ctx context.Context) ([]string, error) {
 	bases, err := r.mergeBase(ctx)
 	return append(bases, r.class.Spec.Git.BaseBranch), err
 }
 
-// basesOfMerge returns the merge base, and the parents of the merge commit. After a rebase or a fast-forward, a parent
-// can be a commit that somebody has put in front of the proposed one. The parents then count only if the server's own
-// comparison of the pull request shows no such change.
+// basesOfMerge returns the versions of the base branch that a merged pull request may have been applied to: its merge
+// base and, if they can be trusted, the parents of the merge commit.
+//
+// After a rebase or a fast-forward merge, the parent can be an extra commit that a user added to the pull request's
+// branch. Treating that commit as the base would hide its changes. In those cases, the parents are only included if the
+// Git server's own comparison of the pull request shows no extra change.
 func (r *pullRequest) basesOfMerge(ctx context.Context) ([]string, error) {
 	bases, err := r.mergeBase(ctx)
 	if err != nil {
@@ -85,7 +95,9 @@ func (r *pullRequest) basesOfMerge(ctx context.Context) ([]string, error) {
 	}
 	trusted, err := r.isSingleCommit(ctx, parents)
 	if err == nil && !trusted {
-		trusted = slices.Contains(bases, r.pull.Head) // Gitea has compared after a fast-forward, and shows nothing
+		// If Gitea compares the branches again after a fast-forward merge, it reports the head as the merge base. Its
+		// comparison is then empty and cannot show an extra change.
+		trusted = slices.Contains(bases, r.pull.Head)
 	}
 	if err == nil && !trusted {
 		trusted, err = r.isProposed(ctx, r.pull.Head, r.mergeBase)
@@ -96,7 +108,8 @@ func (r *pullRequest) basesOfMerge(ctx context.Context) ([]string, error) {
 	return bases, err
 }
 
-// isSingleCommit reports whether the parents of the merge commit show that it was put on top of the base branch.
+// isSingleCommit reports whether the pull request was merged as a single commit on top of the base branch, which is the
+// case for a merge commit or a squash. The parents parameter lists the parents of the resulting commit.
 func (r *pullRequest) isSingleCommit(ctx context.Context, parents []string) (bool, error) {
 	if r.pull.MergeCommit == "" || r.pull.MergeCommit == r.pull.Head || len(parents) == 0 {
 		return false, nil
@@ -104,13 +117,15 @@ func (r *pullRequest) isSingleCommit(ctx context.Context, parents []string) (boo
 	if len(parents) > 1 {
 		return true, nil
 	}
-	// A squash looks like the last commit of a rebase, unless its parent is also that of the head.
+	// A commit with one parent can be either a squash or the last of several rebased commits. Only treat it as a squash
+	// if its parent is also a parent of the pull request's head.
 	ofHead, err := r.repository.Parents(ctx, r.pull.Head)
 	return slices.Contains(ofHead, parents[0]), err
 }
 
 // hasConflict reports whether an open pull request cannot be merged because the App's folder has changed on the base
-// branch. The server's word is not enough: Gitea says the same while it checks a pull request.
+// branch. It compares the folders in addition to checking the server's flag, because Gitea also reports a pull request
+// as unmergeable while it is still checking for conflicts.
 func (r *pullRequest) hasConflict(ctx context.Context) (bool, error) {
 	if r.pull.State != gitprovider.Open || !r.pull.Unmergeable {
 		return false, nil

@@ -15,20 +15,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/sandbox"
 )
 
-// pullRequest is the pull request of the accepted request, as a repository has it now.
+// pullRequest holds the current state of the pull request for an App's accepted promotion request, and the repository
+// that contains it.
 type pullRequest struct {
 	*promoter
 	repository gitprovider.Repository
-	// number is 0 if there is no pull request.
+	// number is the number of the pull request. It is 0 if the pull request does not exist.
 	number int64
 	pull   gitprovider.PullRequest
 }
 
-// accepted returns status.promotion, which each write of the status may replace.
+// accepted returns the App's status.promotion. Call it again after writing the status, because a write can replace the
+// pointer.
 func (r *pullRequest) accepted() *v1alpha1.Promotion { return r.app.Status.Promotion }
 
-// findPullRequest reads the pull request in the repository where it was proposed. If that is refused, the
-// repository may have been renamed to what the class has now.
+// findPullRequest reads the App's pull request from the repository that is recorded in the status. If the Git server
+// rejects that request, the repository may have been renamed, so it also tries the repository that the AppClass
+// currently specifies.
 func (p *promoter) findPullRequest(ctx context.Context) (r *pullRequest, err error) {
 	if err = promotion.CheckClass(p.class); err != nil {
 		return nil, err
@@ -49,7 +52,8 @@ func (p *promoter) findPullRequest(ctx context.Context) (r *pullRequest, err err
 	return nil, err
 }
 
-// read reads the pull request. Without a number, as after a lost answer, it looks for the branch.
+// read fetches the pull request from the Git server. If its number is not known, read searches by branch name. This
+// finds a pull request that was created even though the operator never received the response.
 func (r *pullRequest) read(ctx context.Context) (err error) {
 	branch := r.accepted().Branch
 	if r.number == 0 {
@@ -64,15 +68,17 @@ func (r *pullRequest) read(ctx context.Context) (err error) {
 	return err
 }
 
-// commit creates the branch. Its files are recorded before, and its commit after, so that what a crash
-// leaves behind is recognized.
+// commit creates the promotion's branch with the proposed files. It saves a digest of the files in the status before it
+// creates the branch, and saves the commit's SHA afterwards. After a crash, the operator can therefore tell whether an
+// existing branch contains the current proposal.
 func (r *pullRequest) commit(ctx context.Context, base folder, proposal *promotion.Proposal) error {
 	git, accepted := r.class.Spec.Git, r.accepted()
 	if digest := proposal.Folder.Digest(); accepted.Digest != digest || accepted.Path != base.path || accepted.Repository != git.Repository {
 		if err := gitprovider.EnsureDeleted(ctx, r.repository, accepted.Branch); err != nil {
 			return err
 		}
-		if accepted.Digest != "" { // the warning is about an earlier proposal
+		// The proposal has changed, so discard the warning that described the previous one.
+		if accepted.Digest != "" {
 			accepted.Warning = ""
 		}
 		promotion.AddWarning(accepted, proposal.Warning)
@@ -91,7 +97,8 @@ func (r *pullRequest) commit(ctx context.Context, base folder, proposal *promoti
 	return r.savePromotion(ctx)
 }
 
-// withdraw closes the pull request and deletes its branch, unless it was merged.
+// withdraw closes the pull request if it is open, and deletes its branch unless it was merged. If the branch is
+// protected from deletion, it only records a warning.
 func (r *pullRequest) withdraw(ctx context.Context) error {
 	if r.pull.State == gitprovider.Open {
 		if err := cmp.Or(r.repository.Close(ctx, r.number), r.read(ctx)); err != nil {
@@ -110,7 +117,8 @@ func (r *pullRequest) withdraw(ctx context.Context) error {
 	return err
 }
 
-// observe records what has become of the pull request, once everything about it was read.
+// observe reads the pull request's changes and approvals, and records its outcome in status.promotion. The outcome is
+// only recorded after all reads have succeeded. For a newly opened pull request, observe also requests a review.
 func (r *pullRequest) observe(ctx context.Context) error {
 	accepted := r.accepted()
 	if accepted.URL == "" && r.pull.State == gitprovider.Open {
@@ -143,7 +151,8 @@ func (r *pullRequest) observe(ctx context.Context) error {
 	return promotion.Decide(accepted, r.pull, verdict)
 }
 
-// requestReview asks the approvers, and records them only if that was possible.
+// requestReview requests a review from the AppClass's approver group, and records the group in the status if that
+// succeeds. If the Git server rejects the request, it adds a warning instead of failing.
 func (r *pullRequest) requestReview(ctx context.Context) error {
 	group := r.class.Spec.Git.ApproverGroup
 	if group == "" {

@@ -18,7 +18,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
 )
 
-// connect returns a repository on the Git server of the class. It reads the Secret each time, so the token may change.
+// connect returns a client for a repository on the AppClass's Git server. It reads the token Secret on every call, so
+// that a rotated token takes effect immediately.
 func (p *promoter) connect(ctx context.Context, repository string) (gitprovider.Repository, error) {
 	git := p.class.Spec.Git
 	name, secret := client.ObjectKey(git.TokenSecretRef), &corev1.Secret{}
@@ -43,7 +44,7 @@ func (p *promoter) connect(ctx context.Context, repository string) (gitprovider.
 	return gitea.New(config)
 }
 
-// folder is the folder of an App at a branch or commit.
+// folder contains the files of an App's folder as they exist at one branch or commit.
 type folder struct {
 	promotion.Folder
 	path     string
@@ -63,7 +64,7 @@ func readFolder(ctx context.Context, repository gitprovider.Repository, ref, dir
 	return f, nil
 }
 
-// changes returns the files of a commit that turns the folder into another.
+// changes returns the file changes that a commit needs to turn this folder into the given one.
 func (f folder) changes(to promotion.Folder) (files []gitprovider.File) {
 	for _, name := range promotion.Files {
 		if f.Folder[name] != to[name] {
@@ -73,7 +74,7 @@ func (f folder) changes(to promotion.Folder) (files []gitprovider.File) {
 	return files
 }
 
-// readBase reads the App's folder on the base branch, and sets status.production.
+// readBase reads the App's folder on the base branch, and updates status.production in memory.
 func (p *promoter) readBase(ctx context.Context) (gitprovider.Repository, folder, error) {
 	if err := promotion.CheckClass(p.class); err != nil {
 		return nil, folder{}, err
@@ -84,7 +85,9 @@ func (p *promoter) readBase(ctx context.Context) (gitprovider.Repository, folder
 		return nil, folder{}, err
 	}
 	base, err := readFolder(ctx, repository, git.BaseBranch, promotion.Path(p.app, git))
-	if err == nil && len(base.Folder) == 0 { // it looks the same to an account without access
+	// The folder also appears empty if the account has no access to the repository. Read the branch to tell the two
+	// cases apart.
+	if err == nil && len(base.Folder) == 0 {
 		_, _, err = repository.Branch(ctx, git.BaseBranch)
 	}
 	if err == nil {

@@ -1,5 +1,14 @@
-// Package review keeps the pull request of an App's promotion: it opens, follows and withdraws it.
-// Package promotion decides what is proposed, and what the result means.
+// Package review contains the controller that manages the pull request for an App's promotion to production. It opens
+// the pull request, polls it until it is merged, and withdraws it if the request is replaced or removed. Withdrawing
+// means closing the pull request and deleting its branch. The controller never merges anything.
+//
+// Package promotion decides what is proposed and what the outcome means, and explains the terms. Package gitprovider
+// provides access to the Git server. Start reading at [Reconciler.Reconcile], which decides when to poll, and then at
+// promoter.follow, which performs one poll.
+//
+// Changes must preserve two invariants. The operator saves an accepted request in the App's status before it creates
+// anything in Git, so that it resumes the same promotion after a crash. An App only counts as promoted if its folder
+// was merged with exactly the proposed change, which judge.go verifies.
 package review
 
 import (
@@ -13,20 +22,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/promotion"
 )
 
-// promoter is one reconcile of an App. It changes only the App's status.
+// promoter holds the state of one reconcile of an App's promotion. The App's status is the only Kubernetes state that
+// it modifies.
 type promoter struct {
 	*Reconciler
 	w     *status.Writer
 	app   *v1alpha1.App
 	class *v1alpha1.AppClass
-	// leftover is the remark about a branch that this reconcile could not remove, or "".
+	// leftover is the warning about a branch that this reconcile could not delete. It is empty if there is no such
+	// branch.
 	leftover string
-	// base is the App's folder on the base branch, or nil if this reconcile has not read it.
+	// base is the App's folder on the base branch. It is nil if this reconcile has not read the folder.
 	base promotion.Folder
 }
 
-// follow accepts a new request, and brings the accepted one up to date. A new request that is
-// refused does not hide what becomes of the last one.
+// follow accepts a new promotion request from the spec, if there is one, and synchronizes the accepted request with the
+// Git server. If the new request is rejected, follow still tracks the pull request of the previous one.
 func (p *promoter) follow(ctx context.Context) error {
 	if !promotion.IsNew(p.app) {
 		return p.sync(ctx)
@@ -50,13 +61,17 @@ func (p *promoter) follow(ctx context.Context) error {
 	}
 	next.Warning = p.leftover
 	p.app.Status.Promotion = next
-	if err = p.savePromotion(ctx); err != nil { // a crash must not propose another build
+	// Save the accepted request before creating anything in Git. After a crash, the operator might otherwise accept the
+	// request again with a newer build.
+	if err = p.savePromotion(ctx); err != nil {
 		return err
 	}
 	return p.sync(ctx)
 }
 
-// isPromoted reports whether a new request repeats the merged one, and the base branch still has its image and answers.
+// isPromoted reports whether a new promotion request would change nothing. That is the case if it is for the same image
+// as the last merged request, and the base branch still contains that image with the App's current purpose and data
+// scopes.
 func (p *promoter) isPromoted(ctx context.Context, next *v1alpha1.Promotion) (bool, error) {
 	last := p.app.Status.Promotion
 	if last == nil || last.Decision != v1alpha1.Merged {
@@ -74,18 +89,25 @@ func (p *promoter) isPromoted(ctx context.Context, next *v1alpha1.Promotion) (bo
 	return state == v1alpha1.StatePromoted && isComplete, nil
 }
 
-// savePromotion writes the status before a change in Git, without the state of an earlier request.
+// savePromotion writes the App's status between the steps that change Git. It first recomputes the state and the
+// Promotion condition, so that the saved values do not describe a previous request.
 func (p *promoter) savePromotion(ctx context.Context) error {
 	state, condition := promotion.Observe(p.app)
 	p.app.Status.State = state
-	if promotion.WasRefusedAsExpired(p.app) { // the condition is the only record of that
+	// Do not overwrite the Promotion condition if it reports that the new request was rejected because the App had
+	// expired. The condition is the only record of that rejection.
+	if promotion.WasRefusedAsExpired(p.app) {
 		return p.w.Save(ctx)
 	}
 	return p.w.SaveConditions(ctx, condition)
 }
 
-// supersede withdraws the last request. It gives up only on a pull request that is gone, or in a former
-// repository, and only if the repository of the class can be read.
+// supersede withdraws the pull request of the previous promotion request, before a new request replaces it.
+//
+// If the Git server rejects the withdrawal, supersede normally returns the error. It only records a warning instead if
+// both of these are true:
+//   - The pull request no longer exists, or it is in a repository that the AppClass no longer uses.
+//   - The AppClass's current repository can be read, which rules out a general loss of access.
 func (p *promoter) supersede(ctx context.Context) error {
 	err := p.withdraw(ctx)
 	if gitprovider.Status(err) == 0 {
@@ -99,14 +121,15 @@ func (p *promoter) supersede(ctx context.Context) error {
 	return err
 }
 
-// warnNotClosed reports a branch that the operator cannot remove, in the status and in an Event with the cause.
+// warnNotClosed tells the user to remove a promotion's branch and pull request manually, because the operator could
+// not. It adds the warning to the status, and records an Event that includes the error.
 func (p *promoter) warnNotClosed(err error) {
 	p.leftover = "(remove branch " + p.app.Status.Promotion.Branch + " and its pull request yourself)"
 	promotion.AddWarning(p.app.Status.Promotion, p.leftover)
 	p.w.Warning(v1alpha1.EventPromotionClosed, "remove branch %s and its pull request yourself: %s", p.app.Status.Promotion.Branch, status.Shorten(err.Error()))
 }
 
-// withdraw closes the pull request of the last request, and deletes its branch.
+// withdraw closes the pull request of the last accepted promotion request and deletes its branch, unless it was merged.
 func (p *promoter) withdraw(ctx context.Context) error {
 	if !promotion.NeedsWithdrawal(p.app) {
 		return nil
@@ -118,7 +141,9 @@ func (p *promoter) withdraw(ctx context.Context) error {
 	return r.withdraw(ctx)
 }
 
-// sync opens, closes or reads the pull request of the accepted request. Only a merge is final.
+// sync brings the pull request in line with the accepted promotion request, and records its state. It opens a missing
+// pull request, and withdraws one whose request is no longer valid. A closed pull request is still polled, because it
+// can be reopened. After a successful merge, only the base branch is read.
 func (p *promoter) sync(ctx context.Context) error {
 	accepted := p.app.Status.Promotion
 	if accepted == nil {
@@ -137,14 +162,15 @@ func (p *promoter) sync(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if r.number == 0 { // it was withdrawn before anybody saw it
+	// The request was withdrawn before a pull request was opened, so there is no outcome to record.
+	if r.number == 0 {
 		p.app.Status.Promotion = nil
 		return nil
 	}
 	return r.observe(ctx)
 }
 
-// propose commits the files, and opens the pull request.
+// propose commits the proposed files to a new branch, and opens the pull request.
 func (p *promoter) propose(ctx context.Context) (*pullRequest, error) {
 	git := p.class.Spec.Git
 	repository, base, err := p.readBase(ctx)

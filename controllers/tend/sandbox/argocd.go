@@ -14,10 +14,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// ProjectKind is the kind of Argo CD's projects.
+// ProjectKind is the GroupVersionKind of Argo CD's AppProject.
 var ProjectKind = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "AppProject"}
 
-// ProjectSpec is the part of an AppProject that is rendered.
+// ProjectSpec contains the fields of an Argo CD AppProject's spec that the operator sets.
 type ProjectSpec struct {
 	Description  string             `json:"description"`
 	SourceRepos  []string           `json:"sourceRepos"`
@@ -31,7 +31,7 @@ type destination struct {
 	Namespace string `json:"namespace"`
 }
 
-// SyncWindow is a time in which Argo CD may or may not sync.
+// SyncWindow is a recurring period during which Argo CD allows or denies syncs.
 type SyncWindow struct {
 	Kind         string   `json:"kind"`
 	Schedule     string   `json:"schedule"`
@@ -40,10 +40,11 @@ type SyncWindow struct {
 	ManualSync   bool     `json:"manualSync"`
 }
 
-// DenySyncs is a window that stops all syncs at all times.
+// DenySyncs contains a sync window that blocks all Argo CD syncs at all times.
 var DenySyncs = []SyncWindow{{Kind: "deny", Schedule: "* * * * *", Duration: "1h", Applications: []string{"*"}}}
 
-// Project returns an Argo CD project for this App alone, or nil without Argo CD.
+// Project returns the Argo CD AppProject for the App, which only allows deploying into the App's own sandbox. While the
+// sandbox is suspended, the project denies all syncs. Project returns nil if argo is nil.
 func (s Sandbox) Project(argo *v1alpha1.ArgoCD) runtime.ApplyConfiguration {
 	if argo == nil {
 		return nil
@@ -61,8 +62,9 @@ func (s Sandbox) Project(argo *v1alpha1.ArgoCD) runtime.ApplyConfiguration {
 	return apply.Custom(ProjectKind, metav1.ObjectMeta{Namespace: argo.Namespace, Name: s.Name(), Labels: s.Labels()}, spec)
 }
 
-// ownerKinds returns what Argo CD may deploy into a sandbox: what its owner may create there, by
-// the role of the chart. With the rights of Argo CD, owners could do more through Git.
+// ownerKinds returns the kinds that Argo CD may deploy into a sandbox. The list mirrors the Helm chart's ClusterRole
+// for sandbox owners. Without this restriction, an owner could commit any object to Git and have Argo CD create it with
+// its broader permissions.
 func ownerKinds() []metav1.GroupKind {
 	var kinds []metav1.GroupKind
 	for _, group := range [][]string{
@@ -70,7 +72,8 @@ func ownerKinds() []metav1.GroupKind {
 		{"apps", "Deployment", "StatefulSet"}, {"autoscaling", "HorizontalPodAutoscaler"}, {"batch", "CronJob", "Job"},
 		{"gateway.networking.k8s.io", "HTTPRoute"}, {"networking.k8s.io", "Ingress"}, {"platform.steward.sh", "Application"},
 		{"policy", "PodDisruptionBudget"},
-		{"apps", "ReplicaSet"}, // without it, Argo CD hides the pods of Deployments
+		// ReplicaSets are included because Argo CD would otherwise not display the pods of Deployments.
+		{"apps", "ReplicaSet"},
 	} {
 		for _, kind := range group[1:] {
 			kinds = append(kinds, metav1.GroupKind{Group: group[0], Kind: kind})
@@ -79,7 +82,7 @@ func ownerKinds() []metav1.GroupKind {
 	return kinds
 }
 
-// ArgoApplication is what is read of the spec of an Argo CD Application.
+// ArgoApplication contains the fields that the operator reads from an Argo CD Application.
 type ArgoApplication struct {
 	Name        string `json:"-"`
 	Project     string
@@ -87,7 +90,9 @@ type ArgoApplication struct {
 	SyncPolicy  struct{ Automated *struct{ Enabled *bool } }
 }
 
-// CheckPause returns an error if Argo CD would start the workloads of a stopped sandbox again.
+// CheckPause returns an error if Argo CD could restart the workloads of a suspended sandbox. That is the case if the
+// App's AppProject lacks the sync window that denies all syncs, or if an Argo CD Application in a different project
+// automatically syncs into the sandbox.
 func (s Sandbox) CheckPause(project *ProjectSpec, applications []ArgoApplication) error {
 	if !slices.ContainsFunc(project.SyncWindows, func(w SyncWindow) bool { return reflect.DeepEqual(w, DenySyncs[0]) }) {
 		return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonPauseNotHeld,

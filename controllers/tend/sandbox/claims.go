@@ -10,36 +10,43 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// StatefulSetKind is the kind of StatefulSets.
+// StatefulSetKind is the GroupVersionKind of StatefulSets.
 var StatefulSetKind = appsv1.SchemeGroupVersion.WithKind("StatefulSet")
 
-// WouldLoseClaims reports whether stopping a workload in a suspension of this age could delete claims.
+// WouldLoseClaims reports whether scaling a workload to zero now could delete its PersistentVolumeClaims. The age
+// parameter is the time since the suspension of the sandbox began.
 //
-// With whenScaled: Delete, Kubernetes deletes the claims of the pods that a StatefulSet has when it is scaled down. Such a
-// StatefulSet keeps its replicas until the suspension has deleted its pods, and the quota refuses new ones. Setting Retain
-// would not be enough: its owner may apply Delete again while the pods shut down.
+// If a StatefulSet has the retention policy whenScaled: Delete, Kubernetes deletes the claims of the pods that exist
+// when it is scaled down. The operator therefore deletes the pods first, while the sandbox's quota prevents
+// replacements. It only scales the StatefulSet down after they are gone. Changing the policy to Retain would not be
+// enough, because the sandbox's owner could apply Delete again while the pods are terminating.
 func WouldLoseClaims(o *unstructured.Unstructured, age time.Duration) bool {
 	set := deletingClaims(o)
 	if set == nil {
 		return false
 	}
-	// The status is what the StatefulSet's controller has seen, and it is this controller that marks the claims.
+	// Use the StatefulSet's status instead of listing its pods. The StatefulSet controller marks the claims for
+	// deletion, so it must have observed that the pods are gone.
 	hasNoPods := set.Status.ObservedGeneration == set.Generation && set.Status.Replicas == 0
 	return age < PodGrace || !hasNoPods
 }
 
-// RescueClaims sets whenScaled to Retain in a StatefulSet that was stopped while it had pods, as release 0.5 did. Kubernetes
-// then keeps the claims of the pods that have not ended yet. The owner's next apply sets the policy back.
+// RescueClaims protects the PersistentVolumeClaims of a StatefulSet with whenScaled: Delete that the operator scaled to
+// zero while it still had pods. Operator version 0.5 stopped StatefulSets in that way. RescueClaims changes the policy
+// to Retain, so that Kubernetes keeps the claims of the pods that are still terminating. The original policy is
+// restored when the sandbox's owner next applies the StatefulSet.
 func RescueClaims(o *unstructured.Unstructured) {
 	set := deletingClaims(o)
 	if set == nil || set.Annotations[v1alpha1.AnnotationStopped] == "" || *set.Spec.Replicas > 0 || set.Status.Replicas == 0 {
 		return
 	}
 	retain := string(appsv1.RetainPersistentVolumeClaimRetentionPolicyType)
-	_ = unstructured.SetNestedField(o.Object, retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled") // it is a map
+	// This cannot fail, because deletingClaims has found the retention policy to be an object.
+	_ = unstructured.SetNestedField(o.Object, retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenScaled")
 }
 
-// deletingClaims returns the workload if it is a StatefulSet with whenScaled: Delete, or else nil.
+// deletingClaims returns the workload as a StatefulSet if it is one and has the retention policy whenScaled: Delete.
+// Otherwise it returns nil.
 func deletingClaims(o *unstructured.Unstructured) *appsv1.StatefulSet {
 	if o.GroupVersionKind() != StatefulSetKind {
 		return nil

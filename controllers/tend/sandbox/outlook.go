@@ -9,7 +9,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// RunningMessage returns when a running sandbox will be suspended, with a warning if that is near.
+// RunningMessage returns the message of the Running condition for a sandbox that is not suspended. The message explains
+// when the expiry or the budget will suspend the sandbox, and includes a warning if that will happen soon.
 func (s Sandbox) RunningMessage(now time.Time) string {
 	message := "the sandbox is not suspended"
 	expiry := Expiry(s.App)
@@ -25,7 +26,9 @@ func (s Sandbox) RunningMessage(now time.Time) string {
 	return warning.Append(message, budgetWarning)
 }
 
-// describeBudget returns what a spent budget leads to, as the continuation of a message, and a warning if a suspension is near.
+// describeBudget returns a clause for the Running condition's message that explains what happens when the sandbox
+// exceeds its budget. It also returns a warning if the budget can suspend the sandbox and at least 90% of it has been
+// spent.
 func (s Sandbox) describeBudget(now time.Time) (outlook string, near warning.Warning) {
 	limit := Caps(s.App, s.Class).MonthlyCost
 	switch {
@@ -44,5 +47,5 @@ func (s Sandbox) describeBudget(now time.Time) (outlook string, near warning.War
 	return outlook, near
 }
 
-// FormatTime returns a time for people, such as "2027-03-31 00:00 UTC".
+// FormatTime formats a time for use in messages, such as "2027-03-31 00:00 UTC".
 func FormatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }

@@ -17,7 +17,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Caps returns the limits of a sandbox: those of the App, and at most those of the class.
+// Caps returns the effective resource limits and budget of a sandbox. Each value comes from the App, unless the App
+// does not set it or exceeds the AppClass's limit. In those cases the AppClass's limit is used.
 func Caps(app *v1alpha1.App, class *v1alpha1.AppClass) v1alpha1.Caps {
 	own, highest := ptr.Deref(app.Spec.ResourceCaps, v1alpha1.Caps{}), class.Spec.Caps
 	caps := v1alpha1.Caps{
@@ -30,7 +31,8 @@ func Caps(app *v1alpha1.App, class *v1alpha1.AppClass) v1alpha1.Caps {
 	return caps
 }
 
-// lower returns the limit of an App if it has one that the class allows, else that of the class.
+// lower returns the smaller of two limits. An empty string means that a limit is not set, in which case the other one
+// is returned.
 func lower(own, highest string) string {
 	if own == "" || exceeds(own, highest) {
 		return highest
@@ -38,7 +40,9 @@ func lower(own, highest string) string {
 	return own
 }
 
-// exceeds compares two quantities, which the API server has checked. An empty one is no limit.
+// exceeds reports whether the quantity own is greater than the quantity highest. It returns false if either is empty,
+// which means that no limit is set. Both must be valid quantities, which the CRD's validation guarantees for values
+// from a spec.
 func exceeds(own, highest string) bool {
 	if own == "" || highest == "" {
 		return false
@@ -47,7 +51,8 @@ func exceeds(own, highest string) bool {
 	return wanted.Cmp(allowed) > 0
 }
 
-// CheckCaps returns an error for a limit that is above that of the class, which is in force then.
+// CheckCaps returns an error if the App requests a higher limit than its AppClass allows. The sandbox still works in
+// that case, because [Caps] uses the AppClass's limit.
 func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 	own, highest := ptr.Deref(app.Spec.ResourceCaps, v1alpha1.Caps{}), class.Spec.Caps
 	for _, limit := range [][3]string{
@@ -62,7 +67,9 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 	return nil
 }
 
-// Describe returns the limits as text. It points out a storage limit without a unit, which works until the first volume.
+// Describe formats the limits of a sandbox for a condition message. It adds a warning if the storage limit is below one
+// megabyte, which usually means that the unit is missing. That mistake would otherwise go unnoticed until the first
+// volume is created.
 func Describe(caps v1alpha1.Caps) string {
 	text := fmt.Sprintf("%s CPU, %s memory, %s storage, %s", caps.CPU, caps.Memory, caps.Storage, status.Count(caps.Pods, "pod", "pods"))
 	if exceeds("1M", caps.Storage) {
@@ -71,8 +78,9 @@ func Describe(caps v1alpha1.Caps) string {
 	return text
 }
 
-// QuotaWarnings returns a warning if a running sandbox uses more than a quota allows. Kubernetes ends nothing for that, but
-// refuses replacements. The quota may be nil.
+// QuotaWarnings returns a warning if the sandbox uses more resources than the given ResourceQuota allows. Kubernetes
+// does not evict anything in that situation, but it rejects replacements for deleted pods and claims. There is no
+// warning if the quota is nil or the sandbox is suspended.
 func (s Sandbox) QuotaWarnings(quota *corev1.ResourceQuota) []warning.Warning {
 	if quota == nil || s.Stop != "" {
 		return nil
@@ -92,7 +100,7 @@ func (s Sandbox) QuotaWarnings(quota *corev1.ResourceQuota) []warning.Warning {
 			"use less, or ask the platform team for more", quota.Name, strings.Join(exceeded, ", "))}
 }
 
-// Hard returns the limits of the quota while the sandbox runs.
+// Hard returns the hard limits of the sandbox's main ResourceQuota for the time when the sandbox is not suspended.
 func (s Sandbox) Hard() corev1.ResourceList {
 	caps := Caps(s.App, s.Class)
 	cpu, memory := resource.MustParse(caps.CPU), resource.MustParse(caps.Memory)
@@ -107,7 +115,8 @@ func (s Sandbox) Hard() corev1.ResourceList {
 	return hard
 }
 
-// Quota returns the ResourceQuota with the limits. That of a stopped sandbox admits no pods.
+// Quota returns the sandbox's main ResourceQuota with the given hard limits. If the sandbox is suspended, the pod limit
+// is set to zero, so that new pods are rejected.
 func (s Sandbox) Quota(hard corev1.ResourceList) *corev1ac.ResourceQuotaApplyConfiguration {
 	limits := corev1.ResourceList{}
 	maps.Copy(limits, hard)
@@ -117,8 +126,10 @@ func (s Sandbox) Quota(hard corev1.ResourceList) *corev1ac.ResourceQuotaApplyCon
 	return corev1ac.ResourceQuota(QuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(corev1ac.ResourceQuotaSpec().WithHard(limits))
 }
 
-// ExtraQuota returns the ResourceQuota with the extraCaps of the class, or nil. They are not part of Quota: the API
-// server refuses a quota with a misspelled name, and a suspension needs that one.
+// ExtraQuota returns the ResourceQuota for the AppClass's extraCaps, or nil if there are none.
+//
+// These limits are kept out of the main quota, because the API server rejects a quota that contains a misspelled
+// resource name. Such a mistake must not block updates to the main quota, which a suspension uses to reject new pods.
 func (s Sandbox) ExtraQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 	if len(s.Class.Spec.ExtraCaps) == 0 {
 		return nil
@@ -130,7 +141,8 @@ func (s Sandbox) ExtraQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 	return corev1ac.ResourceQuota(ExtraQuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(corev1ac.ResourceQuotaSpec().WithHard(hard))
 }
 
-// PriorityQuota returns a ResourceQuota that admits no pod with a priority class that the AppClass does not list, or nil.
+// PriorityQuota returns a ResourceQuota that rejects pods whose PriorityClass is not listed in the AppClass. It returns
+// nil if the AppClass does not restrict PriorityClasses.
 func (s Sandbox) PriorityQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 	allowed := s.Class.Spec.PriorityClasses
 	if allowed == nil {
@@ -139,7 +151,7 @@ func (s Sandbox) PriorityQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 	class := func(operator corev1.ScopeSelectorOperator) *corev1ac.ScopedResourceSelectorRequirementApplyConfiguration {
 		return corev1ac.ScopedResourceSelectorRequirement().WithScopeName(corev1.ResourceQuotaScopePriorityClass).WithOperator(operator)
 	}
-	// NotIn alone would also match pods without a class.
+	// The Exists expression is needed because NotIn alone would also match pods without a PriorityClass.
 	others := corev1ac.ScopeSelector().WithMatchExpressions(class(corev1.ScopeSelectorOpExists))
 	if len(*allowed) > 0 {
 		others.WithMatchExpressions(class(corev1.ScopeSelectorOpNotIn).WithValues(*allowed...))
@@ -148,7 +160,8 @@ func (s Sandbox) PriorityQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 	return corev1ac.ResourceQuota(PriorityQuotaName, s.Name()).WithLabels(s.Labels()).WithSpec(spec)
 }
 
-// LimitRange returns defaults for what the quota counts, because it refuses containers that lack a value.
+// LimitRange returns a LimitRange with default requests and limits for the containers in the sandbox. The defaults are
+// needed because a ResourceQuota on CPU or memory rejects containers that do not specify a value.
 func (s Sandbox) LimitRange() runtime.ApplyConfiguration {
 	caps := Caps(s.App, s.Class)
 	capped := func(cpu, memory string) corev1.ResourceList {
@@ -159,7 +172,8 @@ func (s Sandbox) LimitRange() runtime.ApplyConfiguration {
 	if s.Class.Spec.QuotaOn != v1alpha1.QuotaOnRequests {
 		limits = capped("500m", "512Mi")
 	}
-	// A quota admits a container without a limit on ephemeral storage, and does not count what it writes.
+	// If the AppClass caps ephemeral storage, give containers a default limit for it. The quota would otherwise admit a
+	// container without that limit, and would not count the storage that it uses.
 	if disk := string(s.Class.Spec.ExtraCaps[string(corev1.ResourceLimitsEphemeralStorage)]); disk != "" {
 		requests[corev1.ResourceEphemeralStorage] = resource.MustParse(lower(disk, "64Mi"))
 		limits[corev1.ResourceEphemeralStorage] = resource.MustParse(lower(disk, "1Gi"))

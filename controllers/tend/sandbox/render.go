@@ -1,5 +1,8 @@
-// Package sandbox renders the objects of a sandbox, and decides when and how its workloads stop.
-// It has no client and no clock.
+// Package sandbox renders the Kubernetes objects of a sandbox, which is the namespace of an App with its quotas,
+// network policies and access rules. It also decides when a sandbox is suspended, and how its workloads are stopped and
+// restarted.
+//
+// The package does not use a Kubernetes client or read the clock. Package app reads the inputs and applies the results.
 package sandbox
 
 import (
@@ -22,36 +25,40 @@ import (
 )
 
 const (
-	// QuotaName is the name of the ResourceQuota and of the LimitRange.
+	// QuotaName is the name of a sandbox's main ResourceQuota, and also of its LimitRange.
 	QuotaName = "tend-caps"
-	// ExtraQuotaName and PriorityQuotaName are the ResourceQuotas for extraCaps and priorityClasses of the class.
+	// ExtraQuotaName and PriorityQuotaName are the names of the ResourceQuotas that enforce the AppClass's extraCaps
+	// and priorityClasses.
 	ExtraQuotaName    = "tend-extra-caps"
 	PriorityQuotaName = "tend-priority-classes"
-	// BindingName is the name of the owner's RoleBinding.
+	// BindingName is the name of the RoleBinding that gives the App's owner access to the sandbox.
 	BindingName = "tend-owner"
-	// OwnerRole is a ClusterRole of the chart: edit, without network policies.
+	// OwnerRole is the name of the ClusterRole for sandbox owners, which the Helm chart installs. It resembles the
+	// built-in edit role, but does not allow changing network policies.
 	OwnerRole = "tend-sandbox-owner"
 )
 
-// PolicyKinds are the kinds of network policies, by name.
+// PolicyKinds maps the name of each supported network policy kind to its GroupVersionKind.
 var PolicyKinds = map[string]schema.GroupVersionKind{
 	"NetworkPolicy":       {Group: "networking.k8s.io", Version: "v1", Kind: "NetworkPolicy"},
 	"CiliumNetworkPolicy": {Group: "cilium.io", Version: "v2", Kind: "CiliumNetworkPolicy"},
 }
 
-// Sandbox renders the objects of one App.
+// Sandbox combines an App with its AppClass. Its methods render the objects of the App's sandbox.
 type Sandbox struct {
 	App   *v1alpha1.App
 	Class *v1alpha1.AppClass
-	// Stop is the reason why nothing may run, or "".
+	// Stop is the reason why the sandbox must be suspended, as returned by [WhyStopped]. It is empty if the sandbox may
+	// run.
 	Stop string
 }
 
-// Reference is the value of the annotation by which a namespace belongs to an App. A new App of
-// the same name has another UID, and may have another owner.
+// Reference returns the value of the annotation that marks a namespace as belonging to an App. The value includes the
+// App's UID, so that a new App with the same name, possibly from a different user, does not take over the namespace.
 func Reference(app *v1alpha1.App) string { return app.Name + "/" + string(app.UID) }
 
-// Owner returns who may use the sandbox, or "".
+// Owner returns the name of the user who owns the sandbox: spec.owner.user if it is set, and otherwise the user who
+// created the App. It returns an empty string if neither is known.
 func Owner(app *v1alpha1.App) string {
 	if app.Spec.Owner != nil {
 		return app.Spec.Owner.User
@@ -59,10 +66,10 @@ func Owner(app *v1alpha1.App) string {
 	return app.Spec.RequestedBy
 }
 
-// Name returns the name of the namespace.
+// Name returns the name of the sandbox's namespace.
 func (s Sandbox) Name() string { return v1alpha1.NamespaceName(s.App.Name) }
 
-// Labels returns the labels of all rendered objects.
+// Labels returns the labels that are set on every object rendered for the sandbox.
 func (s Sandbox) Labels() map[string]string {
 	return map[string]string{
 		"app.kubernetes.io/managed-by": apply.FieldManager,
@@ -71,7 +78,7 @@ func (s Sandbox) Labels() map[string]string {
 	}
 }
 
-// Namespace returns the namespace, which admits only restricted pods.
+// Namespace returns the sandbox's Namespace, which enforces the restricted Pod Security Standard.
 func (s Sandbox) Namespace() runtime.ApplyConfiguration {
 	annotations := map[string]string{v1alpha1.AnnotationApp: Reference(s.App), v1alpha1.AnnotationOwner: Owner(s.App)}
 	if domain := s.domain(); domain != "" {
@@ -88,7 +95,9 @@ func (s Sandbox) domain() string {
 	return strings.ReplaceAll(s.Class.Spec.Domain, "__APP__", s.App.Name)
 }
 
-// CheckRoute returns an error for a route outside of the domain, such as "Ingress web". One without host names gets all of its listener.
+// CheckRoute returns an error if a route uses a hostname outside the sandbox's domain. A route without hostnames is
+// also an error, because it would receive all traffic of its listener. If the AppClass does not set a domain, every
+// route is allowed. The name parameter identifies the route in the error message, such as "Ingress web".
 func (s Sandbox) CheckRoute(name string, hosts []string) error {
 	outside := func(host string) bool { return !strings.HasSuffix("."+host, "."+s.domain()) }
 	if s.domain() == "" || len(hosts) > 0 && !slices.ContainsFunc(hosts, outside) {
@@ -98,7 +107,8 @@ func (s Sandbox) CheckRoute(name string, hosts []string) error {
 		"%s may take the traffic of others: give it only host names under %s", name, s.domain())
 }
 
-// CheckPolicies returns an error if there are network policies that were made by hand.
+// CheckPolicies returns an error that lists the given foreign network policies, which are policies in the sandbox that
+// the operator did not create. It returns nil if the list is empty.
 func (s Sandbox) CheckPolicies(foreign []string) error {
 	if len(foreign) == 0 {
 		return nil
@@ -108,7 +118,7 @@ func (s Sandbox) CheckPolicies(foreign []string) error {
 			"have the platform team delete it, or add it to AppClass %s", strings.Join(foreign, ", "), s.Class.Name)
 }
 
-// Policy returns a network policy from its template in the class.
+// Policy renders a network policy for the sandbox from a template in the AppClass.
 func (s Sandbox) Policy(template v1alpha1.Policy) (runtime.ApplyConfiguration, error) {
 	var spec map[string]any
 	text := strings.ReplaceAll(string(template.Spec.Raw), "__APP_NAMESPACE__", s.Name())
@@ -118,7 +128,8 @@ func (s Sandbox) Policy(template v1alpha1.Policy) (runtime.ApplyConfiguration, e
 	return apply.Custom(PolicyKinds[template.Kind], metav1.ObjectMeta{Namespace: s.Name(), Name: template.Name, Labels: s.Labels()}, spec), nil
 }
 
-// Data returns the ConfigMap that tells pods where their data is, or nil without a data gateway.
+// Data returns the ConfigMap that provides the URL of the data gateway and the App's data scopes to pods. It returns
+// nil if the AppClass does not configure a data gateway.
 func (s Sandbox) Data() runtime.ApplyConfiguration {
 	if s.Class.Spec.Data == nil {
 		return nil
@@ -131,7 +142,7 @@ func (s Sandbox) Data() runtime.ApplyConfiguration {
 		WithData(map[string]string{"DATA_URL": s.Class.Spec.Data.URL, "DATA_SCOPE": strings.Join(scopes, ",")})
 }
 
-// Subjects returns who may use the sandbox.
+// Subjects returns the RBAC subjects that may use the sandbox: the App's owner and, if set, the owner's group.
 func (s Sandbox) Subjects() []rbacv1.Subject {
 	subjects := []rbacv1.Subject{
 		{APIGroup: rbacv1.GroupName, Kind: rbacv1.UserKind, Name: Owner(s.App)},
@@ -140,7 +151,7 @@ func (s Sandbox) Subjects() []rbacv1.Subject {
 	return slices.DeleteFunc(subjects, func(subject rbacv1.Subject) bool { return subject.Name == "" })
 }
 
-// Binding returns the RoleBinding that gives subjects the rights of an owner.
+// Binding returns the RoleBinding that grants the sandbox owner role to the given subjects.
 func (s Sandbox) Binding(subjects []rbacv1.Subject) runtime.ApplyConfiguration {
 	binding := rbacv1ac.RoleBinding(BindingName, s.Name()).WithLabels(s.Labels()).
 		WithRoleRef(rbacv1ac.RoleRef().WithAPIGroup(rbacv1.GroupName).WithKind("ClusterRole").WithName(OwnerRole))

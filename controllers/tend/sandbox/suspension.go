@@ -10,10 +10,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/budget"
 )
 
-// warnings are the days before the expiry on which the owner is warned.
+// warningDays lists how many days before a sandbox's expiry its owner is warned, in ascending order.
 var warnings = []int32{1, 3, 14}
 
-// WarningDue returns the last warning before the expiry that is due, in days, or 0.
+// WarningDue returns the most recent expiry warning that has become due, as its number of days before the expiry (14, 3
+// or 1). It returns 0 if no warning is due yet, if there is no expiry, or if the expiry has passed.
 func WarningDue(expiry *metav1.Time, now time.Time) int32 {
 	if expiry == nil || !now.Before(expiry.Time) {
 		return 0
@@ -26,7 +27,8 @@ func WarningDue(expiry *metav1.Time, now time.Time) int32 {
 	return 0
 }
 
-// Expiry returns when the sandbox expires, or nil: spec.expiry, or a later date in the annotation resume.
+// Expiry returns the time at which the sandbox expires. That is spec.expiry, unless the `resume` annotation contains a
+// later date. It returns nil if spec.expiry is not set.
 func Expiry(app *v1alpha1.App) *metav1.Time {
 	if app.Spec.Expiry == nil {
 		return nil
@@ -37,13 +39,15 @@ func Expiry(app *v1alpha1.App) *metav1.Time {
 	return app.Spec.Expiry
 }
 
-// WaivedUntil returns the date in the annotation resume, and whether it postpones an expiry.
+// WaivedUntil returns the date in the `resume` annotation. The boolean result is true if that date is valid and later
+// than the given expiry, so that it postpones the expiry.
 func WaivedUntil(expiry time.Time, annotations map[string]string) (time.Time, bool) {
 	until, err := ParseDate(annotations[v1alpha1.AnnotationResume])
 	return until, err == nil && until.After(expiry)
 }
 
-// WhyStopped returns the reason why nothing may run in the sandbox, or "".
+// WhyStopped returns the reason why the sandbox must be suspended: Requested, Expired or BudgetExceeded. It returns an
+// empty string if the sandbox may run.
 func WhyStopped(app *v1alpha1.App, overBudget bool, now time.Time) string {
 	switch {
 	case app.Spec.Suspended, app.Annotations[v1alpha1.AnnotationHold] != "":
@@ -56,7 +60,11 @@ func WhyStopped(app *v1alpha1.App, overBudget bool, now time.Time) string {
 	return ""
 }
 
-// StopsForCost reports whether the budget stops the sandbox. Once it has, a person must resume it.
+// StopsForCost reports whether the sandbox must be suspended because of its budget.
+//
+// Such a suspension does not end by itself, even if the sandbox is within its budget again. A user must set the
+// `resume` annotation. An empty value ends the suspension if the budget is no longer used up, and a future date ends it
+// regardless of the costs.
 func StopsForCost(app *v1alpha1.App, overBudget bool, now time.Time) bool {
 	value, annotated := app.Annotations[v1alpha1.AnnotationResume]
 	resumed := annotated && value == "" && !budget.IsSpent(app.Status.CostStatus)
@@ -64,13 +72,14 @@ func StopsForCost(app *v1alpha1.App, overBudget bool, now time.Time) bool {
 	return !isExtended(app, now) && (overBudget || stopped && !resumed)
 }
 
-// isExtended reports whether the annotation resume has a date until which neither budget nor expiry count.
+// isExtended reports whether the `resume` annotation contains a date in the future. Until that date, neither the budget
+// nor the expiry suspends the sandbox.
 func isExtended(app *v1alpha1.App, now time.Time) bool {
 	until, err := ParseDate(app.Annotations[v1alpha1.AnnotationResume])
 	return err == nil && now.Before(until)
 }
 
-// ParseDate accepts a date or a time.
+// ParseDate parses either a date, such as 2027-01-15, or an RFC 3339 timestamp.
 func ParseDate(text string) (time.Time, error) {
 	if at, err := time.Parse(time.DateOnly, text); err == nil {
 		return at, nil
@@ -78,7 +87,7 @@ func ParseDate(text string) (time.Time, error) {
 	return time.Parse(time.RFC3339, text)
 }
 
-// StopMessage returns why the sandbox is stopped, and how to resume it.
+// StopMessage returns a condition message that explains why the sandbox is suspended and how to resume it.
 func (s Sandbox) StopMessage() string {
 	switch s.Stop {
 	case v1alpha1.ReasonExpired:
@@ -97,7 +106,8 @@ func (s Sandbox) StopMessage() string {
 	return "the sandbox is suspended, because spec.suspended is true"
 }
 
-// resumeProblem returns the beginning of a message if the annotation resume cannot be read, or "".
+// resumeProblem returns a prefix for the suspension message that points out an invalid date in the `resume` annotation.
+// It returns an empty string if the annotation is missing, empty or valid.
 func resumeProblem(app *v1alpha1.App) string {
 	value := app.Annotations[v1alpha1.AnnotationResume]
 	if _, err := ParseDate(value); err == nil || value == "" {

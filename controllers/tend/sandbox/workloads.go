@@ -20,41 +20,49 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// ApplicationKind is the kind of module steward.
+// ApplicationKind is the GroupVersionKind of the steward module's Application.
 var ApplicationKind = schema.GroupVersionKind{Group: "platform.steward.sh", Version: "v1alpha1", Kind: "Application"}
 
-// JobKind is the kind of Jobs.
+// JobKind is the GroupVersionKind of Jobs.
 var JobKind = batchv1.SchemeGroupVersion.WithKind("Job")
 
-// Workload is a kind that runs pods, with the field of its spec that stops it.
+// Workload describes how to stop the objects of a kind that runs pods. Field is the name of the spec field to set, and
+// stopped is the value of that field that stops an object.
 type Workload struct {
 	Kind    schema.GroupVersionKind
 	Field   string
 	stopped any
 }
 
-// Workloads are the kinds that a suspension stops.
+// Workloads lists the kinds that are stopped when a sandbox is suspended.
 var Workloads = []Workload{
-	// The first one stops all of its parts.
+	// Suspending an Application makes the steward module stop everything that it runs for that Application.
 	{ApplicationKind, "suspended", true},
 	{schema.GroupVersionKind{Group: "apps", Version: "v1", Kind: "Deployment"}, "replicas", int64(0)},
 	{StatefulSetKind, "replicas", int64(0)},
 	{schema.GroupVersionKind{Group: "batch", Version: "v1", Kind: "CronJob"}, "suspend", true},
-	{JobKind, "suspend", true}, // deleting its pods would count as a failure
+	// A Job is suspended, because the Job controller would count deleted pods as failures.
+	{JobKind, "suspend", true},
 }
 
-// Stop stops a workload, and notes how many pods it had. If its owner scales it up again, the new number is noted.
+// Stop modifies an object so that it stops its pods, and records its replica count in an annotation for
+// [Workload.Start]. If a user scales the object up during the suspension, the next call stops it again and records the
+// new count.
 func (w *Workload) Stop(o *unstructured.Unstructured) {
 	if !w.CanStop(o) || w.isStopped(o) {
 		return
 	}
-	replicas, _, _ := unstructured.NestedInt64(o.Object, "spec", "replicas") // 0 for what has none
+	// The count is 0 for kinds without a replicas field.
+	replicas, _, _ := unstructured.NestedInt64(o.Object, "spec", "replicas")
 	_ = unstructured.SetNestedField(o.Object, fmt.Sprint(replicas), "metadata", "annotations", v1alpha1.AnnotationStopped)
-	_ = unstructured.SetNestedField(o.Object, w.stopped, "spec", w.Field) // the API server has checked the types
+	// This cannot fail, because the API server has validated that spec is an object.
+	_ = unstructured.SetNestedField(o.Object, w.stopped, "spec", w.Field)
 }
 
-// Start starts a workload that was stopped. One that runs already was started by Git or by a
-// person, and stays as it is. So does a workload whose owner has applied it as stopped.
+// Start reverts the changes that [Workload.Stop] made to an object. In two cases it only removes Stop's annotation and
+// leaves the spec unchanged:
+//   - The object is already running, because a user or a GitOps tool started it.
+//   - A user has set the stopped value with server-side apply, which means that the object should stay stopped.
 func (w *Workload) Start(o *unstructured.Unstructured) {
 	replicas, err := strconv.ParseInt(o.GetAnnotations()[v1alpha1.AnnotationStopped], 10, 32)
 	if err != nil {
@@ -65,7 +73,8 @@ func (w *Workload) Start(o *unstructured.Unstructured) {
 	if w.Field == "replicas" {
 		before = replicas
 	}
-	// A manifest with our annotation is a copy of the stopped object, such as from a backup.
+	// If a user applied the operator's own annotation, the manifest is a copy of the stopped object, for example from a
+	// backup. Its stopped value is then not the user's choice, so the object is started.
 	isCopy := apply.AppliedByOthers(o, "metadata", "annotations", v1alpha1.AnnotationStopped)
 	if w.isStopped(o) && (isCopy || !apply.AppliedByOthers(o, "spec", w.Field)) {
 		_ = unstructured.SetNestedField(o.Object, before, "spec", w.Field)
@@ -77,8 +86,9 @@ func (w *Workload) isStopped(o *unstructured.Unstructured) bool {
 	return err == nil && value == w.stopped
 }
 
-// CanStop reports whether stopping a workload has an effect. A controller would start its children
-// again, but none resumes a Job.
+// CanStop reports whether the operator can stop an object by changing its spec. An object that is owned by a controller
+// cannot be stopped, because the controller would revert the change. Jobs are the exception, because their controllers
+// do not resume them. A Job can be stopped unless it has already finished.
 func (w *Workload) CanStop(o *unstructured.Unstructured) bool {
 	if w.Kind != JobKind {
 		return metav1.GetControllerOf(o) == nil
@@ -88,38 +98,43 @@ func (w *Workload) CanStop(o *unstructured.Unstructured) bool {
 	})
 }
 
-// Times from the beginning of a suspension.
+// These durations are measured from the start of a sandbox's suspension.
 const (
-	// PodGrace is when the remaining pods are deleted.
+	// PodGrace is how long pods have to terminate after their workloads are stopped. The operator then deletes the
+	// remaining pods.
 	PodGrace = time.Minute
-	// migrationGrace is when a running migration is suspended. It does not follow the timeout of the
-	// migration, because the owner of the sandbox chooses that, and can make any Job look like one.
+	// migrationGrace is how long a running migration Job may continue before it is suspended. The migration's own
+	// timeout is deliberately not used. The sandbox's owner controls that timeout and can make any Job look like a
+	// migration, so the owner could use it to avoid the suspension.
 	migrationGrace = time.Hour
-	// migrationPodGrace gives the Job controller time to remove the pods itself.
+	// migrationPodGrace is when the operator deletes the remaining pods of a migration. It is later than
+	// migrationGrace, so that the Job controller has time to remove the pods of the suspended Job first.
 	migrationPodGrace = migrationGrace + 5*time.Minute
 )
 
-// MaxGraceSeconds is the longest time between SIGTERM and SIGKILL when a sandbox is suspended or deleted. It is more
-// than the three minutes for which a database may wait for its connections.
+// MaxGraceSeconds is the maximum termination grace period that a pod gets when its sandbox is suspended or deleted. It
+// is longer than the three minutes that a database may wait for its clients to disconnect.
 const MaxGraceSeconds = 300
 
-// IsLive reports whether a pod runs or will run, and is not being deleted.
+// IsLive reports whether a pod has not finished and is not being deleted.
 func IsLive(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil && !hasEnded(pod) }
 
 func hasEnded(pod *corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
 }
 
-// HasLongGrace reports whether a pod may run for more than MaxGraceSeconds after its deletion.
+// HasLongGrace reports whether a pod has not finished and has a termination grace period longer than MaxGraceSeconds.
 func HasLongGrace(pod *corev1.Pod) bool {
 	grace := cmp.Or(pod.DeletionGracePeriodSeconds, pod.Spec.TerminationGracePeriodSeconds)
 	return !hasEnded(pod) && grace != nil && *grace > MaxGraceSeconds
 }
 
-// IsDatabase reports whether a pod is an instance of a database. Its operator stops the instances in order.
+// IsDatabase reports whether a pod is an instance of a CloudNativePG Cluster. CloudNativePG shuts such pods down in a
+// specific order.
 func IsDatabase(pod *corev1.Pod) bool { return controller(pod, "Cluster") != "" }
 
-// Overdue returns the names of the pods that are being deleted, and should have ended in a suspension of this age.
+// Overdue returns the sorted names of the pods that are still terminating although the suspension should have stopped
+// them by now. The age parameter is the time since the suspension began.
 func Overdue(pods []corev1.Pod, age time.Duration) (names []string) {
 	if age <= PodGrace+MaxGraceSeconds*time.Second {
 		return nil
@@ -133,9 +148,13 @@ func Overdue(pods []corev1.Pod, age time.Duration) (names []string) {
 	return names
 }
 
-// Exempt returns what a suspension of this age leaves running: the migrations of Applications, with
-// their pods and those of their databases. A migration without a pod is not exempt: the quota would
-// refuse its pods until it times out.
+// Exempt returns the UIDs of the objects that may keep running in a suspended sandbox, so that a migration can finish.
+// These are each running migration Job of an Application, the Job's pods, and the pods of that Application's database.
+// The age parameter is the time since the suspension began. The exemption ends after migrationGrace for the Job, and
+// after migrationPodGrace for the pods.
+//
+// A migration Job without a pod is not exempt. The suspended sandbox's quota would reject its pods until the Job timed
+// out.
 func Exempt(jobs []unstructured.Unstructured, pods []corev1.Pod, age time.Duration) sets.Set[types.UID] {
 	exempt := sets.New[types.UID]()
 	for i := range jobs {
@@ -151,7 +170,8 @@ func Exempt(jobs []unstructured.Unstructured, pods []corev1.Pod, age time.Durati
 	return exempt
 }
 
-// podsOf returns the live pods of a controller.
+// podsOf returns the UIDs of the pods whose controller has the given kind and name. It skips pods that have finished or
+// are being deleted.
 func podsOf(pods []corev1.Pod, kind, name string) (uids []types.UID) {
 	for i := range pods {
 		if IsLive(&pods[i]) && controller(&pods[i], kind) == name {
@@ -161,7 +181,8 @@ func podsOf(pods []corev1.Pod, kind, name string) (uids []types.UID) {
 	return uids
 }
 
-// controller returns the name of an object's controller if it has this kind, or "".
+// controller returns the name of an object's controller if that controller has the given kind. Otherwise it returns an
+// empty string.
 func controller(o metav1.Object, kind string) string {
 	if owner := metav1.GetControllerOf(o); owner != nil && owner.Kind == kind {
 		return owner.Name

@@ -21,10 +21,11 @@ import (
 
 type repository struct{ gitprovider.Config }
 
-// New returns a repository on a Gitea.
+// New returns a client for a Gitea repository.
 func New(config gitprovider.Config) (gitprovider.Repository, error) { return repository{config}, nil }
 
-// call sends in to a path below the repository, and decodes the answer into out. Both may be nil.
+// call sends a request to a path below the repository's API URL. It encodes the `in` parameter as the JSON request
+// body, and decodes the response into `out`. Either may be nil.
 func (r repository) call(ctx context.Context, method, path string, in, out any) error {
 	body := &bytes.Buffer{}
 	if in != nil {
@@ -52,10 +53,11 @@ func (r repository) call(ctx context.Context, method, path string, in, out any) 
 	return nil
 }
 
-// escape escapes a path but for its slashes.
+// escape URL-escapes a path, but keeps its slashes.
 func escape(path string) string { return (&url.URL{Path: path}).EscapedPath() }
 
-// list reads a list of a pull request up to the first empty page: Gitea may send fewer items than asked for.
+// list reads all pages of a pull request's files or reviews. It continues until it receives an empty page, because
+// Gitea may return fewer items than requested even if more pages follow.
 func list[T any](ctx context.Context, r repository, number int64, what string) (all []T, err error) {
 	for page := 1; ; page++ {
 		var items []T
@@ -126,14 +128,17 @@ type pullRequest struct {
 
 func (r repository) pull(ctx context.Context, method, path string, in any) (pull pullRequest, err error) {
 	if err = r.call(ctx, method, path, in, &pull); err == nil && pull.Number == 0 {
-		err = errors.New("the answer has no pull request") // null: Gitea could not read its own data
+		// Gitea responds with null if it fails to read its own data for the pull request.
+		err = errors.New("the answer has no pull request")
 	}
 	return pull, err
 }
 
 func (r repository) Find(ctx context.Context, base, branch string) (int64, error) {
 	pull, err := r.pull(ctx, http.MethodGet, "pulls/"+url.PathEscape(base)+"/"+escape(branch), nil)
-	if gitprovider.Status(err) == http.StatusNotFound { // there is none, or the account has no access
+	// A 404 means either that there is no pull request or that the account has no access. Read the base branch to tell
+	// the two cases apart.
+	if gitprovider.Status(err) == http.StatusNotFound {
 		_, _, err = r.Branch(ctx, base)
 	}
 	return pull.Number, err
@@ -152,7 +157,9 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	pull, err := r.pull(ctx, http.MethodGet, fmt.Sprint("pulls/", number), nil)
 	if pull.Merged {
 		pull.State = gitprovider.Merged
-		pull.Head.SHA, err = r.recordedHead(ctx, number) // the one in the answer still follows the branch
+		// The head in Gitea's response keeps following the branch after the merge, so look up the commit that was the
+		// head before.
+		pull.Head.SHA, err = r.recordedHead(ctx, number)
 	}
 	return gitprovider.PullRequest{
 		Number: pull.Number, State: pull.State, URL: pull.URL, Branch: pull.Head.Label, Head: pull.Head.SHA, Base: pull.Base,
@@ -161,7 +168,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	}, err
 }
 
-// recordedHead returns the last commit that Gitea has seen while a pull request was open.
+// recordedHead returns the last head commit that Gitea recorded for a pull request while it was open.
 func (r repository) recordedHead(ctx context.Context, number int64) (string, error) {
 	var refs []struct{ Object struct{ SHA string } }
 	if err := r.call(ctx, http.MethodGet, fmt.Sprintf("git/refs/pull/%d/head", number), nil, &refs); err != nil || len(refs) == 0 {
@@ -170,7 +177,8 @@ func (r repository) recordedHead(ctx context.Context, number int64) (string, err
 	return refs[0].Object.SHA, nil
 }
 
-// ChangedPaths may be outdated: Gitea records a push some seconds late, and not at all while the pull request is closed.
+// ChangedPaths implements gitprovider.Repository. The result may be outdated, because Gitea records a push with a delay
+// of a few seconds, and does not record it at all while the pull request is closed.
 func (r repository) ChangedPaths(ctx context.Context, number int64) ([]string, error) {
 	files, err := list[struct {
 		Filename string
@@ -186,14 +194,18 @@ func (r repository) ChangedPaths(ctx context.Context, number int64) ([]string, e
 	return slices.Compact(paths), err
 }
 
-// mergedPaths returns the files that the merge commit of a pull request has changed on the base branch, if there is one.
-// Gitea lists no files for a pull request that it has compared once more between the merge and its record of the merge.
+// mergedPaths returns the files that a pull request's merge commit changed on the base branch. It returns no files if
+// there is no merge commit.
+//
+// It is the fallback for a race in Gitea. If Gitea compares the branches again after it has merged them but before it
+// has recorded the merge, it finds no differences, and lists no files for the pull request.
 func (r repository) mergedPaths(ctx context.Context, number int64) ([]string, error) {
 	pull, err := r.pull(ctx, http.MethodGet, fmt.Sprint("pulls/", number), nil)
 	if err != nil {
 		return nil, err
 	}
-	if pull.MergeCommit == "" || pull.MergeCommit == pull.Base { // not merged, or by fast-forward
+	// There is no separate merge commit if the pull request is not merged, or was merged by fast-forward.
+	if pull.MergeCommit == "" || pull.MergeCommit == pull.Base {
 		return nil, nil
 	}
 	var commit struct{ Files []struct{ Filename string } }

@@ -22,7 +22,8 @@ type repository struct {
 	owner, name string
 }
 
-// New returns a repository on GitHub. The URL is that of the web pages, or of the API.
+// New returns a client for a GitHub repository. The URL in config may be the address of either the web interface or the
+// API.
 func New(config gitprovider.Config) (gitprovider.Repository, error) {
 	server, err := url.Parse(config.URL)
 	if err != nil {
@@ -68,7 +69,8 @@ func (r repository) Commit(ctx context.Context, commit gitprovider.Commit) (stri
 	var entries []*github.TreeEntry
 	for _, file := range commit.Files {
 		entry := &github.TreeEntry{Path: &file.Path, Mode: new("100644"), Type: new("blob")}
-		if file.Content != "" { // an entry without content deletes
+		// A tree entry without content deletes the file.
+		if file.Content != "" {
 			entry.Content = &file.Content
 		}
 		entries = append(entries, entry)
@@ -117,7 +119,8 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	}
 	state := gitprovider.State(pull.GetState())
 	var mergeCommit string
-	if pull.GetMerged() { // before that, GitHub names the commit of a trial merge
+	// Only use the merge commit after the merge. Before that, GitHub reports the SHA of a test merge in this field.
+	if pull.GetMerged() {
 		state = gitprovider.Merged
 		mergeCommit = pull.GetMergeCommitSHA()
 	}
@@ -139,7 +142,8 @@ func (r repository) ChangedPaths(ctx context.Context, number int64) ([]string, e
 	return slices.Compact(paths), nil
 }
 
-// MergeBase compares the commits, because the base of a pull request is a tip of its base branch.
+// MergeBase implements gitprovider.Repository. It compares the base and head commits through the API, because the base
+// that GitHub reports for a pull request is a tip of the base branch rather than the merge base.
 func (r repository) MergeBase(ctx context.Context, pull gitprovider.PullRequest) (string, error) {
 	comparison, _, err := r.api.Repositories.CompareCommits(ctx, r.owner, r.name, pull.Base, pull.Head, &github.ListOptions{PerPage: 1})
 	return comparison.GetMergeBaseCommit().GetSHA(), err
@@ -156,7 +160,8 @@ func (r repository) Parents(ctx context.Context, sha string) (parents []string, 
 	return parents, nil
 }
 
-// Approvals counts the last verdict of each person. Reviews come in chronological order.
+// Approvals implements gitprovider.Repository. A reviewer's approval is canceled by a later review of theirs that
+// requests changes or was dismissed. This relies on GitHub returning reviews in chronological order.
 func (r repository) Approvals(ctx context.Context, number int64, commits ...string) (sets.Set[string], error) {
 	names := sets.New[string]()
 	for review, err := range r.api.PullRequests.ListReviewsIter(ctx, r.owner, r.name, int(number), &github.ListOptions{PerPage: pageSize}) {

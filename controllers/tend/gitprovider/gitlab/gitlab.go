@@ -23,7 +23,7 @@ type repository struct {
 	project string
 }
 
-// New returns a project on a GitLab.
+// New returns a client for a GitLab project.
 func New(config gitprovider.Config) (gitprovider.Repository, error) {
 	api, err := gitlab.NewClient(config.Token, gitlab.WithBaseURL(config.URL), gitlab.WithHTTPClient(config.HTTP), gitlab.WithoutRetries())
 	return repository{api, config.Repository}, err
@@ -71,7 +71,8 @@ func (r repository) Find(ctx context.Context, base, branch string) (int64, error
 	options := &gitlab.ListProjectMergeRequestsOptions{ListOptions: fullPages, State: new("all"), SourceBranch: &branch, TargetBranch: &base}
 	requests, _, err := r.api.MergeRequests.ListProjectMergeRequests(r.project, options, gitlab.WithContext(ctx))
 	for _, request := range requests {
-		if request.SourceProjectID == request.TargetProjectID { // a fork may have a branch of the same name
+		// Skip merge requests from forks, which may have a branch with the same name.
+		if request.SourceProjectID == request.TargetProjectID {
 			return request.IID, nil
 		}
 	}
@@ -87,8 +88,8 @@ func (r repository) Open(ctx context.Context, p gitprovider.Proposal) (int64, er
 	return request.IID, nil
 }
 
-// RequestReview asks the first hundred direct members of a group, because reviewers are users. The free tier
-// keeps only the first.
+// RequestReview implements gitprovider.Repository. GitLab only accepts users as reviewers, so it assigns the first 100
+// direct members of the group. GitLab's free tier keeps only the first of them.
 func (r repository) RequestReview(ctx context.Context, number int64, group string) error {
 	members, _, err := r.api.Groups.ListGroupMembers(group, &gitlab.ListGroupMembersOptions{ListOptions: fullPages}, gitlab.WithContext(ctx))
 	if err != nil {
@@ -113,12 +114,15 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	pull := gitprovider.PullRequest{
 		Number: number, State: gitprovider.Open, URL: request.WebURL, Branch: request.SourceBranch,
 		Head: request.SHA, Base: request.DiffRefs.BaseSha, Unmergeable: request.HasConflicts,
-		Truncated: strings.HasSuffix(request.ChangesCount, "+"), // beyond its diff limits
+		// GitLab appends "+" to the number of changes if the merge request exceeds its diff limits.
+		Truncated: strings.HasSuffix(request.ChangesCount, "+"),
 	}
-	switch request.State { // locked is a merge that may still fail
+	// The state "locked" is treated as open, because it means that a merge is in progress and may still fail.
+	switch request.State {
 	case "merged":
 		pull.State, pull.EndedAt, pull.MergedBy = gitprovider.Merged, request.MergedAt, username(request.MergeUser)
-		pull.MergeCommit = cmp.Or(request.MergeCommitSHA, request.SquashCommitSHA, request.SHA) // a fast-forward has none of its own
+		// A fast-forward merge does not create a merge commit, so fall back to the squash commit or the head.
+		pull.MergeCommit = cmp.Or(request.MergeCommitSHA, request.SquashCommitSHA, request.SHA)
 	case "closed":
 		pull.State, pull.EndedAt = gitprovider.Closed, request.ClosedAt
 	}
