@@ -1,4 +1,15 @@
-// Package controllers is the list of everything that the operator runs.
+// Package controllers assembles the operator. It configures the controller-runtime manager and its caches, and
+// registers the controllers of the enabled modules. There are three modules: terdut manages terdut-servers and their
+// on-call configuration, steward runs Applications, and tend manages sandboxes (Apps).
+//
+// Start reading at [ManagerOptions], which configures the caches, and [Register], which creates the reconcilers and
+// their dependencies. A caller passes the result of ManagerOptions to [NewManager], and that manager to Register.
+//
+// Two properties of the caches matter to every controller:
+//   - For most built-in kinds, the manager's cache only contains objects with the operator's label. An object that is
+//     missing from the cache may still exist, so a controller must read it from the API server before it acts on its
+//     absence.
+//   - Cached objects are trimmed to save memory, and may share their label maps. They must never be modified in place.
 package controllers
 
 import (
@@ -66,53 +77,59 @@ import (
 )
 
 const (
-	// workers is the number of objects of a kind that are reconciled at the same time.
+	// workers is the number of objects of one kind that are reconciled concurrently.
 	workers = 10
-	// reconcileTimeout ends a reconcile that hangs.
+	// reconcileTimeout is the time after which the context of a reconcile is canceled.
 	reconcileTimeout = 2 * time.Minute
 )
 
-// Options of the controllers.
+// Options configures the controllers that [Register] adds to a manager.
 type Options struct {
-	// Modules to run; terdut if empty.
+	// Modules lists the modules to run. If it is empty, only the terdut module runs.
 	Modules []string
-	// Resync is the time between two reconciles of a settled object.
+	// Resync is the interval at which an object is reconciled again when nothing has changed.
 	Resync time.Duration
-	// Namespaces to watch; all if empty. The manager needs the same ones.
+	// Namespaces lists the namespaces to watch. If it is empty, all namespaces are watched. The same list must be
+	// passed to [ManagerOptions].
 	Namespaces []string
-	// Unreadable are the further namespaces that [NamespaceCheck] has skipped.
+	// Unreadable lists the namespaces that the operator was configured to watch, but that [NamespaceCheck] skipped
+	// because the operator may not read them. They are not included in Namespaces.
 	Unreadable []string
-	// ServerQPS and ServerBurst limit the requests to one terdut-server. Default 200 and 400.
+	// ServerQPS and ServerBurst limit the rate of requests to each terdut-server. They default to 200 and 400.
 	ServerQPS   float64
 	ServerBurst int
-	// ServerFailures in a row open the circuit breaker of a server, and ServerProbePause later
-	// one request is let through. Default 3 and 1s.
+	// ServerFailures is the number of consecutive failed requests that opens the circuit breaker of a terdut-server.
+	// ServerProbePause is how long the breaker stays open before it allows one trial request. They default to 3 and one
+	// second.
 	ServerFailures   int
 	ServerProbePause time.Duration
-	// DefaultGateway, as namespace/name, is for TerdutServers that name only a listener.
+	// DefaultGateway is the Gateway, as namespace/name, for TerdutServers that specify a listener but no Gateway.
 	DefaultGateway string
-	// Proxy is the forward proxy for calls to servers; nil means none.
+	// Proxy is the forward proxy for requests to terdut-servers. If it is nil, no proxy is used.
 	Proxy *url.URL
-	// Site are the settings of module steward.
+	// Site contains the site settings, which configure the steward module for this cluster.
 	Site site.Settings
-	// Now, AllowLoopback and Transport are for tests: the clock, servers on loopback
-	// addresses, and what replaces the network towards servers.
+	// Now, AllowLoopback and Transport are only set by tests. Now replaces the clock, and AllowLoopback permits
+	// terdut-servers on loopback addresses. Transport replaces the HTTP transport for requests to terdut-servers,
+	// OpenCost and Git servers.
 	Now           func() time.Time
 	AllowLoopback bool
 	Transport     http.RoundTripper
-	// Unlabeled is for tests whose caches do not run: it replaces reads from the second cache.
+	// Unlabeled is only set by tests that do not start the caches. It replaces reads from the cache that contains
+	// objects without the operator's label.
 	Unlabeled client.Reader
-	// DiscoveryInterval is for tests that install a kind: it replaces the time for which a missing kind is remembered.
+	// DiscoveryInterval overrides how long the REST mapper remembers whether a kind is installed. It is only set by
+	// tests that install a CRD while the operator is running.
 	DiscoveryInterval time.Duration
 }
 
-// modules has a function for each module that adds its controllers to the manager. allSecrets is
-// a cache with the metadata of all Secrets.
+// modules maps the name of each module to the function that adds its controllers to the manager. The allSecrets
+// parameter is a cache that contains the metadata of all Secrets.
 var modules = map[string]func(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error{
 	"terdut": registerTerdut, "steward": registerSteward, "tend": registerTend,
 }
 
-// kindsByModule are the resources of each module whose conditions are exported as metrics.
+// kindsByModule lists, for each module, the custom resource kinds whose conditions are exported as metrics.
 var kindsByModule = map[string]map[string]client.ObjectList{
 	"terdut": {
 		"TerdutServer":         &v1alpha1.TerdutServerList{},
@@ -125,7 +142,7 @@ var kindsByModule = map[string]map[string]client.ObjectList{
 	"tend":    {"App": &tendv1alpha1.AppList{}},
 }
 
-// CheckModules returns an error for a module that does not exist.
+// CheckModules returns an error if one of the names is not the name of a module.
 func CheckModules(names []string) error {
 	for _, name := range names {
 		if modules[name] == nil {
@@ -135,7 +152,7 @@ func CheckModules(names []string) error {
 	return nil
 }
 
-// Register adds the controllers of all modules to the manager.
+// Register adds the controllers of the modules listed in o.Modules to the manager, and registers their metrics.
 func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if len(o.Modules) == 0 {
 		o.Modules = []string{"terdut"}
@@ -200,7 +217,8 @@ func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets
 		watches.ForMembers(mgr, switches.New()).
 			Complete(logging.Reconciles(lifecycle.NewReconciler(switches, resolver, reporter))),
 		watches.ForMembers(mgr, sources.New()).
-			// With deletionPolicy Orphan, the webhook Secret has no owner reference.
+			// Watch the webhook Secret through its owner annotation, because it has no owner reference if the alert
+			// source's deletionPolicy is Orphan.
 			Watches(&corev1.Secret{}, apply.EnqueueOwner("TerdutAlertSource", false)).
 			Complete(logging.Reconciles(lifecycle.NewReconciler(sources, resolver, reporter))),
 	)
@@ -248,7 +266,8 @@ func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets c
 	return errors.Join(apps.SetupWithManager(ctx, mgr, allSecrets), costs.SetupWithManager(mgr), app.SetupReviews(mgr, allSecrets, reviews))
 }
 
-// newReporter returns the Reporter of a module. name is the source of its Events.
+// newReporter returns the status.Reporter for a module. The name parameter is reported as the source of the module's
+// Events, and domain is the prefix of its annotations and finalizer.
 func newReporter(mgr ctrl.Manager, o Options, name, domain string) (*status.Reporter, error) {
 	served, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
@@ -259,16 +278,17 @@ func newReporter(mgr ctrl.Manager, o Options, name, domain string) (*status.Repo
 		Resync: o.Resync, Domain: domain, Now: o.Now,
 		Namespaced: len(o.Namespaces) > 0, Discovery: served.RESTClient(),
 	}
-	if !reporter.Namespaced { // else there is no right to watch Namespaces
+	// namespaceRecorder watches Namespaces, which the operator is only permitted to do if it runs cluster-wide.
+	if !reporter.Namespaced {
 		reporter.Recorder = namespaceRecorder{next: reporter.Recorder, cache: reporter.Client}
 	}
-	// The log also has the Events that namespaceRecorder drops.
+	// Wrap the recorder for logging last, so that the log also contains the Events that namespaceRecorder drops.
 	reporter.Recorder = logging.Recorder{Next: reporter.Recorder, Scheme: mgr.GetScheme(), Log: mgr.GetLogger()}
 	return reporter, nil
 }
 
-// export adds metrics to those of the manager. The registry is global: with several managers in a
-// process, as in tests, one of them counts.
+// export registers a collector in controller-runtime's metrics registry. That registry is global. If a process runs
+// several managers, as tests do, only the collector of one manager is exported.
 func export(collector prometheus.Collector) error {
 	metrics.Registry.Unregister(collector)
 	err := metrics.Registry.Register(collector)
@@ -278,7 +298,7 @@ func export(collector prometheus.Collector) error {
 	return err
 }
 
-// Scheme has every type that the operator reads and writes.
+// Scheme returns a new scheme that contains the built-in Kubernetes types and the operator's custom resources.
 func Scheme() *runtime.Scheme {
 	s := runtime.NewScheme()
 	utilruntime.Must(clientgoscheme.AddToScheme(s))
@@ -288,20 +308,22 @@ func Scheme() *runtime.Scheme {
 	return s
 }
 
-// NewManager returns a manager that logs its writes at the debug level. An object that cannot be decoded does not stop
-// its clients and caches.
+// NewManager returns a manager with two additions. It logs writes to the API server at the debug level. Its clients and
+// caches also keep working if a custom resource contains a value that cannot be decoded.
 func NewManager(cfg *rest.Config, options ctrl.Options) (ctrl.Manager, error) {
 	cfg = decode.Config(cfg, options.Scheme, ctrl.Log.WithName("decode"))
 	cfg.Wrap(logging.KubernetesWrites)
 	return ctrl.NewManager(cfg, options)
 }
 
-// ManagerOptions returns the options of a manager that Register can be called with; the
-// caller adds addresses and leader election. Without namespaces, all are watched.
+// ManagerOptions returns the manager options that [Register] requires. The caller still has to configure bind addresses
+// and leader election. If no namespaces are given, all namespaces are watched.
 //
-// Of all kinds that the operator applies, the cache has the objects with its label. What
-// it does not show is read live before its absence means anything. It has all autoscalers, and all
-// objects of other operators. Children keep their managedFields, by which drift is found.
+// For the built-in kinds that the operator applies, the cache only contains objects with the operator's label. A
+// controller must therefore read from the API server before it concludes that an object does not exist.
+// HorizontalPodAutoscalers and the custom resources of third-party operators are cached regardless of their labels.
+//
+// The objects that the operator creates keep their managedFields in the cache, because drift detection uses them.
 func ManagerOptions(namespaces ...string) ctrl.Options {
 	scheme := Scheme()
 	return ctrl.Options{
@@ -312,7 +334,8 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 			DefaultNamespaces:        scope.Namespaces(namespaces).Cached(),
 			NewInformer:              newInformer,
 			DefaultWatchErrorHandler: countWatchError,
-			// Not an entry in ByObject: with one, the manager does not start where HTTPRoutes are not installed.
+			// Third-party kinds such as HTTPRoute are trimmed by this default transform. An entry for them in ByObject
+			// would prevent the manager from starting in a cluster that does not have their CRD.
 			DefaultTransform: trim,
 			ByObject:         onlyOurs(scheme),
 		},
@@ -320,10 +343,12 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 	}
 }
 
-// onlyOurs returns the options of the kinds whose objects are cached only with our label.
+// labelFilteredKinds returns the cache options for the kinds that are only cached if an object has the operator's
+// managed-by label.
 func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 	ours := labels.SelectorFromSet(labels.Set{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
-	// The other modules share most of their kinds with Applications. These are the rest.
+	// kinds.Children lists the kinds that are created for Applications, which includes most kinds that the terdut and
+	// tend modules create. This list contains the remaining kinds.
 	objects := []client.Object{&corev1.Secret{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &rbacv1.RoleBinding{}}
 	for _, kind := range kinds.Children {
 		if kind.Provider == "" && !kind.Unfiltered {
@@ -339,10 +364,16 @@ func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 	return options
 }
 
-// unlabeled returns a second cache, with the metadata of all Secrets and ConfigMaps, the default ServiceAccounts
-// and the pods of highly available caches: they do not have our label, and a cache has one filter for a kind.
-// Of the metadata it keeps names, versions and the hostnames and issuers of certificates only; kubectl puts whole values
-// into an annotation.
+// newUnlabeledCache adds a second cache to the manager, for objects that do not have the operator's label. The
+// manager's own cache cannot contain them, because a cache supports only one filter per kind. The second cache
+// contains:
+//   - the metadata of all Secrets and ConfigMaps,
+//   - the ServiceAccounts named "default", and
+//   - the pods of highly available Redis caches.
+//
+// Except on pods, labels, owner references and annotations are dropped. Annotations matter most, because kubectl copies
+// an object's complete data into one. The only annotations that are kept are those with the hostnames and the issuer of
+// a certificate Secret.
 func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	ofCaches, err := labels.Parse(spec.LabelFailover)
 	if err != nil {
@@ -377,7 +408,8 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	return all.GetCache(), nil
 }
 
-// apiServers returns host:port of the API server, as the operator and as pods reach it.
+// apiServers returns the addresses of the Kubernetes API server as host:port. It includes the address that the operator
+// connects to, and the Service address that pods use.
 func apiServers(cfg *rest.Config) []string {
 	host := cfg.Host
 	if !strings.Contains(host, "://") {

@@ -13,21 +13,24 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// discoveryInterval is the longest time for which it is remembered whether a kind is installed.
+// discoveryInterval is how long the REST mapper remembers whether a kind is installed.
 const discoveryInterval = 30 * time.Second
 
-// mapper is a RESTMapper that remembers its answers. That of controller-runtime asks the API server
-// again at each use of a kind that is not installed, and searches all groups at each use of another.
+// mapper is a RESTMapper that caches the results of RESTMapping. Without this cache, controller-runtime's mapper
+// queries the API server on every lookup of a kind that is not installed, and searches all API groups on every lookup
+// of an installed kind.
 type mapper struct {
 	meta.RESTMapper
 	interval time.Duration
-	// answers has an answer for each kind that was asked for.
+	// results contains a mappingResult for each kind that was looked up recently.
 	answers *utilcache.Expiring
-	// lookup lets one worker renew an expired answer while the others wait for it, so that they send only one request.
+	// lookup serializes the lookups that miss the cache. One worker refreshes an expired result while the others wait,
+	// so that only one discovery request is sent.
 	lookup sync.Mutex
 }
 
-// answer is the mapping of a kind, or the error that says that it is not installed.
+// mappingResult is the cached result of a lookup. It contains either the mapping of a kind, or the NoMatch error for a
+// kind that is not installed.
 type answer struct {
 	mapping *meta.RESTMapping
 	err     error
@@ -38,7 +41,7 @@ func newMapper(config *rest.Config, httpClient *http.Client) (meta.RESTMapper, e
 	return &mapper{RESTMapper: dynamic, interval: discoveryInterval, answers: utilcache.NewExpiring()}, err
 }
 
-// RESTMapping implements meta.RESTMapper. Callers share the mapping, and must not change it.
+// RESTMapping implements meta.RESTMapper. The returned mapping is shared between callers and must not be modified.
 func (m *mapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	key := kind.WithVersion(strings.Join(versions, ","))
 	remembered, found := m.answers.Get(key)

@@ -11,11 +11,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// cacheTimeout limits the wait for a cache of Namespaces that is still filling.
+// cacheTimeout limits how long recording an Event waits for the cache of Namespaces to sync.
 const cacheTimeout = time.Second
 
-// namespaceRecorder records no Events in a namespace that is being deleted. The API server would refuse each, and client-go
-// would log that as an error.
+// namespaceRecorder is an EventRecorder that drops the Events for objects in a namespace that is being deleted. The API
+// server would reject those Events, and client-go would log each rejection as an error.
 type namespaceRecorder struct {
 	next  events.EventRecorder
 	cache client.Reader

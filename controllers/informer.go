@@ -16,10 +16,11 @@ import (
 	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// Page sizes limit the memory of a list.
+// These page sizes limit how many untrimmed objects are in memory while an informer lists a kind.
 const (
 	objectsPerPage = 250
-	// An Application may have a megabyte of files.
+	// applicationsPerPage is smaller than the page size for other kinds, because the spec of one Application can
+	// contain a megabyte of files.
 	applicationsPerPage = 20
 )
 
@@ -27,14 +28,16 @@ var watchErrors = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "terdut_operator_watch_errors_total", Help: "Failed attempts to list and watch a type of object.",
 }, []string{"type"})
 
-// countWatchError counts and logs a failed list or watch. No reconcile fails for it: the cache only gets older.
+// countWatchError logs a failed list or watch, and counts it in a metric. Such a failure would otherwise be hard to
+// notice, because reconciles continue to succeed with an increasingly stale cache.
 func countWatchError(ctx context.Context, r *toolscache.Reflector, err error) {
 	watchErrors.WithLabelValues(strings.TrimPrefix(r.TypeDescription(), "*")).Inc()
 	toolscache.DefaultWatchErrorHandler(ctx, r, err)
 }
 
-// pagingInformer is an informer that lists in pages, and transforms each page before it asks for the next. An API server that
-// cannot stream a list would else send all objects at once, and none could be trimmed before the last has arrived.
+// pagingInformer is an informer that lists objects in pages, and applies the cache's transform to each page before it
+// requests the next one. This limits memory use if the API server does not support streaming lists. Such a server would
+// otherwise send all objects in one response, and no object could be trimmed until the whole response had arrived.
 type pagingInformer struct {
 	toolscache.SharedIndexInformer
 	source    toolscache.ListerWatcherWithContext
@@ -54,14 +57,15 @@ func newInformer(
 	return p
 }
 
-// SetTransform implements toolscache.SharedInformer. A transform is required, and sees each listed object twice.
+// SetTransform implements toolscache.SharedInformer. A pagingInformer requires a transform. The transform must be
+// idempotent, because it is applied to each listed object twice: once per page, and again by the embedded informer.
 func (p *pagingInformer) SetTransform(transform toolscache.TransformFunc) error {
 	p.transform = transform
 	return p.SharedIndexInformer.SetTransform(transform)
 }
 
-// list returns the most recent version of all objects, transformed. It ignores the informer's options, because the API
-// server ignores a limit with resourceVersion 0.
+// list returns the most recent version of all objects, with the transform applied to each. It does not use the
+// informer's list options, because they can request resourceVersion 0, for which the API server ignores the page size.
 func (p *pagingInformer) list(ctx context.Context, _ metav1.ListOptions) (runtime.Object, error) {
 	all := &internalversion.List{}
 	keep := func(item runtime.Object) error {

@@ -17,10 +17,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/scope"
 )
 
-// namespacePoll is the time between two checks of the namespaces, and the timeout of each list.
+// namespacePoll is the interval between checks of the watched namespaces. It is also the timeout for checking one
+// namespace.
 const namespacePoll = 30 * time.Second
 
-// probedKinds has the kind that each module lists to check a namespace, with its name in the metric of failed watches.
+// probedKinds maps each namespaced module to the resource that is listed to check whether the operator may read a
+// namespace. typeName is the label value under which a failed list is counted in the watch error metric.
 var probedKinds = map[string]struct {
 	resource schema.GroupVersionResource
 	typeName string
@@ -29,15 +31,18 @@ var probedKinds = map[string]struct {
 	"steward": {stewardv1alpha1.SchemeGroupVersion.WithResource("applications"), "v1alpha1.Application"},
 }
 
-// NamespaceCheck finds the namespaces of --watch-namespaces that the operator may not read, usually because they were deleted
-// with their Roles. A cache that includes such a namespace never fills, and so stops all others.
+// NamespaceCheck finds the namespaces in --watch-namespaces that the operator may not read. The usual cause is that a
+// namespace was deleted, together with the operator's Role in it. Such namespaces must be skipped: a cache that
+// included one would never sync, which would block the controllers for all other namespaces.
 type NamespaceCheck struct {
 	Client     metadata.Interface
 	Modules    []string
 	Namespaces []string
 }
 
-// Split returns the namespaces to watch and to skip. It fails if all are skipped, because an empty list means the whole cluster.
+// Split divides the configured namespaces into those that the operator can watch and those that it must skip. It
+// returns an error if all of them must be skipped, because the manager would interpret an empty list as the whole
+// cluster.
 func (c *NamespaceCheck) Split(ctx context.Context) (readable, unreadable []string, err error) {
 	unreadable, err = c.findUnreadable(ctx)
 	if err != nil {
@@ -50,8 +55,12 @@ func (c *NamespaceCheck) Split(ctx context.Context) (readable, unreadable []stri
 	return readable, unreadable, nil
 }
 
-// AwaitChange returns an error once other namespaces are unreadable than were skipped, or nil when the context ends. The operator
-// must then restart. That includes the loss of a namespace, because some caches start late, as on a replica that becomes the leader.
+// AwaitChange checks the namespaces periodically, and returns an error when the list of unreadable namespaces differs
+// from skipped. The operator must then restart to rebuild its caches. AwaitChange returns nil when the context is
+// canceled.
+//
+// A restart is also needed when a namespace becomes unreadable. Some caches only start later, for example when a
+// replica becomes the leader, and they would never sync.
 func (c *NamespaceCheck) AwaitChange(ctx context.Context, skipped []string) error {
 	for {
 		select {
@@ -68,7 +77,8 @@ func (c *NamespaceCheck) AwaitChange(ctx context.Context, skipped []string) erro
 	}
 }
 
-// findUnreadable returns and logs the namespaces in which a list is forbidden.
+// findUnreadable returns the namespaces in which the operator is forbidden to list its custom resources, and logs an
+// error for each.
 func (c *NamespaceCheck) findUnreadable(ctx context.Context) (unreadable []string, _ error) {
 	for _, namespace := range c.Namespaces {
 		switch err := c.list(ctx, namespace); {
@@ -82,7 +92,8 @@ func (c *NamespaceCheck) findUnreadable(ctx context.Context) (unreadable []strin
 	return unreadable, nil
 }
 
-// list lists one object for each module, and counts a failure as a failed watch. A kind that is not installed is no failure.
+// list checks access to a namespace by listing at most one custom resource of each enabled module. A failed request is
+// counted in the watch error metric. If a module's CRD is not installed, that is not treated as a failure.
 func (c *NamespaceCheck) list(ctx context.Context, namespace string) error {
 	attempt, cancel := context.WithTimeout(ctx, namespacePoll)
 	defer cancel()

@@ -16,7 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/application"
 )
 
-// trim drops what is large and never read from an object before it is cached.
+// trim is the cache transform that saves memory by removing large fields that the controllers never read from the
+// cache. Objects that the operator manages keep their managedFields, except for the entries of the status subresource.
 func trim(o any) (any, error) {
 	object, ok := o.(client.Object)
 	if !ok {
@@ -38,7 +39,8 @@ func trim(o any) (any, error) {
 	return o, nil
 }
 
-// trimRevision is trim for a ControllerRevision, which is never compared with a rendering.
+// trimRevision is the cache transform for ControllerRevisions. In addition to the fields that trim removes, it removes
+// all managedFields, because the operator never checks a ControllerRevision for drift.
 func trimRevision(o any) (any, error) {
 	if object, ok := o.(client.Object); ok {
 		object.SetManagedFields(nil)
@@ -46,11 +48,12 @@ func trimRevision(o any) (any, error) {
 	return trim(o)
 }
 
-// labelSets has the labels of recently cached children, by their hash.
+// labelSets contains the label maps of recently cached objects, keyed by a hash of the labels.
 var labelSets = lru.New(4096)
 
-// intern returns one map for equal labels, which the children of an owner have. Cached objects
-// can share it, because they are never changed.
+// intern returns a shared map with the same labels as set. This saves memory, because the objects that the operator
+// creates for one custom resource usually have identical labels. Sharing is safe because cached objects are never
+// modified.
 func intern(set map[string]string) map[string]string {
 	key := sha256.Sum256([]byte(labels.Set(set).String()))
 	if known, found := labelSets.Get(key); found {

@@ -1,5 +1,5 @@
-// Package crds upgrades the custom resource definitions to the version of the operator. Helm installs them once and never
-// upgrades them, and the API server drops fields that an old definition does not have.
+// Package crds upgrades the operator's CRDs to the versions that belong to the running operator. Helm installs CRDs but
+// never upgrades them, and the API server drops any field that an outdated CRD does not define.
 package crds
 
 import (
@@ -20,19 +20,20 @@ import (
 
 const (
 	fieldOwner = "terdut-operator"
-	// timeout and poll are for the wait until a definition is served.
+	// timeout and poll are the timeout and the polling interval for waiting until a CRD is established.
 	timeout = time.Minute
 	poll    = 200 * time.Millisecond
 )
 
-// Upgrade applies the definitions and waits until they are served. It does not change one that has a newer version, or
-// that is being deleted, and creates a missing one only if it belongs to one of the modules.
+// Upgrade applies the given CRDs, and waits until each one is established. It skips a CRD if the installed one is newer
+// or is being deleted. A CRD that is not installed is only created if it belongs to one of the given modules.
 //
-// It needs the rights get, create and patch on the names of the definitions.
+// The client needs permission to get, create and patch these CRDs.
 func Upgrade(ctx context.Context, c client.Client, definitions []*unstructured.Unstructured, modules []string) error {
 	for _, definition := range definitions {
 		create := slices.Contains(modules, crd.Module(definition.GetName()))
-		// A conflict means that another replica was faster. It may be newer, so compare again.
+		// A conflict means that another replica updated the CRD first. That replica may run a newer operator version,
+		// so the retry compares the versions again.
 		err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return upgrade(ctx, c, definition, create) })
 		if err != nil {
 			return fmt.Errorf("upgrade custom resource definition %s (turn this off by removing --crds-upgrade): %w", definition.GetName(), err)
@@ -70,9 +71,9 @@ func upgrade(ctx context.Context, c client.Client, definition *unstructured.Unst
 	})
 }
 
-// established reports whether the API server serves the definition.
+// established reports whether the CRD's Established condition is True, which means that the API server serves it.
 func established(definition *unstructured.Unstructured) bool {
-	// The error is ignored: conditions are null in a new definition.
+	// The error is ignored because it also occurs for a newly created CRD, whose status.conditions is null.
 	conditions, _, _ := unstructured.NestedSlice(definition.Object, "status", "conditions")
 	for _, condition := range conditions {
 		if c, ok := condition.(map[string]any); ok && c["type"] == "Established" && c["status"] == "True" {
@@ -82,7 +83,8 @@ func established(definition *unstructured.Unstructured) bool {
 	return false
 }
 
-// version returns the version of a definition. It is empty, and so older than any other, if there is none.
+// version returns the operator version in a CRD's version annotation. Without the annotation it returns an empty
+// string, which semver.Compare treats as older than any valid version.
 func version(definition *unstructured.Unstructured) string {
 	return definition.GetAnnotations()[crd.VersionAnnotation]
 }

@@ -1,8 +1,9 @@
-// Package decode reads custom resources with values that the API server has stored and their Go type does not accept. Left to
-// the usual decoder, one such value fails the list and the watch of the whole kind.
+// Package decode reads custom resources that contain a value which the API server accepted, but which cannot be decoded
+// into the resource's Go type. With the standard decoder, one such value makes every list and watch of that kind fail.
 //
-// A number that the API server takes for an integer, such as 55.00000000000001, is read as that integer. Any other such value
-// is left out, and [Check] then fails for the object. The stored object is never changed.
+// A floating-point number that the API server accepts as an integer, such as 55.00000000000001, is rounded to that
+// integer. Any other undecodable value is omitted, and [Check] then returns an error for the object. The object in the
+// cluster is never modified.
 package decode
 
 import (
@@ -19,16 +20,19 @@ import (
 )
 
 const (
-	// annotation names the fields that were left out. Its key is invalid on purpose: nobody can store it, and the API server
-	// refuses an update with the incomplete object.
+	// annotation is the key of an in-memory annotation that lists the fields omitted from a decoded object. The key is
+	// deliberately invalid. Users therefore cannot set it, and the API server rejects any update that would write the
+	// incomplete object back.
 	annotation = "unreadable fields"
-	// maxNamed is the number of fields that it names.
+	// maxNamed is the maximum number of omitted fields that the annotation lists by name.
 	maxNamed = 5
-	// tolerance is the relative distance from an integer within which the API server takes a number for that integer.
+	// tolerance is how far a number may differ from an integer, relative to its size, for the API server to accept it
+	// as that integer.
 	tolerance = 1e-9
 )
 
-// Check returns an error that names the fields which an object lacks because they could not be read, or nil.
+// Check returns an error that names the fields which were omitted from an object because they could not be decoded. It
+// returns nil if the object is complete.
 func Check(o metav1.Object) error {
 	fields := o.GetAnnotations()[annotation]
 	if fields == "" {
@@ -37,7 +41,8 @@ func Check(o metav1.Object) error {
 	return fmt.Errorf("the value of %s cannot be read: correct or remove it", fields)
 }
 
-// Into converts an object to its Go type. If a value cannot be read, it returns an error that names the object and the field.
+// Into converts an unstructured object to its Go type. If a value cannot be decoded, it returns an error that names the
+// object and the field.
 func Into(o *unstructured.Unstructured, typed any) error {
 	o = o.DeepCopy()
 	if err := repair(o, reflect.TypeOf(typed).Elem()); err != nil {
@@ -46,7 +51,8 @@ func Into(o *unstructured.Unstructured, typed any) error {
 	return convert(o.Object, typed)
 }
 
-// Readable converts what can be read of an object or a list, so that a reader of neighbours sees them as the operator does.
+// Readable converts an object or a list to its Go type, and silently omits the values that cannot be decoded. It lets
+// other programs, such as the kubectl plugin, see an object with the same values as the operator does.
 func Readable(content, typed any) error {
 	if convert(content, typed) == nil {
 		return nil
@@ -59,7 +65,7 @@ func Readable(content, typed any) error {
 	return convert(document, typed)
 }
 
-// acceptedBy returns a function that reports whether a document can be decoded into a type.
+// acceptedBy returns a function that reports whether a JSON document can be decoded into goType.
 func acceptedBy(goType reflect.Type) func(any) bool {
 	return func(content any) bool { return convert(content, reflect.New(goType).Interface()) == nil }
 }
@@ -72,7 +78,8 @@ func convert(content, typed any) error {
 	return json.Unmarshal(raw, typed)
 }
 
-// repair changes an object so that its Go type accepts it, and returns the result of Check.
+// repair modifies an object in place so that it can be decoded into goType. If it has to omit fields, it lists them in
+// an annotation and returns the error from [Check].
 func repair(o *unstructured.Unstructured, goType reflect.Type) error {
 	_, omitted := repairValue(o.Object, "", acceptedBy(goType))
 	if len(omitted) == 0 {
@@ -88,8 +95,11 @@ func repair(o *unstructured.Unstructured, goType reflect.Type) error {
 	return Check(o)
 }
 
-// repairValue returns what can be read of the value at a path, and the paths of the rest. Maps and lists change in place.
-// accepts reports whether the Go type accepts an object that has nothing but a given value at this path.
+// repairValue returns the decodable part of a JSON value, and the paths of the fields that it had to omit. It modifies
+// maps and lists in place.
+//
+// The path parameter is the position of the value in its object. The accepts function tests a candidate for that
+// position: it reports whether an object that contains only the candidate can be decoded into the Go type.
 func repairValue(value any, path string, accepts func(any) bool) (repaired any, omitted []string) {
 	if accepts(value) {
 		return value, nil

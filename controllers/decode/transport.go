@@ -20,17 +20,21 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// typedAccept is the Accept header of typed clients. Clients of unstructured objects and of metadata send others.
+// typedAccept is the Accept header that typed clients send. It distinguishes their requests from those of unstructured
+// and metadata clients, which send different headers.
 const typedAccept = runtime.ContentTypeJSON + ", */*"
 
-// resourcePath matches the path of a request, and captures group, version, resource and name.
+// resourcePath matches the URL path of a request for custom resources. It captures the group, the version, the resource
+// and the optional object name.
 var resourcePath = regexp.MustCompile(`/apis/([^/]+)/([^/]+)/(?:namespaces/[^/]+/)?([^/]+)(?:/([^/]+))?(?:/status)?$`)
 
-// Config returns a copy of a configuration whose typed clients and caches can read all custom resources of a scheme.
-// Unstructured objects stay as they are stored. The log gets each object that fails [Check].
+// Config returns a copy of a REST configuration whose typed clients and caches tolerate undecodable values in the
+// scheme's custom resources. Each object from which fields are omitted is logged. Responses to unstructured clients are
+// not modified.
 //
-// It works on the responses, because controller-runtime takes no other decoder, and because an UnmarshalJSON on the API types
-// would hand incomplete objects to all programs that import them.
+// The repair is done on the HTTP responses, because controller-runtime does not support a custom decoder. An
+// UnmarshalJSON method on the API types would also work, but every program that imports those types would then receive
+// incomplete objects.
 func Config(config *rest.Config, scheme *runtime.Scheme, log logr.Logger) *rest.Config {
 	kinds := map[schema.GroupVersionResource]kind{}
 	types := scheme.AllKnownTypes()
@@ -45,6 +49,7 @@ func Config(config *rest.Config, scheme *runtime.Scheme, log logr.Logger) *rest.
 	return config
 }
 
+// plural returns the resource name of a kind, such as "appclasses" for "AppClass".
 func plural(name string) string {
 	if strings.HasSuffix(name, "s") || strings.HasSuffix(name, "ch") {
 		name += "e"
@@ -52,12 +57,13 @@ func plural(name string) string {
 	return strings.ToLower(name) + "s"
 }
 
+// transport is an http.RoundTripper that repairs undecodable custom resources in the responses to typed clients.
 type transport struct {
 	next  http.RoundTripper
 	kinds map[schema.GroupVersionResource]kind
 }
 
-// WrappedRoundTripper lets client-go reach the connections.
+// WrappedRoundTripper gives client-go access to the underlying transport, for example to close idle connections.
 func (t *transport) WrappedRoundTripper() http.RoundTripper { return t.next }
 
 // RoundTrip implements http.RoundTripper.
@@ -90,7 +96,8 @@ func (t *transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// body is a response that consists of the documents which next returns, until io.EOF.
+// body is an HTTP response body that streams a sequence of JSON documents. It calls next for each document, until next
+// returns io.EOF.
 type body struct {
 	io.Closer
 	next   func() ([]byte, error)
@@ -100,7 +107,8 @@ type body struct {
 // Read implements io.Reader.
 func (b *body) Read(p []byte) (int, error) {
 	if b.unread.Len() == 0 {
-		b.unread.Reset(nil) // a watch may wait for long
+		// Free the previous document first, because a watch can block in next for a long time.
+		b.unread.Reset(nil)
 		document, err := b.next()
 		if err != nil {
 			return 0, err
@@ -110,12 +118,15 @@ func (b *body) Read(p []byte) (int, error) {
 	return b.unread.Read(p)
 }
 
-// kind repairs the responses about one kind.
+// kind repairs the API server's responses for one custom resource kind. It holds the Go types of the object and of its
+// list.
 type kind struct {
 	object, list reflect.Type
 	log          logr.Logger
 }
 
+// readAll reads the response to a request other than a watch, and repairs it if it cannot be decoded into goType. It
+// returns io.EOF if the response has already been read.
 func (k kind) readAll(from io.Reader, goType reflect.Type) ([]byte, error) {
 	raw, err := io.ReadAll(from)
 	switch {
@@ -129,6 +140,7 @@ func (k kind) readAll(from io.Reader, goType reflect.Type) ([]byte, error) {
 	return k.repairDocument(raw)
 }
 
+// readEvent reads the next event of a watch, and repairs the event's object if it cannot be decoded.
 func (k kind) readEvent(from *json.Decoder) ([]byte, error) {
 	var raw json.RawMessage
 	if err := from.Decode(&raw); err != nil {
@@ -152,7 +164,8 @@ func (k kind) readEvent(from *json.Decoder) ([]byte, error) {
 	return json.Marshal(event)
 }
 
-// repairDocument repairs an object, or each item of a list.
+// repairDocument makes the JSON of an object, or of each item in a list, decodable. It logs each object from which it
+// omits fields.
 func (k kind) repairDocument(raw []byte) ([]byte, error) {
 	var document map[string]any
 	if err := utiljson.Unmarshal(raw, &document); err != nil {

@@ -10,7 +10,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 )
 
-// Recorder logs each Event before it passes it on, because the API server deletes Events after an hour.
+// Recorder is an EventRecorder that logs each Event and then passes it to Next. The log preserves the Events, which the
+// API server deletes after an hour.
 type Recorder struct {
 	Next   events.EventRecorder
 	Scheme *runtime.Scheme
@@ -20,7 +21,8 @@ type Recorder struct {
 // Eventf implements events.EventRecorder.
 func (r Recorder) Eventf(regarding, related runtime.Object, eventType, reason, action, note string, args ...any) {
 	if object, ok := regarding.(client.Object); ok {
-		kind, _ := apiutil.GVKForObject(object, r.Scheme) // Next reports an object that is not in the scheme.
+		// The error is ignored, because Next reports an object whose type is not in the scheme.
+		kind, _ := apiutil.GVKForObject(object, r.Scheme)
 		r.Log.Info("Event",
 			"kind", kind.Kind, "namespace", object.GetNamespace(), "name", object.GetName(),
 			"type", eventType, "reason", reason, "message", fmt.Sprintf(note, args...))

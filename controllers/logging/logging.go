@@ -1,9 +1,10 @@
-// Package logging writes the operator's log. It wraps the layers that all controllers share (the Event recorder, the HTTP
-// transports and the reconcile call), so that a controller needs no log statements of its own.
+// Package logging writes the operator's log. It wraps the layers that all controllers share (the Event recorder, the
+// HTTP transports and the reconcile call), so that controllers do not need their own log statements.
 //
-// The default level has every Event, and every change on a terdut-server or in Git. A settled cluster logs nothing at
-// that level. The debug level adds every write to the Kubernetes API and one line per reconcile. Neither level may
-// contain a secret, so the log never has the headers, the query or the body of a request.
+// The default level logs every Event, and every change that the operator makes on a terdut-server or a Git server.
+// Nothing is logged at that level while the cluster is in a steady state. The debug level adds every write to the
+// Kubernetes API and one line per reconcile. Secrets must not appear at either level, so the headers, query and body of
+// a request are never logged.
 package logging
 
 import (
@@ -21,8 +22,8 @@ const debug = 1
 // watchStarted is the message that controller-runtime logs for each of the operator's many watches at startup.
 const watchStarted = "Starting EventSource"
 
-// New returns the operator's logger. It differs from controller-runtime's logger in two ways: it never samples, and
-// it lists the watches only at the debug level.
+// New returns the operator's logger. It differs from controller-runtime's logger in two ways. It never drops repeated
+// messages through sampling, and it logs the start of each watch only at the debug level.
 func New(options zap.Options) logr.Logger {
 	level := options.Level
 	if level == nil {
@@ -31,8 +32,9 @@ func New(options zap.Options) logr.Logger {
 			level = zapcore.DebugLevel
 		}
 	}
-	// controller-runtime keeps only about 100 lines with the same message per second, which would drop Events. It turns
-	// sampling off only for very verbose levels, so it is given the most verbose one, and levelFilter applies the real level.
+	// controller-runtime samples the log down to about 100 lines per second with the same message, which would drop
+	// Events. It only disables sampling at very verbose levels. So pass it the most verbose level, and apply the
+	// configured level in levelFilter instead.
 	options.Level = zapcore.Level(math.MinInt8)
 	filter := uberzap.WrapCore(func(core zapcore.Core) zapcore.Core {
 		return levelFilter{Core: core, level: level}
@@ -40,7 +42,7 @@ func New(options zap.Options) logr.Logger {
 	return zap.New(zap.UseFlagOptions(&options), zap.RawZapOpts(filter))
 }
 
-// levelFilter drops the entries below a level.
+// levelFilter is a zapcore.Core that drops the log entries below the configured level.
 type levelFilter struct {
 	zapcore.Core
 	level zapcore.LevelEnabler

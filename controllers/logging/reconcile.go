@@ -11,8 +11,9 @@ import (
 // outcomeKey is the context key of the *string that holds the outcome of the current reconcile.
 type outcomeKey struct{}
 
-// Reconciles returns a reconciler that logs one line per reconcile at the debug level, with its outcome, its duration
-// and the time until the next one. The outcome is Error, the value passed to [SetOutcome], or else Done.
+// Reconciles wraps a reconciler so that it logs one line per reconcile at the debug level. The line contains the
+// outcome, the duration and the time until the next reconcile. The outcome is "Error" if the reconcile failed.
+// Otherwise it is the value passed to [SetOutcome], which defaults to "Done".
 func Reconciles(next reconcile.Reconciler) reconcile.Reconciler {
 	return reconcile.Func(func(ctx context.Context, request reconcile.Request) (reconcile.Result, error) {
 		log := logr.FromContextOrDiscard(ctx).V(debug)

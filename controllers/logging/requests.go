@@ -40,7 +40,7 @@ func (t changes) RoundTrip(request *http.Request) (*http.Response, error) {
 	return response, nil
 }
 
-// reasons names the effect of each method with the word that Events use for it.
+// reasons maps each HTTP method that modifies an object to the corresponding Event reason.
 var reasons = map[string]string{
 	http.MethodPost:   "Created",
 	http.MethodPut:    "Updated",

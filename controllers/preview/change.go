@@ -15,10 +15,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Action is what the operator will do to a child.
+// Action describes what the operator will do to a child, which is an object that it manages for a custom resource.
 type Action string
 
-// The actions.
+// These are the actions that a preview can report for a child.
 const (
 	Unchanged Action = "unchanged"
 	Created   Action = "created"
@@ -26,49 +26,57 @@ const (
 	Restarted Action = "restarted"
 	Stopped   Action = "stopped"
 	Started   Action = "started"
-	// Replaced is deleted and created again.
+	// Replaced means that the child is deleted and then created again.
 	Replaced Action = "replaced"
-	// Run is for the Job of a migration.
+	// Run means that a migration Job is started.
 	Run     Action = "run"
 	Deleted Action = "deleted"
-	// Kept is for data that the spec no longer has, and TakenBack for such data that it has again.
+	// Kept means that a data object was removed from the spec, but is retained instead of deleted. TakenBack means that
+	// a retained object was added to the spec again and is put back into use.
 	Kept      Action = "kept"
 	TakenBack Action = "taken back"
-	// Waiting and Stalled children are not applied.
+	// Waiting and Stalled mean that the child is not applied. A waiting child is blocked by a problem that may resolve
+	// itself, and a stalled child by a problem that a user has to fix.
 	Waiting Action = "waiting"
 	Stalled Action = "stalled"
 )
 
-// Change is what happens to one child.
+// Change describes how applying a manifest would affect one object that the operator manages.
 type Change struct {
 	Kind   string `json:"kind"`
 	Name   string `json:"name"`
 	Action Action `json:"action"`
-	// Fields are the paths that differ.
-	Fields         []string `json:"fields,omitempty"`
-	AfterMigration bool     `json:"afterMigration,omitempty"`
-	// Destroys is true if data is lost.
+	// Fields lists the paths of the fields that change.
+	Fields []string `json:"fields,omitempty"`
+	// AfterMigration is true if the change is only made after the migration Job has succeeded.
+	AfterMigration bool `json:"afterMigration,omitempty"`
+	// Destroys is true if the change deletes stored data.
 	Destroys bool `json:"destroys,omitempty"`
-	// Notes are reasons, consequences and the warnings that the change causes.
+	// Notes contains text for the user: the reasons for the change, its consequences, and the warnings that it causes.
 	Notes []string `json:"notes,omitempty"`
-	// Warnings are those that the change causes or sets off.
+	// Warnings lists the warnings that the change introduces. It also includes existing warnings about a pending risk,
+	// if the change makes that risk take effect.
 	Warnings []warning.Warning `json:"-"`
-	// Standing are the warnings that hold with and without the change.
+	// Standing lists the warnings that already apply, and that still apply after the change.
 	Standing []warning.Warning `json:"-"`
-	// Assumes are the guesses about the site without which something else would happen.
+	// Assumes lists the assumptions about the operator's site settings that this prediction depends on. If one of them
+	// is wrong, the actual change will be different.
 	Assumes []string `json:"assumes,omitempty"`
-	// Mistake is the message about a value of the spec that the operator refuses, or "".
+	// Mistake is the error message for a value in the spec that the operator rejects as invalid. It is empty if there
+	// is no such value.
 	Mistake string `json:"-"`
-	// Object is the child as it is rendered afterwards, or nil.
+	// Object is the child as the operator would render it after the change. It is nil if the child is no longer
+	// rendered.
 	Object *unstructured.Unstructured `json:"-"`
 }
 
-// Object converts an apply configuration.
+// Object converts an apply configuration to an unstructured object.
 func Object(config any) *unstructured.Unstructured {
 	return apply.As[unstructured.Unstructured](config)
 }
 
-// WithLiveTemplate converts a rendered Deployment, after giving it the pod template that was last applied.
+// WithLiveTemplate replaces the pod template of a rendered Deployment with the template that the operator last applied
+// to the live Deployment. It returns the result as an unstructured object.
 func WithLiveTemplate(rendered *appsv1ac.DeploymentApplyConfiguration, live *appsv1.Deployment) *unstructured.Unstructured {
 	if applied := apply.AppliedSpec(live); applied != nil {
 		rendered.Spec.Template = applied.Template
@@ -76,8 +84,9 @@ func WithLiveTemplate(rendered *appsv1ac.DeploymentApplyConfiguration, live *app
 	return Object(rendered)
 }
 
-// Compare returns the change from one rendering of a child to another. One of them may be nil.
-// restartsOn are the fields for which its pods are restarted.
+// Compare returns the Change between two rendered versions of a child object. Either before or after may be nil, which
+// means that the child is created or deleted. restartsOn lists the paths of the fields that restart the child's pods
+// when they change.
 func Compare(before, after *unstructured.Unstructured, restartsOn ...string) Change {
 	if after == nil {
 		return Change{Kind: before.GetKind(), Name: before.GetName(), Action: Deleted}
@@ -104,12 +113,14 @@ func Compare(before, after *unstructured.Unstructured, restartsOn ...string) Cha
 	return c
 }
 
-// Touches reports whether a field at or below one of the paths differs.
+// Touches reports whether the change modifies a field at or below one of the given paths.
 func (c *Change) Touches(paths ...string) bool {
 	return slices.ContainsFunc(c.Fields, func(path string) bool { return Field{Field: path}.Below(paths...) })
 }
 
-// SetStopped corrects the action for a child that has no pods before or after the change.
+// SetStopped adjusts the action of a child that is stopped, which means that it has no pods. The parameters tell
+// whether the child is stopped before and after the change. For example, a child that remains stopped is reported as
+// changed instead of restarted. The action of a newly created child is not adjusted.
 func (c *Change) SetStopped(before, after bool) {
 	switch {
 	case c.Action == Created:
@@ -122,7 +133,8 @@ func (c *Change) SetStopped(before, after bool) {
 	}
 }
 
-// Block records the problem for which the child is not applied. It returns any other error.
+// Block marks the child as waiting or stalled if err is a *status.Error, and replaces the notes with that error's
+// reason and message. Any other error is returned unchanged.
 func (c *Change) Block(err error) error {
 	problem, ok := errors.AsType[*status.Error](err)
 	if !ok {
@@ -138,7 +150,8 @@ func (c *Change) Block(err error) error {
 	return nil
 }
 
-// Warn adds warnings that the change causes. It is called after Block, which replaces the notes.
+// Warn adds warnings that the change causes, and appends their text to the notes. Call it after [Change.Block], which
+// would overwrite those notes.
 func (c *Change) Warn(warnings ...warning.Warning) {
 	for _, w := range warning.Sort(warnings) {
 		if !slices.Contains(c.Warnings, w) {
@@ -148,8 +161,9 @@ func (c *Change) Warn(warnings ...warning.Warning) {
 	}
 }
 
-// MarkGuess adds a guess to the changes that have another result if it is wrong. otherwise are the changes in that case.
-// A child about which there is nothing to say gets no mark.
+// MarkGuess records which changes depend on an assumption about the site settings. The guess parameter describes the
+// assumption, and otherwise contains the changes that would happen if it were wrong. Each change whose outcome differs
+// between the two lists gets the assumption added to its Assumes field. Unchanged children without notes are skipped.
 func MarkGuess(changes, otherwise []Change, guess string) {
 	for i := range changes {
 		c := &changes[i]

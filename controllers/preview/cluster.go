@@ -1,4 +1,5 @@
-// Package preview compares two renderings of a resource. It serves the kubectl plugin; the operator calls none of it.
+// Package preview compares the objects that the operator renders for a custom resource before and after a change to its
+// manifest. Only the kubectl plugin uses it, not the running operator.
 package preview
 
 import (
@@ -20,8 +21,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/decode"
 )
 
-// Cluster is the client.Reader of a preview. It reads each object once, so that both
-// renderings have the same inputs. What the user may not read is hidden, and looks missing.
+// Cluster is the client.Reader that a preview uses. It reads each object from the API server only once, so that the old
+// and the new manifest are rendered from the same cluster state. An object that the user is not permitted to read is
+// called hidden, and is reported as not found.
 type Cluster struct {
 	api     client.Client
 	scheme  *runtime.Scheme
@@ -30,19 +32,23 @@ type Cluster struct {
 	unseen  sets.Set[string]
 }
 
-// id names an object, or without a name a list.
+// id identifies an object, or a list of objects if the name is empty.
 type id struct {
 	schema.GroupVersionKind
 	client.ObjectKey
 }
 
+// readResult is the cached result of reading an object or a list.
 type answer struct {
-	// content is nil for a missing object.
+	// content is the object or list that was read. It is nil if the object does not exist or is hidden, unless
+	// [Cluster.Assume] has set it.
 	content any
 	hidden  bool
 }
 
-// NewCluster returns a view of a cluster. Without a client, everything is hidden. planned are the objects that are applied together.
+// NewCluster returns a Cluster that reads through the given client. If the client is nil, every object is treated as
+// one that the user may not read. The planned parameter lists the objects in the manifest, which will be applied
+// together.
 func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructured.Unstructured) *Cluster {
 	c := &Cluster{api: api, scheme: scheme, answers: map[id]answer{}, planned: map[id]*unstructured.Unstructured{}, unseen: sets.New[string]()}
 	for _, o := range planned {
@@ -56,7 +62,8 @@ func (c *Cluster) Get(ctx context.Context, key client.ObjectKey, into client.Obj
 	return c.decode(ctx, key, into)
 }
 
-// List implements client.Reader. It ignores field selectors, which name indexes of the operator's cache.
+// List implements client.Reader. It ignores field selectors, because they refer to indexes that only exist in the
+// operator's cache.
 func (c *Cluster) List(ctx context.Context, into client.ObjectList, options ...client.ListOption) error {
 	o := (&client.ListOptions{}).ApplyOptions(options)
 	if err := c.decode(ctx, client.ObjectKey{Namespace: o.Namespace}, into); err != nil || o.LabelSelector == nil {
@@ -65,7 +72,7 @@ func (c *Cluster) List(ctx context.Context, into client.ObjectList, options ...c
 	return Filter(into, func(item client.Object) bool { return o.LabelSelector.Matches(labels.Set(item.GetLabels())) })
 }
 
-// Filter removes the items from a list that keep rejects.
+// Filter removes the items for which keep returns false from a list.
 func Filter(list client.ObjectList, keep func(client.Object) bool) error {
 	items, err := meta.ExtractListWithAlloc(list)
 	if err != nil {
@@ -74,7 +81,8 @@ func Filter(list client.ObjectList, keep func(client.Object) bool) error {
 	return meta.SetList(list, slices.DeleteFunc(items, func(o runtime.Object) bool { return !keep(o.(client.Object)) }))
 }
 
-// RESTMapper returns the mapper of the cluster. Without a cluster, every kind counts as installed.
+// RESTMapper returns the REST mapper of the cluster. If there is no cluster, it returns a mapper that reports every
+// kind as installed.
 func (c *Cluster) RESTMapper() meta.RESTMapper {
 	if c.api == nil {
 		return everyKind{}
@@ -88,28 +96,32 @@ func (everyKind) RESTMapping(schema.GroupKind, ...string) (*meta.RESTMapping, er
 	return &meta.RESTMapping{}, nil
 }
 
-// Hidden reports whether the user may not read an object. Other errors are left to Get.
+// Hidden reports whether the user is not permitted to read an object. It ignores other read errors, which a later Get
+// returns.
 func (c *Cluster) Hidden(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey) bool {
 	a, _ := c.read(ctx, id{kind, key})
 	return a.hidden
 }
 
-// Planned returns an object as it will be applied, or nil if it is not in the manifest.
+// Planned returns an object from the manifest that is being previewed. It returns nil if the manifest does not contain
+// the object.
 func (c *Cluster) Planned(kind schema.GroupVersionKind, key client.ObjectKey) *unstructured.Unstructured {
 	return c.planned[id{kind, key}]
 }
 
-// Unknown reports whether the content of an object is hidden or about to change.
+// Unknown reports whether a preview cannot rely on an object's live content. That is the case if the user may not read
+// the object, or if the manifest being previewed will overwrite it.
 func (c *Cluster) Unknown(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey) bool {
 	return c.Hidden(ctx, kind, key) || c.Planned(kind, key) != nil
 }
 
-// Assume sets what Get returns for an object that is hidden or unknown.
+// Assume sets the content that Get returns for an object. Callers use it to supply a stand-in for an object that the
+// user may not read, or that the manifest will overwrite.
 func (c *Cluster) Assume(kind schema.GroupVersionKind, key client.ObjectKey, content any) {
 	c.answers[id{kind, key}] = answer{content, c.answers[id{kind, key}].hidden}
 }
 
-// TakeUnseen returns the kinds of the hidden objects that were asked for since its last call.
+// TakeUnseen returns the kinds of the objects that were requested since its last call, but that the user may not read.
 func (c *Cluster) TakeUnseen() []string {
 	defer clear(c.unseen)
 	return sets.List(c.unseen)

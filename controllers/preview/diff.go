@@ -9,22 +9,25 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 )
 
-// Field is a value that changes. One that is missing is nil.
+// Field describes a field whose value changes. Before is nil if the field is added, and After is nil if it is removed.
 type Field struct {
 	Field  string `json:"field"`
 	Before any    `json:"before,omitempty"`
 	After  any    `json:"after,omitempty"`
 }
 
-// Below reports whether the field is one of the paths, or part of one.
+// Below reports whether the field is at one of the given paths, or nested below one of them.
 func (f Field) Below(paths ...string) bool {
 	return slices.ContainsFunc(paths, func(path string) bool {
 		return f.Field == path || strings.HasPrefix(f.Field, path+".") || strings.HasPrefix(f.Field, path+"[")
 	})
 }
 
-// Diff returns the differences between two decoded JSON values at a path. Objects in a list are matched
-// by name, or else by position. A list of scalars is one value.
+// Diff returns the fields that differ between two decoded JSON values. The path parameter is the prefix of the returned
+// field paths.
+//
+// In lists of objects, items are matched by name if the names are unique and their order has not changed. Otherwise
+// they are matched by position. A list of scalars is compared as a single value.
 func Diff(path string, before, after any) (fields []Field) {
 	if reflect.DeepEqual(before, after) {
 		return nil
@@ -40,7 +43,8 @@ func Diff(path string, before, after any) (fields []Field) {
 	return fields
 }
 
-// members returns the parts of an object or of a list of objects, by their step in a path.
+// members returns the fields of a JSON object, or the items in a list of objects. The keys of the result are path
+// segments: ".field" for a field, and "[name]" or "[index]" for a list item.
 func members(value any, byName bool) map[string]any {
 	out := map[string]any{}
 	object, _ := value.(map[string]any)
@@ -56,7 +60,8 @@ func members(value any, byName bool) map[string]any {
 	return out
 }
 
-// names returns the name of each item of a list of objects, "" if it has none. For other values it returns nil.
+// names returns the name field of each item in a list of JSON objects, with an empty string for an item without a name.
+// It returns nil if the value is not a list of objects.
 func names(value any) (out []string) {
 	items, _ := value.([]any)
 	for _, item := range items {
@@ -70,7 +75,8 @@ func names(value any) (out []string) {
 	return out
 }
 
-// matchByName reports whether all items have distinct names, and those in both lists keep their order.
+// matchByName reports whether the items of two lists can be matched by name. This requires that every item has a name
+// that is unique in its list, and that the names common to both lists appear in the same order.
 func matchByName(before, after []string) bool {
 	was, is := sets.New(before...).Delete(""), sets.New(after...).Delete("")
 	inOne := was.SymmetricDifference(is).Has

@@ -1,5 +1,6 @@
-// Package release removes the operator's finalizers when the operator is gone. It is the last resort after an
-// uninstallation in the wrong order, which leaves custom resources terminating forever.
+// Package release implements the `release` command, which removes the operator's finalizers after the operator has been
+// uninstalled. It is a last resort for when the operator was removed before its custom resources, which would otherwise
+// be stuck in deletion forever.
 package release
 
 import (
@@ -28,7 +29,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/server"
 )
 
-// Kinds are all kinds with a finalizer, which is named after their group.
+// Kinds lists all kinds that can have one of the operator's finalizers. The finalizer of a custom resource is named
+// after its API group.
 var Kinds = []schema.GroupVersionKind{
 	steward.SchemeGroupVersion.WithKind("Application"),
 	tend.SchemeGroupVersion.WithKind("App"),
@@ -37,26 +39,29 @@ var Kinds = []schema.GroupVersionKind{
 	v1alpha1.SchemeGroupVersion.WithKind("TerdutEscalationRule"),
 	v1alpha1.SchemeGroupVersion.WithKind("TerdutTeam"),
 	v1alpha1.SchemeGroupVersion.WithKind("TerdutServer"),
-	corev1.SchemeGroupVersion.WithKind("Secret"), // format 0.1 had that of module terdut on the operator's key
+	// Operator version 0.1 put the terdut module's finalizer on the Secret that contains the operator's API key.
+	corev1.SchemeGroupVersion.WithKind("Secret"),
 }
 
-// Options of Run.
+// Options configures [Run].
 type Options struct {
-	// Namespaces to look at; all if empty. With a list, Apps are left alone, because they are in no namespace.
+	// Namespaces lists the namespaces to process. If it is empty, all namespaces are processed. Otherwise, Apps are
+	// skipped because they are cluster-scoped.
 	Namespaces []string
-	// DryRun only prints what would be done.
+	// DryRun prints the affected objects without modifying them.
 	DryRun bool
-	// Lease begins the names of the operator's leases. Run refuses to work while one is held, because that operator would add
-	// the finalizers again.
+	// Lease is the name prefix of the operator's leader election Leases. Run fails if such a Lease is held, because a
+	// running operator would add the finalizers again.
 	Lease string
-	// Force ignores the lease, for example that of an operator for other namespaces.
+	// Force skips the check for held Leases. This is useful if the running operator only watches other namespaces.
 	Force bool
-	// Out gets a line for each object.
+	// Out receives one line for each object whose finalizer is removed, and a summary.
 	Out io.Writer
 }
 
-// Run removes the finalizer from all custom resources. It deletes nothing, neither in the cluster nor on a terdut-server.
-// After an error it goes on with the next object, and returns all errors at the end.
+// Run removes the operator's finalizers from all of its custom resources. It does not delete anything in the cluster or
+// on a terdut-server. If an object cannot be updated, Run continues with the next one, and returns all errors at the
+// end.
 func Run(ctx context.Context, c client.Client, o Options) error {
 	if len(o.Namespaces) == 0 {
 		o.Namespaces = []string{metav1.NamespaceAll}
@@ -70,12 +75,15 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 	released := 0
 	for _, kind := range Kinds {
 		for _, namespace := range o.Namespaces {
-			if kind.Kind == "App" && namespace != metav1.NamespaceAll { // the client would list the whole cluster
+			// Skip Apps when only some namespaces are selected. Apps are cluster-scoped, so the client would ignore the
+			// namespace and list all of them.
+			if kind.Kind == "App" && namespace != metav1.NamespaceAll {
 				continue
 			}
 			n, err := releaseKind(ctx, c, kind, namespace, o)
 			released += n
-			if kind.Kind != "Secret" || !apierrors.IsForbidden(err) { // the command needs no rights to Secrets
+			// Ignore a Forbidden error for Secrets, so that the command can be used without permission to access them.
+			if kind.Kind != "Secret" || !apierrors.IsForbidden(err) {
 				errs = append(errs, err)
 			}
 		}
@@ -88,7 +96,8 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 	return errors.Join(errs...)
 }
 
-// releaseKind releases the objects of a kind and returns their number.
+// releaseKind removes the operator's finalizers from all objects of one kind in a namespace. It returns the number of
+// affected objects.
 func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionKind, namespace string, o Options) (released int, err error) {
 	domain := cmp.Or(kind.Group, v1alpha1.Domain)
 	list := &metav1.PartialObjectMetadataList{}
@@ -108,7 +117,8 @@ func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionK
 			continue
 		}
 		name := fmt.Sprintf("%s %s/%s", kind.Kind, obj.Namespace, obj.Name)
-		obj.SetGroupVersionKind(kind) // not set in the items of a list
+		// The items of a list do not have their kind set.
+		obj.SetGroupVersionKind(kind)
 		if !o.DryRun {
 			if err := removeFinalizer(ctx, c, obj, domain); err != nil {
 				errs = append(errs, fmt.Errorf("release %s: %w", name, err))
@@ -127,7 +137,10 @@ func removeFinalizer(ctx context.Context, c client.Client, obj *metav1.PartialOb
 		if err := c.Get(ctx, client.ObjectKeyFromObject(obj), obj); err != nil {
 			return err
 		}
-		if isServer { // its finalizer would have deleted the children: leave that to the garbage collector
+		// Some objects of a TerdutServer have an extra owner reference that protects them from garbage collection, so
+		// that the finalizer can delete them. Remove that reference, so that the garbage collector deletes them
+		// instead.
+		if isServer {
 			applier := &apply.Applier{Client: c, Live: c}
 			if err := applier.For(obj).Unpin(ctx, server.ChildKinds...); err != nil && !apierrors.IsForbidden(err) {
 				return err
@@ -138,7 +151,8 @@ func removeFinalizer(ctx context.Context, c client.Client, obj *metav1.PartialOb
 	return client.IgnoreNotFound(err)
 }
 
-// checkLease returns an error if an operator is running.
+// checkLease returns an error if one of the operator's Leases is held, which means that an operator is running. If
+// listing Leases is forbidden, it only prints a warning.
 func checkLease(ctx context.Context, c client.Client, o Options) error {
 	leases := &coordinationv1.LeaseList{}
 	err := c.List(ctx, leases)
