@@ -166,7 +166,7 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 	if m, ok := mgr.GetRESTMapper().(*mapper); ok && o.DiscoveryInterval != 0 {
 		m.interval = o.DiscoveryInterval
 	}
-	allSecrets, err := unlabeled(mgr, o.Namespaces)
+	allSecrets, err := newUnlabeledCache(mgr, o.Namespaces)
 	if err != nil {
 		return err
 	}
@@ -337,7 +337,7 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 			// Third-party kinds such as HTTPRoute are trimmed by this default transform. An entry for them in ByObject
 			// would prevent the manager from starting in a cluster that does not have their CRD.
 			DefaultTransform: trim,
-			ByObject:         onlyOurs(scheme),
+			ByObject:         labelFilteredKinds(scheme),
 		},
 		Controller: config.Controller{MaxConcurrentReconciles: workers, ReconciliationTimeout: reconcileTimeout},
 	}
@@ -345,7 +345,7 @@ func ManagerOptions(namespaces ...string) ctrl.Options {
 
 // labelFilteredKinds returns the cache options for the kinds that are only cached if an object has the operator's
 // managed-by label.
-func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
+func labelFilteredKinds(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 	ours := labels.SelectorFromSet(labels.Set{v1alpha1.LabelManagedBy: v1alpha1.ManagedBy})
 	// kinds.Children lists the kinds that are created for Applications, which includes most kinds that the terdut and
 	// tend modules create. This list contains the remaining kinds.
@@ -374,8 +374,8 @@ func onlyOurs(scheme *runtime.Scheme) map[client.Object]cache.ByObject {
 // Except on pods, labels, owner references and annotations are dropped. Annotations matter most, because kubectl copies
 // an object's complete data into one. The only annotations that are kept are those with the hostnames and the issuer of
 // a certificate Secret.
-func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
-	ofCaches, err := labels.Parse(spec.LabelFailover)
+func newUnlabeledCache(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
+	redisPods, err := labels.Parse(spec.LabelFailover)
 	if err != nil {
 		return nil, err
 	}
@@ -395,7 +395,7 @@ func unlabeled(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 		o.Cache.DefaultWatchErrorHandler = countWatchError
 		o.Cache.ByObject = map[client.Object]cache.ByObject{
 			&corev1.ServiceAccount{}: {Field: fields.OneTermEqualSelector("metadata.name", "default")},
-			&corev1.Pod{}:            {Label: ofCaches, Transform: cache.TransformStripManagedFields()},
+			&corev1.Pod{}:            {Label: redisPods, Transform: cache.TransformStripManagedFields()},
 		}
 		o.MapperProvider = func(*rest.Config, *http.Client) (meta.RESTMapper, error) { return mgr.GetRESTMapper(), nil }
 	})

@@ -23,7 +23,7 @@ type mapper struct {
 	meta.RESTMapper
 	interval time.Duration
 	// results contains a mappingResult for each kind that was looked up recently.
-	answers *utilcache.Expiring
+	results *utilcache.Expiring
 	// lookup serializes the lookups that miss the cache. One worker refreshes an expired result while the others wait,
 	// so that only one discovery request is sent.
 	lookup sync.Mutex
@@ -31,32 +31,32 @@ type mapper struct {
 
 // mappingResult is the cached result of a lookup. It contains either the mapping of a kind, or the NoMatch error for a
 // kind that is not installed.
-type answer struct {
+type mappingResult struct {
 	mapping *meta.RESTMapping
 	err     error
 }
 
 func newMapper(config *rest.Config, httpClient *http.Client) (meta.RESTMapper, error) {
 	dynamic, err := apiutil.NewDynamicRESTMapper(config, httpClient)
-	return &mapper{RESTMapper: dynamic, interval: discoveryInterval, answers: utilcache.NewExpiring()}, err
+	return &mapper{RESTMapper: dynamic, interval: discoveryInterval, results: utilcache.NewExpiring()}, err
 }
 
 // RESTMapping implements meta.RESTMapper. The returned mapping is shared between callers and must not be modified.
 func (m *mapper) RESTMapping(kind schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
 	key := kind.WithVersion(strings.Join(versions, ","))
-	remembered, found := m.answers.Get(key)
+	remembered, found := m.results.Get(key)
 	if !found {
 		m.lookup.Lock()
 		defer m.lookup.Unlock()
-		remembered, found = m.answers.Get(key)
+		remembered, found = m.results.Get(key)
 	}
 	if found {
-		known := remembered.(answer)
+		known := remembered.(mappingResult)
 		return known.mapping, known.err
 	}
 	mapping, err := m.RESTMapper.RESTMapping(kind, versions...)
 	if err == nil || meta.IsNoMatchError(err) {
-		m.answers.Set(key, answer{mapping, err}, m.interval)
+		m.results.Set(key, mappingResult{mapping, err}, m.interval)
 	}
 	return mapping, err
 }

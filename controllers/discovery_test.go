@@ -17,41 +17,41 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 )
 
-// countingMapper always gives one answer, and counts the questions.
+// countingMapper always returns the same result, and counts the lookups.
 type countingMapper struct {
 	meta.RESTMapper
-	answer
-	questions int
+	mappingResult
+	lookups int
 }
 
 func (m *countingMapper) RESTMapping(schema.GroupKind, ...string) (*meta.RESTMapping, error) {
-	m.questions++
+	m.lookups++
 	return m.mapping, m.err
 }
 
 func TestMapperRemembersAnswersForAnInterval(t *testing.T) {
 	kind := schema.GroupKind{Group: "postgresql.cnpg.io", Kind: "Cluster"}
 	for name, tc := range map[string]struct {
-		answer    answer
-		questions int
+		result  mappingResult
+		lookups int
 	}{
-		"installed":        {answer{mapping: &meta.RESTMapping{GroupVersionKind: kind.WithVersion("v1")}}, 2},
-		"not installed":    {answer{err: &meta.NoKindMatchError{GroupKind: kind}}, 2},
-		"failed discovery": {answer{err: errors.New("connection refused")}, 3},
+		"installed":        {mappingResult{mapping: &meta.RESTMapping{GroupVersionKind: kind.WithVersion("v1")}}, 2},
+		"not installed":    {mappingResult{err: &meta.NoKindMatchError{GroupKind: kind}}, 2},
+		"failed discovery": {mappingResult{err: errors.New("connection refused")}, 3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			clock := clocktesting.NewFakeClock(time.Now())
-			discovery := &countingMapper{answer: tc.answer}
-			m := &mapper{RESTMapper: discovery, interval: time.Minute, answers: utilcache.NewExpiringWithClock(clock)}
+			discovery := &countingMapper{mappingResult: tc.result}
+			m := &mapper{RESTMapper: discovery, interval: time.Minute, results: utilcache.NewExpiringWithClock(clock)}
 			for range 3 { // after 40, 80 and 120 seconds
 				clock.Step(40 * time.Second)
 				mapping, err := m.RESTMapping(kind, "v1")
-				if mapping != tc.answer.mapping || !errors.Is(err, tc.answer.err) {
-					t.Fatalf("got %v and %v, want %v", mapping, err, tc.answer)
+				if mapping != tc.result.mapping || !errors.Is(err, tc.result.err) {
+					t.Fatalf("got %v and %v, want %v", mapping, err, tc.result)
 				}
 			}
-			if discovery.questions != tc.questions {
-				t.Errorf("discovery was asked %d times, want %d", discovery.questions, tc.questions)
+			if discovery.lookups != tc.lookups {
+				t.Errorf("discovery was asked %d times, want %d", discovery.lookups, tc.lookups)
 			}
 		})
 	}
@@ -71,7 +71,7 @@ func (m *slowMapper) RESTMapping(kind schema.GroupKind, _ ...string) (*meta.REST
 
 func TestConcurrentWorkersShareOneDiscoveryRequest(t *testing.T) {
 	discovery := &slowMapper{}
-	m := &mapper{RESTMapper: discovery, interval: time.Hour, answers: utilcache.NewExpiring()}
+	m := &mapper{RESTMapper: discovery, interval: time.Hour, results: utilcache.NewExpiring()}
 	var workers sync.WaitGroup
 	for range 10 {
 		workers.Go(func() {

@@ -67,6 +67,7 @@ func (c *NamespaceCheck) AwaitChange(ctx context.Context, skipped []string) erro
 		case <-ctx.Done():
 			return nil
 		case <-time.After(namespacePoll):
+			// It is time for the next check.
 		}
 		switch unreadable, err := c.findUnreadable(ctx); {
 		case err != nil:

@@ -28,7 +28,8 @@ func trim(o any) (any, error) {
 	}
 	annotations := object.GetAnnotations()
 	if annotations[apply.HashAnnotation] != "" || object.GetLabels()[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy {
-		object.SetManagedFields(slices.DeleteFunc(object.GetManagedFields(), func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" }))
+		isStatus := func(e metav1.ManagedFieldsEntry) bool { return e.Subresource == "status" }
+		object.SetManagedFields(slices.DeleteFunc(object.GetManagedFields(), isStatus))
 		object.SetLabels(intern(object.GetLabels()))
 		return o, nil
 	}

@@ -29,34 +29,35 @@ const (
 // or is being deleted. A CRD that is not installed is only created if it belongs to one of the given modules.
 //
 // The client needs permission to get, create and patch these CRDs.
-func Upgrade(ctx context.Context, c client.Client, definitions []*unstructured.Unstructured, modules []string) error {
-	for _, definition := range definitions {
-		create := slices.Contains(modules, crd.Module(definition.GetName()))
+func Upgrade(ctx context.Context, c client.Client, crds []*unstructured.Unstructured, modules []string) error {
+	for _, bundled := range crds {
+		create := slices.Contains(modules, crd.Module(bundled.GetName()))
 		// A conflict means that another replica updated the CRD first. That replica may run a newer operator version,
 		// so the retry compares the versions again.
-		err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return upgrade(ctx, c, definition, create) })
+		err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return upgrade(ctx, c, bundled, create) })
 		if err != nil {
-			return fmt.Errorf("upgrade custom resource definition %s (turn this off by removing --crds-upgrade): %w", definition.GetName(), err)
+			return fmt.Errorf("upgrade custom resource definition %s (turn this off by removing --crds-upgrade): %w",
+				bundled.GetName(), err)
 		}
 	}
 	return nil
 }
 
-func upgrade(ctx context.Context, c client.Client, definition *unstructured.Unstructured, create bool) error {
+func upgrade(ctx context.Context, c client.Client, bundled *unstructured.Unstructured, create bool) error {
 	live := &unstructured.Unstructured{}
-	live.SetGroupVersionKind(definition.GroupVersionKind())
-	if err := c.Get(ctx, client.ObjectKeyFromObject(definition), live); client.IgnoreNotFound(err) != nil {
+	live.SetGroupVersionKind(bundled.GroupVersionKind())
+	if err := c.Get(ctx, client.ObjectKeyFromObject(bundled), live); client.IgnoreNotFound(err) != nil {
 		return err
 	}
 	if live.GetResourceVersion() == "" && !create {
 		return nil
 	}
-	logger := log.FromContext(ctx).WithValues("definition", definition.GetName(), "from", version(live), "to", version(definition))
-	if live.GetDeletionTimestamp() != nil || semver.Compare(version(live), version(definition)) > 0 {
+	logger := log.FromContext(ctx).WithValues("definition", bundled.GetName(), "from", version(live), "to", version(bundled))
+	if live.GetDeletionTimestamp() != nil || semver.Compare(version(live), version(bundled)) > 0 {
 		logger.Info("custom resource definition is newer or being deleted: not upgraded")
 		return nil
 	}
-	desired := definition.DeepCopy()
+	desired := bundled.DeepCopy()
 	desired.SetResourceVersion(live.GetResourceVersion())
 	//nolint:forbidigo // a definition is nobody's child
 	if err := c.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), client.FieldOwner(fieldOwner), client.ForceOwnership); err != nil {
@@ -66,15 +67,15 @@ func upgrade(ctx context.Context, c client.Client, definition *unstructured.Unst
 		logger.Info("custom resource definition applied")
 	}
 	return wait.PollUntilContextTimeout(ctx, poll, timeout, true, func(ctx context.Context) (bool, error) {
-		err := c.Get(ctx, client.ObjectKeyFromObject(definition), live)
+		err := c.Get(ctx, client.ObjectKeyFromObject(bundled), live)
 		return established(live), err
 	})
 }
 
 // established reports whether the CRD's Established condition is True, which means that the API server serves it.
-func established(definition *unstructured.Unstructured) bool {
+func established(object *unstructured.Unstructured) bool {
 	// The error is ignored because it also occurs for a newly created CRD, whose status.conditions is null.
-	conditions, _, _ := unstructured.NestedSlice(definition.Object, "status", "conditions")
+	conditions, _, _ := unstructured.NestedSlice(object.Object, "status", "conditions")
 	for _, condition := range conditions {
 		if c, ok := condition.(map[string]any); ok && c["type"] == "Established" && c["status"] == "True" {
 			return true
@@ -85,6 +86,6 @@ func established(definition *unstructured.Unstructured) bool {
 
 // version returns the operator version in a CRD's version annotation. Without the annotation it returns an empty
 // string, which semver.Compare treats as older than any valid version.
-func version(definition *unstructured.Unstructured) string {
-	return definition.GetAnnotations()[crd.VersionAnnotation]
+func version(object *unstructured.Unstructured) string {
+	return object.GetAnnotations()[crd.VersionAnnotation]
 }

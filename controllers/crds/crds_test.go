@@ -19,7 +19,7 @@ import (
 
 // The upgrade on a real API server is tested in test/integration/chart/install.
 
-func definition(version string) *unstructured.Unstructured {
+func newCRD(version string) *unstructured.Unstructured {
 	d := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{
 		"conditions": []any{map[string]any{"type": "Established", "status": "True"}},
 	}}}
@@ -38,24 +38,24 @@ func upgradeFrom(t *testing.T, live *unstructured.Unstructured, onApply func(cli
 			return onApply(c)
 		},
 	}).Build()
-	return applies, Upgrade(t.Context(), c, []*unstructured.Unstructured{definition("v1.0.0")}, []string{"steward"})
+	return applies, Upgrade(t.Context(), c, []*unstructured.Unstructured{newCRD("v1.0.0")}, []string{"steward"})
 }
 
 func TestUpgrade(t *testing.T) {
-	deleted := definition("v0.9.0")
+	deleted := newCRD("v0.9.0")
 	deleted.SetFinalizers([]string{"customresourcecleanup.apiextensions.k8s.io"})
 	now := metav1.Now()
 	deleted.SetDeletionTimestamp(&now)
-	other := definition("v0.9.0")
+	other := newCRD("v0.9.0")
 	other.SetName("things.example.com")
 	for name, test := range map[string]struct {
 		live    *unstructured.Unstructured
 		applies int
 	}{
-		"no version":    {definition(""), 1},
-		"older":         {definition("v0.9.0"), 1},
-		"same":          {definition("v1.0.0"), 1},
-		"newer":         {definition("v1.1.0-rc.1"), 0},
+		"no version":    {newCRD(""), 1},
+		"older":         {newCRD("v0.9.0"), 1},
+		"same":          {newCRD("v1.0.0"), 1},
+		"newer":         {newCRD("v1.1.0-rc.1"), 0},
 		"not installed": {other, 0},
 		"being deleted": {deleted, 0},
 	} {
@@ -71,10 +71,10 @@ func TestUpgrade(t *testing.T) {
 // TestConflict: another replica upgrades the definition to a newer version at the same time.
 func TestConflict(t *testing.T) {
 	g := NewWithT(t)
-	applies, err := upgradeFrom(t, definition("v0.9.0"), func(c client.Client) error {
-		newer := definition("v0.9.0")
+	applies, err := upgradeFrom(t, newCRD("v0.9.0"), func(c client.Client) error {
+		newer := newCRD("v0.9.0")
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(newer), newer)).To(Succeed())
-		newer.SetAnnotations(definition("v1.1.0").GetAnnotations())
+		newer.SetAnnotations(newCRD("v1.1.0").GetAnnotations())
 		g.Expect(c.Update(t.Context(), newer)).To(Succeed())
 		return apierrors.NewConflict(schema.GroupResource{}, newer.GetName(), nil)
 	})
@@ -83,7 +83,7 @@ func TestConflict(t *testing.T) {
 }
 
 func TestForbidden(t *testing.T) {
-	_, err := upgradeFrom(t, definition("v0.9.0"), func(client.Client) error {
+	_, err := upgradeFrom(t, newCRD("v0.9.0"), func(client.Client) error {
 		return apierrors.NewForbidden(schema.GroupResource{}, "x", nil)
 	})
 	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("removing --crds-upgrade"), ContainSubstring("forbidden"))))

@@ -122,8 +122,10 @@ func (c *Change) Touches(paths ...string) bool {
 // whether the child is stopped before and after the change. For example, a child that remains stopped is reported as
 // changed instead of restarted. The action of a newly created child is not adjusted.
 func (c *Change) SetStopped(before, after bool) {
+	if c.Action == Created {
+		return
+	}
 	switch {
-	case c.Action == Created:
 	case after && !before:
 		c.Action = Stopped
 	case before && !after:

@@ -27,7 +27,7 @@ import (
 type Cluster struct {
 	api     client.Client
 	scheme  *runtime.Scheme
-	answers map[id]answer
+	results map[id]readResult
 	planned map[id]*unstructured.Unstructured
 	unseen  sets.Set[string]
 }
@@ -39,7 +39,7 @@ type id struct {
 }
 
 // readResult is the cached result of reading an object or a list.
-type answer struct {
+type readResult struct {
 	// content is the object or list that was read. It is nil if the object does not exist or is hidden, unless
 	// [Cluster.Assume] has set it.
 	content any
@@ -50,7 +50,10 @@ type answer struct {
 // one that the user may not read. The planned parameter lists the objects in the manifest, which will be applied
 // together.
 func NewCluster(api client.Client, scheme *runtime.Scheme, planned []*unstructured.Unstructured) *Cluster {
-	c := &Cluster{api: api, scheme: scheme, answers: map[id]answer{}, planned: map[id]*unstructured.Unstructured{}, unseen: sets.New[string]()}
+	c := &Cluster{
+		api: api, scheme: scheme,
+		results: map[id]readResult{}, planned: map[id]*unstructured.Unstructured{}, unseen: sets.New[string](),
+	}
 	for _, o := range planned {
 		c.planned[id{o.GroupVersionKind(), client.ObjectKeyFromObject(o)}] = o
 	}
@@ -99,8 +102,8 @@ func (everyKind) RESTMapping(schema.GroupKind, ...string) (*meta.RESTMapping, er
 // Hidden reports whether the user is not permitted to read an object. It ignores other read errors, which a later Get
 // returns.
 func (c *Cluster) Hidden(ctx context.Context, kind schema.GroupVersionKind, key client.ObjectKey) bool {
-	a, _ := c.read(ctx, id{kind, key})
-	return a.hidden
+	result, _ := c.read(ctx, id{kind, key})
+	return result.hidden
 }
 
 // Planned returns an object from the manifest that is being previewed. It returns nil if the manifest does not contain
@@ -118,7 +121,7 @@ func (c *Cluster) Unknown(ctx context.Context, kind schema.GroupVersionKind, key
 // Assume sets the content that Get returns for an object. Callers use it to supply a stand-in for an object that the
 // user may not read, or that the manifest will overwrite.
 func (c *Cluster) Assume(kind schema.GroupVersionKind, key client.ObjectKey, content any) {
-	c.answers[id{kind, key}] = answer{content, c.answers[id{kind, key}].hidden}
+	c.results[id{kind, key}] = readResult{content, c.results[id{kind, key}].hidden}
 }
 
 // TakeUnseen returns the kinds of the objects that were requested since its last call, but that the user may not read.
@@ -132,45 +135,45 @@ func (c *Cluster) decode(ctx context.Context, key client.ObjectKey, into runtime
 	if err != nil {
 		return err
 	}
-	a, err := c.read(ctx, id{kind, key})
-	if a.content == nil {
+	result, err := c.read(ctx, id{kind, key})
+	if result.content == nil {
 		return cmp.Or[error](err, apierrors.NewNotFound(schema.GroupResource{Group: kind.Group, Resource: kind.Kind}, key.Name))
 	}
-	return decode.Readable(a.content, into)
+	return decode.Readable(result.content, into)
 }
 
-func (c *Cluster) read(ctx context.Context, what id) (a answer, err error) {
-	a, known := c.answers[what]
+func (c *Cluster) read(ctx context.Context, target id) (result readResult, err error) {
+	result, known := c.results[target]
 	if !known {
-		if a, err = c.fetch(ctx, what); err != nil {
-			return a, err
+		if result, err = c.fetch(ctx, target); err != nil {
+			return result, err
 		}
-		c.answers[what] = a
+		c.results[target] = result
 	}
-	if a.hidden {
-		c.unseen.Insert(strings.TrimSuffix(what.Kind, "List"))
+	if result.hidden {
+		c.unseen.Insert(strings.TrimSuffix(target.Kind, "List"))
 	}
-	return a, nil
+	return result, nil
 }
 
-func (c *Cluster) fetch(ctx context.Context, what id) (a answer, err error) {
+func (c *Cluster) fetch(ctx context.Context, target id) (result readResult, err error) {
 	switch {
 	case c.api == nil:
-		return answer{hidden: true}, nil
-	case strings.HasSuffix(what.Kind, "List"):
+		return readResult{hidden: true}, nil
+	case strings.HasSuffix(target.Kind, "List"):
 		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(what.GroupVersionKind)
-		a.content, err = list, c.api.List(ctx, list, client.InNamespace(what.Namespace))
-	case what.Name != "":
+		list.SetGroupVersionKind(target.GroupVersionKind)
+		result.content, err = list, c.api.List(ctx, list, client.InNamespace(target.Namespace))
+	case target.Name != "":
 		object := &unstructured.Unstructured{}
-		object.SetGroupVersionKind(what.GroupVersionKind)
-		a.content, err = object, c.api.Get(ctx, what.ObjectKey, object)
+		object.SetGroupVersionKind(target.GroupVersionKind)
+		result.content, err = object, c.api.Get(ctx, target.ObjectKey, object)
 	}
 	switch {
 	case apierrors.IsForbidden(err):
-		return answer{hidden: true}, nil
+		return readResult{hidden: true}, nil
 	case err != nil:
-		return answer{}, client.IgnoreNotFound(err)
+		return readResult{}, client.IgnoreNotFound(err)
 	}
-	return a, nil
+	return result, nil
 }

@@ -80,5 +80,6 @@ func names(value any) (out []string) {
 func matchByName(before, after []string) bool {
 	was, is := sets.New(before...).Delete(""), sets.New(after...).Delete("")
 	inOne := was.SymmetricDifference(is).Has
-	return len(was) == len(before) && len(is) == len(after) && slices.Equal(slices.DeleteFunc(before, inOne), slices.DeleteFunc(after, inOne))
+	return len(was) == len(before) && len(is) == len(after) &&
+		slices.Equal(slices.DeleteFunc(before, inOne), slices.DeleteFunc(after, inOne))
 }

@@ -89,22 +89,24 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		}
 	}
 	if o.DryRun {
-		say(o.Out, "%s would be released", status.Count(released, "object", "objects"))
+		printLine(o.Out, "%s would be released", status.Count(released, "object", "objects"))
 	} else {
-		say(o.Out, "%s released; nothing was deleted on the terdut-servers", status.Count(released, "object", "objects"))
+		printLine(o.Out, "%s released; nothing was deleted on the terdut-servers", status.Count(released, "object", "objects"))
 	}
 	return errors.Join(errs...)
 }
 
 // releaseKind removes the operator's finalizers from all objects of one kind in a namespace. It returns the number of
 // affected objects.
-func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionKind, namespace string, o Options) (released int, err error) {
+func releaseKind(
+	ctx context.Context, c client.Client, kind schema.GroupVersionKind, namespace string, o Options,
+) (released int, err error) {
 	domain := cmp.Or(kind.Group, v1alpha1.Domain)
 	list := &metav1.PartialObjectMetadataList{}
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	err = c.List(ctx, list, client.InNamespace(namespace))
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-		say(o.Out, "no %s: its custom resource definition is not installed", kind.Kind)
+		printLine(o.Out, "no %s: its custom resource definition is not installed", kind.Kind)
 		return 0, nil
 	}
 	if err != nil {
@@ -126,7 +128,7 @@ func releaseKind(ctx context.Context, c client.Client, kind schema.GroupVersionK
 			}
 		}
 		released++
-		say(o.Out, "%s", name)
+		printLine(o.Out, "%s", name)
 	}
 	return released, errors.Join(errs...)
 }
@@ -157,14 +159,14 @@ func checkLease(ctx context.Context, c client.Client, o Options) error {
 	leases := &coordinationv1.LeaseList{}
 	err := c.List(ctx, leases)
 	if apierrors.IsForbidden(err) {
-		say(o.Out, "cannot list leases: make sure that no operator is running")
+		printLine(o.Out, "cannot list leases: make sure that no operator is running")
 		return nil
 	}
 	if err != nil {
 		return fmt.Errorf("list leases: %w", err)
 	}
 	for i := range leases.Items {
-		if lease := &leases.Items[i]; strings.HasPrefix(lease.Name, o.Lease) && held(&lease.Spec) {
+		if lease := &leases.Items[i]; strings.HasPrefix(lease.Name, o.Lease) && isHeld(&lease.Spec) {
 			return fmt.Errorf("an operator is running and would add the finalizers again: %s holds lease %s/%s: "+
 				"delete the custom resources and let it clean up, or stop it; use --force if it watches other namespaces",
 				*lease.Spec.HolderIdentity, lease.Namespace, lease.Name)
@@ -173,13 +175,13 @@ func checkLease(ctx context.Context, c client.Client, o Options) error {
 	return nil
 }
 
-func held(lease *coordinationv1.LeaseSpec) bool {
+func isHeld(lease *coordinationv1.LeaseSpec) bool {
 	if lease.HolderIdentity == nil || *lease.HolderIdentity == "" || lease.RenewTime == nil || lease.LeaseDurationSeconds == nil {
 		return false
 	}
 	return time.Since(lease.RenewTime.Time) < time.Duration(*lease.LeaseDurationSeconds)*time.Second
 }
 
-func say(out io.Writer, format string, args ...any) {
+func printLine(out io.Writer, format string, args ...any) {
 	_, _ = fmt.Fprintf(out, format+"\n", args...)
 }

@@ -78,7 +78,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	w := r.Status.For(app)
-	w.Requires(v1alpha1.ConditionNamespaceReady, v1alpha1.ConditionCapsEnforced, v1alpha1.ConditionPerimeterReady, v1alpha1.ConditionAccessReady, v1alpha1.ConditionRunning)
+	w.Requires(v1alpha1.ConditionNamespaceReady, v1alpha1.ConditionCapsEnforced, v1alpha1.ConditionPerimeterReady,
+		v1alpha1.ConditionAccessReady, v1alpha1.ConditionRunning)
 	switch {
 	case w.Deleting():
 		return w.Finish(ctx, r.finalize(ctx, w, app))
@@ -116,7 +117,8 @@ func (r *Reconciler) reconcileSandbox(ctx context.Context, w *status.Writer, app
 	}
 	found.SetCondition(ready(v1alpha1.ConditionClassReady, "AppClass "+box.Class.Name+" applies"))
 	ours, err := r.claimNamespace(ctx, w, box)
-	if found.Add(err); !ours {
+	found.Add(err)
+	if !ours {
 		return found
 	}
 	found.SetCondition(ready(v1alpha1.ConditionNamespaceReady, "Namespace "+box.Name()+" exists"))

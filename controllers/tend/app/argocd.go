@@ -23,7 +23,9 @@ const argoFinalizer = "resources-finalizer.argocd.argoproj.io"
 // if the App's AppClass could not be read.
 func listProjects(ctx context.Context, from client.Reader, box sandbox.Sandbox) ([]unstructured.Unstructured, error) {
 	projects, err := list(ctx, from, sandbox.ProjectKind, client.MatchingLabels(box.Labels()))
-	return slices.DeleteFunc(projects, func(o unstructured.Unstructured) bool { return !owns(box.App, &o) || o.GetName() != box.Name() }), err
+	return slices.DeleteFunc(projects, func(o unstructured.Unstructured) bool {
+		return !owns(box.App, &o) || o.GetName() != box.Name()
+	}), err
 }
 
 func specOf[T any](o unstructured.Unstructured) *T { return apply.As[T](o.Object["spec"]) }
@@ -77,7 +79,7 @@ func (r *Reconciler) pruneProjects(ctx context.Context, w *status.Writer, box sa
 		case project.GetNamespace() != keep && !deleted:
 			err = errors.Join(err, r.deleteProject(ctx, w, &project))
 		case project.GetNamespace() == keep && deleted:
-			err = errors.Join(err, r.releaseProject(ctx, box.App, &project))
+			err = errors.Join(err, r.finishProjectDeletion(ctx, box.App, &project))
 		}
 	}
 	return err
@@ -90,7 +92,7 @@ func (r *Reconciler) pruneProjects(ctx context.Context, w *status.Writer, box sa
 // If the deletion began before the App was created, the project belongs to a previous App with the same name. Its
 // finalizer is then left in place, because the previous App's Argo CD Applications must not deploy into the new
 // sandbox.
-func (r *Reconciler) releaseProject(ctx context.Context, app *v1alpha1.App, project *unstructured.Unstructured) error {
+func (r *Reconciler) finishProjectDeletion(ctx context.Context, app *v1alpha1.App, project *unstructured.Unstructured) error {
 	key := client.ObjectKeyFromObject(project)
 	if project.GetDeletionTimestamp().Before(&app.CreationTimestamp) {
 		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing,

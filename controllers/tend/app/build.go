@@ -71,7 +71,9 @@ func (r *Reconciler) annotate(ctx context.Context, app *v1alpha1.App) (bool, err
 		changed = changed || app.Annotations[key] != value
 	}
 	if value, found := want[v1alpha1.AnnotationResume]; found && app.Status.Suspension == nil {
-		if until, err := sandbox.ParseDate(value); value == "" || err == nil && !r.Status.Now().Before(until) {
+		until, err := sandbox.ParseDate(value)
+		hasPassed := err == nil && !r.Status.Now().Before(until)
+		if value == "" || hasPassed {
 			delete(want, v1alpha1.AnnotationResume)
 			changed = true
 		}

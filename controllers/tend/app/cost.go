@@ -77,7 +77,8 @@ func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v
 	ledger := budget.Ledger{Namespace: v1alpha1.NamespaceName(app.Name), Now: now, Days: budget.ValidDays(before.Days)}
 	for _, day := range ledger.Due(app.CreationTimestamp.Time) {
 		costs, err := r.readDay(ctx, class.Spec.Cost.URL, day, now)
-		if ledger.Record(day, costs, err); err != nil && ledger.Unknown != nil {
+		ledger.Record(day, costs, err)
+		if err != nil && ledger.Unknown != nil {
 			// OpenCost failed to return today's costs, so do not query it for earlier days.
 			break
 		}

@@ -42,7 +42,7 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	cost := func(amount any) map[string]any { return map[string]any{"totalCost": amount} }
 	sets := map[string]any{"kube-system": cost(7 + p.surcharge), "tend-app-bot": cost(p.perDay * to.Sub(from).Hours() / 24)}
-	answer := map[string]any{"code": 200, "data": []any{sets}}
+	response := map[string]any{"code": 200, "data": []any{sets}}
 	// These faults concern only some windows.
 	whole := to.Sub(from) == 24*time.Hour
 	spared := map[string]bool{"late": to.Sub(from) >= time.Hour, "gap": from.Day() != 5, "only today": !whole, "yesterday": !whole}
@@ -56,7 +56,7 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusBadGateway)
 		return
 	case "error":
-		answer = map[string]any{"code": 500, "message": "query timed out"}
+		response = map[string]any{"code": 500, "message": "query timed out"}
 	case "empty", "gap":
 		clear(sets)
 	case "missing", "late", "only today":
@@ -66,11 +66,11 @@ func (p *prices) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case "null":
 		sets["tend-app-bot"] = cost(nil)
 	}
-	_ = json.NewEncoder(w).Encode(answer) // the client notices
+	_ = json.NewEncoder(w).Encode(response) // the client notices
 }
 
-// bench is an App with a budget of 100 a month since 1 June, what is known of it, and what was told about it.
-type bench struct {
+// costFixture is an App with a budget of 100 a month since 1 June, what is known of it, and what was told about it.
+type costFixture struct {
 	t        *testing.T
 	prices   *prices
 	now      time.Time
@@ -80,8 +80,8 @@ type bench struct {
 	costs    *opencost.Cache
 }
 
-func newBench(t *testing.T) *bench {
-	b := &bench{t: t, prices: &prices{perDay: 8}, recorder: events.NewFakeRecorder(100)}
+func newCostFixture(t *testing.T) *costFixture {
+	b := &costFixture{t: t, prices: &prices{perDay: 8}, recorder: events.NewFakeRecorder(100)}
 	b.prices.now = func() time.Time { return b.now }
 	server := httptest.NewServer(b.prices)
 	t.Cleanup(server.Close)
@@ -92,9 +92,9 @@ func newBench(t *testing.T) *bench {
 	return b
 }
 
-// look is what a reconcile does for the cost at some time, such as "06-10 12:00". It wants the state, the reason of
-// CostKnown, and how many percent of the budget it warns about.
-func (b *bench) look(at, want string) {
+// expectReconcile updates the cost at a time such as "06-10 12:00". It checks the cost state, the reason of CostKnown,
+// and the percentage in any budget warning against want.
+func (b *costFixture) expectReconcile(at, want string) {
 	b.t.Helper()
 	now, err := time.Parse("2006-01-02 15:04", "2026-"+at)
 	if err != nil {
@@ -126,200 +126,200 @@ func (b *bench) look(at, want string) {
 
 // TestCost follows costs over days and weeks.
 func TestCost(t *testing.T) {
-	cases := map[string]func(b *bench){
-		"warnings are told once": func(b *bench) {
-			b.look("06-05 12:00", "normal")
-			b.look("06-10 12:00", "warning-75 75%")
-			b.look("06-10 13:00", "warning-75")
-			b.look("06-12 06:00", "warning-90 90%")
+	cases := map[string]func(b *costFixture){
+		"warnings are told once": func(b *costFixture) {
+			b.expectReconcile("06-05 12:00", "normal")
+			b.expectReconcile("06-10 12:00", "warning-75 75%")
+			b.expectReconcile("06-10 13:00", "warning-75")
+			b.expectReconcile("06-12 06:00", "warning-90 90%")
 			b.prices.perDay = 0
-			b.look("06-12 07:00", "warning-75")
+			b.expectReconcile("06-12 07:00", "warning-75")
 			b.prices.perDay = 8
-			b.look("06-12 08:00", "warning-90")
+			b.expectReconcile("06-12 08:00", "warning-90")
 		},
-		"a jump tells only the highest": func(b *bench) {
-			b.look("06-05 12:00", "normal")
-			b.look("06-12 12:00", "warning-90 90%")
-			b.look("06-13 12:00", "exceeded 100%")
+		"a jump tells only the highest": func(b *costFixture) {
+			b.expectReconcile("06-05 12:00", "normal")
+			b.expectReconcile("06-12 12:00", "warning-90 90%")
+			b.expectReconcile("06-13 12:00", "exceeded 100%")
 		},
-		"over budget for 15 minutes": func(b *bench) {
-			b.look("06-13 12:00", "exceeded 100%")
-			b.look("06-13 12:14", "exceeded")
-			b.look("06-13 12:15", "suspended")
+		"over budget for 15 minutes": func(b *costFixture) {
+			b.expectReconcile("06-13 12:00", "exceeded 100%")
+			b.expectReconcile("06-13 12:14", "exceeded")
+			b.expectReconcile("06-13 12:15", "suspended")
 		},
-		"the class only notifies": func(b *bench) {
+		"the class only notifies": func(b *costFixture) {
 			b.class.Spec.Cost.OnExceeded = "Notify"
-			b.look("06-13 12:00", "exceeded 100%")
-			b.look("06-16 12:00", "exceeded")
+			b.expectReconcile("06-13 12:00", "exceeded 100%")
+			b.expectReconcile("06-16 12:00", "exceeded")
 		},
-		"a raised budget begins anew": func(b *bench) {
+		"a raised budget begins anew": func(b *costFixture) {
 			b.class.Spec.Caps.MonthlyCost, b.app.Spec.ResourceCaps = "200", &v1alpha1.Caps{MonthlyCost: "100"}
-			b.look("06-12 06:00", "warning-90 90%")
+			b.expectReconcile("06-12 06:00", "warning-90 90%")
 			b.app.Spec.ResourceCaps.MonthlyCost = "115"
-			b.look("06-12 07:00", "warning-75 75%")
+			b.expectReconcile("06-12 07:00", "warning-75 75%")
 			b.app.Spec.ResourceCaps.MonthlyCost = "200"
-			b.look("06-12 08:00", "normal")
+			b.expectReconcile("06-12 08:00", "normal")
 			b.app.Spec.ResourceCaps.MonthlyCost = "100"
-			b.look("06-12 09:00", "warning-90 90%")
+			b.expectReconcile("06-12 09:00", "warning-90 90%")
 		},
-		"a budget that is raised in small steps is spent all the same": func(b *bench) {
+		"a budget that is raised in small steps is spent all the same": func(b *costFixture) {
 			b.class.Spec.Caps.MonthlyCost, b.app.Spec.ResourceCaps = "200", &v1alpha1.Caps{MonthlyCost: "50"}
-			b.look("06-13 12:00", "exceeded 100%")
+			b.expectReconcile("06-13 12:00", "exceeded 100%")
 			b.app.Spec.ResourceCaps.MonthlyCost = "51"
-			b.look("06-13 12:10", "exceeded")
+			b.expectReconcile("06-13 12:10", "exceeded")
 			b.app.Spec.ResourceCaps.MonthlyCost = "52"
-			b.look("06-13 12:20", "suspended")
+			b.expectReconcile("06-13 12:20", "suspended")
 		},
-		"a month begins anew": func(b *bench) {
+		"a month begins anew": func(b *costFixture) {
 			b.class.Spec.Cost.OnExceeded = "Notify"
-			b.look("06-12 12:00", "warning-90 90%")
-			b.look("06-25 12:00", "exceeded 100%")
-			b.look("07-01 00:30", "normal")
-			b.look("07-10 12:00", "warning-75 75%")
+			b.expectReconcile("06-12 12:00", "warning-90 90%")
+			b.expectReconcile("06-25 12:00", "exceeded 100%")
+			b.expectReconcile("07-01 00:30", "normal")
+			b.expectReconcile("07-10 12:00", "warning-75 75%")
 		},
-		"midnight": func(b *bench) {
-			b.look("06-10 23:50", "warning-75 75%")
+		"midnight": func(b *costFixture) {
+			b.expectReconcile("06-10 23:50", "warning-75 75%")
 			b.prices.fault = "late" // there are no data of a new day yet
-			b.look("06-11 00:05", "warning-75")
+			b.expectReconcile("06-11 00:05", "warning-75")
 			if yesterday := b.app.Status.CostStatus.Days[1]; yesterday.Amount != "8.00" || !yesterday.Closed {
 				b.t.Errorf("yesterday was not read to its end: %+v", yesterday)
 			}
 		},
-		"a new day may cost nothing for an hour": func(b *bench) {
-			b.look("06-10 23:50", "warning-75 75%")
+		"a new day may cost nothing for an hour": func(b *costFixture) {
+			b.expectReconcile("06-10 23:50", "warning-75 75%")
 			b.prices.fault = "zero today"
-			b.look("06-11 00:05", "warning-75")
-			b.look("06-11 01:05", "unknown TelemetryMissing")
+			b.expectReconcile("06-11 00:05", "warning-75")
+			b.expectReconcile("06-11 01:05", "unknown TelemetryMissing")
 		},
-		"a cluster that costs nothing stays unknown through midnight": func(b *bench) {
+		"a cluster that costs nothing stays unknown through midnight": func(b *costFixture) {
 			b.prices.fault = "zero"
-			b.look("06-01 00:05", "unknown TelemetryMissing")
-			b.look("06-01 23:50", "unknown TelemetryMissing")
-			b.look("06-02 00:05", "unknown TelemetryMissing")
+			b.expectReconcile("06-01 00:05", "unknown TelemetryMissing")
+			b.expectReconcile("06-01 23:50", "unknown TelemetryMissing")
+			b.expectReconcile("06-02 00:05", "unknown TelemetryMissing")
 			if days := b.app.Status.CostStatus.Days; len(days) > 0 {
 				b.t.Errorf("the ledger records zeros as costs: %+v", days)
 			}
 		},
-		"a cluster that costs nothing erases no recorded cost": func(b *bench) {
-			b.look("06-10 12:00", "warning-75 75%")
+		"a cluster that costs nothing erases no recorded cost": func(b *costFixture) {
+			b.expectReconcile("06-10 12:00", "warning-75 75%")
 			b.prices.fault = "zero"
-			b.look("06-10 13:00", "unknown TelemetryMissing")
+			b.expectReconcile("06-10 13:00", "unknown TelemetryMissing")
 			if spent := b.app.Status.CostStatus.Spent; spent != "76.00" {
 				b.t.Errorf("got %s spent, want 76.00", spent)
 			}
 		},
-		"a stored day of zeros is read again": func(b *bench) {
+		"a stored day of zeros is read again": func(b *costFixture) {
 			zeros := v1alpha1.Day{Date: "2026-06-03", Amount: "0.00", Others: "0.00", Closed: true}
 			b.app.Status.CostStatus = &v1alpha1.CostStatus{Days: []v1alpha1.Day{zeros}}
-			b.look("06-10 12:00", "warning-75 75%")
+			b.expectReconcile("06-10 12:00", "warning-75 75%")
 		},
-		"an idle sandbox may cost nothing": func(b *bench) {
+		"an idle sandbox may cost nothing": func(b *costFixture) {
 			b.prices.perDay = 0
-			b.look("06-10 12:00", "normal")
-			b.look("06-11 00:05", "normal")
+			b.expectReconcile("06-10 12:00", "normal")
+			b.expectReconcile("06-11 00:05", "normal")
 		},
-		"an OpenCost without Prometheus reports the whole morning": func(b *bench) {
+		"an OpenCost without Prometheus reports the whole morning": func(b *costFixture) {
 			b.prices.fault = "no Prometheus"
-			b.look("06-10 12:00", "warning-75 75%")
+			b.expectReconcile("06-10 12:00", "warning-75 75%")
 		},
-		"yesterday is missing after midnight": func(b *bench) {
-			b.look("06-10 23:50", "warning-75 75%")
+		"yesterday is missing after midnight": func(b *costFixture) {
+			b.expectReconcile("06-10 23:50", "warning-75 75%")
 			b.prices.fault = "missing"
-			b.look("06-11 00:05", "warning-75")
+			b.expectReconcile("06-11 00:05", "warning-75")
 		},
-		"yesterday cannot be read": func(b *bench) {
-			b.look("06-10 12:00", "warning-75 75%")
+		"yesterday cannot be read": func(b *costFixture) {
+			b.expectReconcile("06-10 12:00", "warning-75 75%")
 			b.prices.fault = "yesterday"
-			b.look("06-11 12:00", "warning-75 TelemetryMissing")
+			b.expectReconcile("06-11 12:00", "warning-75 TelemetryMissing")
 			b.prices.fault = ""
-			b.look("06-11 13:00", "warning-75")
+			b.expectReconcile("06-11 13:00", "warning-75")
 		},
-		"prices 100 times too high": func(b *bench) {
+		"prices 100 times too high": func(b *costFixture) {
 			b.prices.perDay = 3
-			b.look("06-10 12:00", "normal")
+			b.expectReconcile("06-10 12:00", "normal")
 			b.prices.perDay, b.prices.surcharge = 300, 693
-			b.look("06-10 13:00", "exceeded PricingSuspect 100%")
-			b.look("06-11 23:00", "exceeded PricingSuspect")
+			b.expectReconcile("06-10 13:00", "exceeded PricingSuspect 100%")
+			b.expectReconcile("06-11 23:00", "exceeded PricingSuspect")
 			b.prices.perDay, b.prices.surcharge = 3, 0
-			b.look("06-12 12:00", "exceeded PricingSuspect") // the two days stay in the sum
+			b.expectReconcile("06-12 12:00", "exceeded PricingSuspect") // the two days stay in the sum
 		},
-		"a day without data hides no other": func(b *bench) {
+		"a day without data hides no other": func(b *costFixture) {
 			b.prices.perDay, b.prices.fault = 20, "gap"
-			b.look("06-07 12:00", "exceeded TelemetryMissing 100%")
-			b.look("06-07 13:00", "suspended TelemetryMissing")
+			b.expectReconcile("06-07 12:00", "exceeded TelemetryMissing 100%")
+			b.expectReconcile("06-07 13:00", "suspended TelemetryMissing")
 		},
-		"data that comes late is counted": func(b *bench) {
+		"data that comes late is counted": func(b *costFixture) {
 			b.prices.fault = "only today"
-			b.look("06-10 12:00", "normal")
+			b.expectReconcile("06-10 12:00", "normal")
 			b.prices.fault = ""
-			b.look("06-11 12:00", "warning-75 75%")
+			b.expectReconcile("06-11 12:00", "warning-75 75%")
 		},
-		"real use after an idle start": func(b *bench) {
+		"real use after an idle start": func(b *costFixture) {
 			b.prices.perDay = 1
-			b.look("06-09 00:00", "normal")
+			b.expectReconcile("06-09 00:00", "normal")
 			b.prices.perDay = 38
-			b.look("06-14 12:00", "exceeded 100%")
-			b.look("06-14 13:00", "suspended")
+			b.expectReconcile("06-14 12:00", "exceeded 100%")
+			b.expectReconcile("06-14 13:00", "suspended")
 		},
-		"the first days are no measure": func(b *bench) {
+		"the first days are no measure": func(b *costFixture) {
 			b.prices.perDay = 150
-			b.look("06-01 23:00", "exceeded PricingSuspect 100%")
-			b.look("06-02 23:00", "exceeded PricingSuspect")
-			b.look("06-03 23:00", "suspended")
+			b.expectReconcile("06-01 23:00", "exceeded PricingSuspect 100%")
+			b.expectReconcile("06-02 23:00", "exceeded PricingSuspect")
+			b.expectReconcile("06-03 23:00", "suspended")
 		},
-		"an outage does not resume": func(b *bench) {
-			b.look("06-13 12:00", "exceeded 100%")
-			b.look("06-13 13:00", "suspended")
+		"an outage does not resume": func(b *costFixture) {
+			b.expectReconcile("06-13 12:00", "exceeded 100%")
+			b.expectReconcile("06-13 13:00", "suspended")
 			b.prices.fault = "down"
-			b.look("06-13 14:00", "suspended TelemetryMissing")
+			b.expectReconcile("06-13 14:00", "suspended TelemetryMissing")
 		},
-		"an amount that is no cost changes nothing": func(b *bench) {
-			b.look("06-10 12:00", "warning-75 75%")
+		"an amount that is no cost changes nothing": func(b *costFixture) {
+			b.expectReconcile("06-10 12:00", "warning-75 75%")
 			b.prices.perDay = -80
-			b.look("06-10 13:00", "warning-75 TelemetryMissing")
+			b.expectReconcile("06-10 13:00", "warning-75 TelemetryMissing")
 			b.prices.perDay = 1e40
-			b.look("06-10 14:00", "warning-75 TelemetryMissing")
+			b.expectReconcile("06-10 14:00", "warning-75 TelemetryMissing")
 			b.prices.perDay = 8
-			b.look("06-10 15:00", "warning-75")
+			b.expectReconcile("06-10 15:00", "warning-75")
 		},
-		"a negative amount does not lift the budget": func(b *bench) {
-			b.look("06-13 12:00", "exceeded 100%")
+		"a negative amount does not lift the budget": func(b *costFixture) {
+			b.expectReconcile("06-13 12:00", "exceeded 100%")
 			b.prices.perDay = -0.37
-			b.look("06-13 13:00", "suspended TelemetryMissing")
+			b.expectReconcile("06-13 13:00", "suspended TelemetryMissing")
 		},
-		"a stored negative amount is read again": func(b *bench) {
+		"a stored negative amount is read again": func(b *costFixture) {
 			b.app.Status.CostStatus = &v1alpha1.CostStatus{Days: []v1alpha1.Day{{Date: "2026-06-03", Amount: "-40.00", Closed: true}}}
-			b.look("06-10 12:00", "warning-75 75%")
+			b.expectReconcile("06-10 12:00", "warning-75 75%")
 		},
-		"a negative amount of another namespace is left out": func(b *bench) {
+		"a negative amount of another namespace is left out": func(b *costFixture) {
 			b.prices.surcharge = -100
-			b.look("06-02 12:00", "normal")
+			b.expectReconcile("06-02 12:00", "normal")
 			if yesterday := b.app.Status.CostStatus.Days[1]; yesterday.Others != "0.00" {
 				b.t.Errorf("the other namespaces cost %s", yesterday.Others)
 			}
 		},
-		"the ledger has an end": func(b *bench) {
+		"the ledger has an end": func(b *costFixture) {
 			b.prices.perDay = 1
 			for day := range 50 {
-				b.look(b.app.CreationTimestamp.AddDate(0, 0, day).Format("01-02")+" 12:00", "normal")
+				b.expectReconcile(b.app.CreationTimestamp.AddDate(0, 0, day).Format("01-02")+" 12:00", "normal")
 			}
 			b.prices.fault = "yesterday"
-			b.look("07-21 12:00", "normal TelemetryMissing")
+			b.expectReconcile("07-21 12:00", "normal TelemetryMissing")
 			if days := len(b.app.Status.CostStatus.Days); days > budget.MaxDays {
 				b.t.Errorf("the API server refuses %d days", days)
 			}
 		},
 	}
 	for _, fault := range []string{"down", "error", "empty", "missing", "null", "zero"} {
-		cases["OpenCost: "+fault] = func(b *bench) {
-			b.look("06-13 12:00", "exceeded 100%")
+		cases["OpenCost: "+fault] = func(b *costFixture) {
+			b.expectReconcile("06-13 12:00", "exceeded 100%")
 			b.prices.fault = fault
-			b.look("06-13 13:00", "unknown TelemetryMissing")
+			b.expectReconcile("06-13 13:00", "unknown TelemetryMissing")
 			b.prices.fault = ""
-			b.look("06-13 14:00", "suspended")
+			b.expectReconcile("06-13 14:00", "suspended")
 		}
 	}
 	for name, play := range cases {
-		t.Run(name, func(t *testing.T) { play(newBench(t)) })
+		t.Run(name, func(t *testing.T) { play(newCostFixture(t)) })
 	}
 }

@@ -24,14 +24,14 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	if !w.HasFinalizer() {
 		return nil
 	}
-	definitionDeleted, err := w.DefinitionDeleted(ctx)
+	crdDeleted, err := w.DefinitionDeleted(ctx)
 	if err != nil {
 		return err
 	}
 	if err = w.Refresh(ctx); err != nil {
 		return err
 	}
-	deletes := app.Spec.DeletionPolicy == v1alpha1.Delete && !definitionDeleted
+	deletes := app.Spec.DeletionPolicy == v1alpha1.Delete && !crdDeleted
 	box := sandbox.Sandbox{App: app, Class: &v1alpha1.AppClass{}}
 	if err = r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, box.Class); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("read AppClass %s: %w", app.Spec.ClassRef.Name, err)

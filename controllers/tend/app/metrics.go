@@ -18,7 +18,8 @@ type Metrics struct{ Client client.Reader }
 
 var (
 	infoGauge   = prometheus.NewDesc("tend_app_info", "What an App is, always 1.", []string{"name", "class", "owner", "state", "cost"}, nil)
-	budgetGauge = prometheus.NewDesc("tend_app_budget_ratio", "The part of its monthly budget that an App has spent.", []string{"name", "owner"}, nil)
+	budgetGauge = prometheus.NewDesc("tend_app_budget_ratio", "The part of its monthly budget that an App has spent.",
+		[]string{"name", "owner"}, nil)
 	expiryGauge = prometheus.NewDesc("tend_app_expiry_timestamp_seconds", "When an App is suspended.", []string{"name", "owner"}, nil)
 )
 
@@ -49,6 +50,7 @@ func (m *Metrics) Collect(metrics chan<- prometheus.Metric) {
 		if expiry := sandbox.Expiry(app); expiry != nil {
 			metrics <- prometheus.MustNewConstMetric(expiryGauge, prometheus.GaugeValue, float64(expiry.Unix()), app.Name, owner)
 		}
-		metrics <- prometheus.MustNewConstMetric(infoGauge, prometheus.GaugeValue, 1, app.Name, app.Spec.ClassRef.Name, owner, string(app.Status.State), cost)
+		metrics <- prometheus.MustNewConstMetric(infoGauge, prometheus.GaugeValue, 1,
+			app.Name, app.Spec.ClassRef.Name, owner, string(app.Status.State), cost)
 	}
 }

@@ -17,7 +17,9 @@ import (
 
 // apply applies the given objects in order, and skips those that are nil. It stops at the first failure. Name conflicts
 // and rejected objects are reported under the given condition type.
-func (r *Reconciler) apply(ctx context.Context, w *status.Writer, app *v1alpha1.App, condition string, objects ...runtime.ApplyConfiguration) error {
+func (r *Reconciler) apply(
+	ctx context.Context, w *status.Writer, app *v1alpha1.App, condition string, objects ...runtime.ApplyConfiguration,
+) error {
 	for _, object := range objects {
 		if object == nil {
 			continue
@@ -50,7 +52,9 @@ func (r *Reconciler) delete(ctx context.Context, w *status.Writer, kind string, 
 }
 
 // list returns the objects of a kind. It returns an empty list if the kind is not installed.
-func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind, options ...client.ListOption) ([]unstructured.Unstructured, error) {
+func list(
+	ctx context.Context, from client.Reader, kind schema.GroupVersionKind, options ...client.ListOption,
+) ([]unstructured.Unstructured, error) {
 	objects := &unstructured.UnstructuredList{}
 	objects.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	if err := from.List(ctx, objects, options...); err != nil && !apply.NotServed(err) {

@@ -45,7 +45,9 @@ func (r *Reconciler) applyPerimeter(ctx context.Context, w *status.Writer, box s
 
 // prunePolicies deletes the network policies that the operator created for the sandbox but no longer renders. It
 // returns the names of the foreign policies, which do not come from the AppClass and may allow additional traffic.
-func (r *Reconciler) prunePolicies(ctx context.Context, w *status.Writer, namespace string, rendered map[string]bool) (foreign []string, err error) {
+func (r *Reconciler) prunePolicies(
+	ctx context.Context, w *status.Writer, namespace string, rendered map[string]bool,
+) (foreign []string, err error) {
 	for _, kind := range sandbox.PolicyKinds {
 		list := &metav1.PartialObjectMetadataList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
@@ -58,8 +60,10 @@ func (r *Reconciler) prunePolicies(ctx context.Context, w *status.Writer, namesp
 			policy := &list.Items[i]
 			policy.SetGroupVersionKind(kind)
 			name := kind.Kind + " " + policy.Name
+			if rendered[name] {
+				continue
+			}
 			switch {
-			case rendered[name]:
 			// A policy that is owned by a controller can be legitimate. For example, an Application has one for its
 			// cache. Only report such a policy if it allows traffic across the namespace boundary.
 			case metav1.GetControllerOf(policy) != nil:

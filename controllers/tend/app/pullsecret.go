@@ -28,7 +28,9 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 	from, namespace := client.ObjectKey(*box.Class.Spec.PullSecretRef), box.Name()
 	source := &corev1.Secret{}
 	if err := r.Live.Get(ctx, from, source); apierrors.IsNotFound(err) {
-		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonSecretNotFound, "AppClass %s names Secret %s for pulling images, which does not exist: ask the platform team", box.Class.Name, from)
+		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonSecretNotFound,
+			"AppClass %s names Secret %s for pulling images, which does not exist: ask the platform team",
+			box.Class.Name, from)
 	} else if err != nil {
 		return fmt.Errorf("read Secret %s: %w", from, err)
 	}
@@ -46,7 +48,8 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type))
 	}
 	if err != nil {
-		return status.Refused(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err), v1alpha1.ConditionAccessReady, "the pull secret")
+		return status.Refused(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err),
+			v1alpha1.ConditionAccessReady, "the pull secret")
 	}
 	return r.usePullSecret(ctx, box, from.Name, true)
 }
@@ -77,8 +80,9 @@ func (r *Reconciler) usePullSecret(ctx context.Context, box sandbox.Sandbox, nam
 func (r *Reconciler) prunePullSecrets(ctx context.Context, w *status.Writer, box sandbox.Sandbox) error {
 	copies := &corev1.SecretList{}
 	err := r.Client.List(ctx, copies, client.InNamespace(box.Name()), client.MatchingLabels(box.Labels()))
+	current := ptr.Deref(box.Class.Spec.PullSecretRef, v1alpha1.NamespacedRef{}).Name
 	for _, secret := range copies.Items {
-		if err != nil || secret.DeletionTimestamp != nil || secret.Name == ptr.Deref(box.Class.Spec.PullSecretRef, v1alpha1.NamespacedRef{}).Name {
+		if err != nil || secret.DeletionTimestamp != nil || secret.Name == current {
 			continue
 		}
 		if err = r.usePullSecret(ctx, box, secret.Name, false); err == nil {

@@ -77,7 +77,7 @@ func TestProjectOfAnEarlierAppStays(t *testing.T) {
 	project.SetFinalizers([]string{argoFinalizer})
 	project.SetDeletionTimestamp(new(metav1.Unix(100, 0)))
 	r := newReconciler(fake.NewClientBuilder().Build())
-	g.Expect(r.releaseProject(t.Context(), app, project)).To(MatchError(ContainSubstring("of an earlier App")))
+	g.Expect(r.finishProjectDeletion(t.Context(), app, project)).To(MatchError(ContainSubstring("of an earlier App")))
 	g.Expect(project.GetFinalizers()).To(ConsistOf(argoFinalizer))
 }
 

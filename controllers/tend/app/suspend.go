@@ -27,7 +27,8 @@ func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
 	now, expiry := w.Now(), sandbox.Expiry(app)
 	due := sandbox.WarningDue(expiry, now)
 	if due != 0 && (app.Status.ExpiryWarning == 0 || due < app.Status.ExpiryWarning) {
-		warnOwner(w.Reporter, app, v1alpha1.EventExpiresSoon, "the sandbox is suspended on %s: set a later spec.expiry to keep it", expiry.UTC().Format(time.DateOnly))
+		warnOwner(w.Reporter, app, v1alpha1.EventExpiresSoon,
+			"the sandbox is suspended on %s: set a later spec.expiry to keep it", expiry.UTC().Format(time.DateOnly))
 	}
 	app.Status.ExpiryWarning = due
 	if expiry != nil && now.Before(expiry.Time) {
@@ -187,7 +188,9 @@ func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.S
 // patchWorkloads calls change for each workload in the sandbox, and patches the workloads that were modified. It then
 // gives up the operator's ownership of the patched spec fields, so that users can still apply their manifests without a
 // conflict.
-func (r *Reconciler) patchWorkloads(ctx context.Context, box sandbox.Sandbox, change func(*sandbox.Workload, *unstructured.Unstructured)) (errs error) {
+func (r *Reconciler) patchWorkloads(
+	ctx context.Context, box sandbox.Sandbox, change func(*sandbox.Workload, *unstructured.Unstructured),
+) (errs error) {
 	for _, w := range sandbox.Workloads {
 		objects, err := list(ctx, r.Live, w.Kind, client.InNamespace(box.Name()))
 		errs = errors.Join(errs, err)

@@ -53,7 +53,11 @@ func Next(was *v1alpha1.CostStatus, days []v1alpha1.Day, limit string, known boo
 		part  float64
 		state v1alpha1.CostState
 		at    **metav1.Time
-	}{{0.75, v1alpha1.CostWarning75, &next.Warning75At}, {0.9, v1alpha1.CostWarning90, &next.Warning90At}, {1, v1alpha1.CostExceeded, &next.ExceededAt}} {
+	}{
+		{0.75, v1alpha1.CostWarning75, &next.Warning75At},
+		{0.9, v1alpha1.CostWarning90, &next.Warning90At},
+		{1, v1alpha1.CostExceeded, &next.ExceededAt},
+	} {
 		if spent < level.part*Number(limit) {
 			break
 		}
@@ -78,11 +82,12 @@ func believable(cost *v1alpha1.CostStatus) bool {
 	usualOthers := median(cost.Days, func(d v1alpha1.Day) string { return d.Others })
 	counted := 0.0
 	for _, day := range cost.Days {
-		switch others := Number(day.Others); {
-		case !strings.HasPrefix(day.Date, cost.Month):
-		case others > 0 && others <= priceJump*usualOthers:
+		if !strings.HasPrefix(day.Date, cost.Month) {
+			continue
+		}
+		if others := Number(day.Others); others > 0 && others <= priceJump*usualOthers {
 			counted += Number(day.Amount)
-		default:
+		} else {
 			counted += min(Number(day.Amount), plausible*usual)
 		}
 	}
@@ -151,10 +156,12 @@ func Condition(cost *v1alpha1.CostStatus, missing error) metav1.Condition {
 	const known = v1alpha1.ConditionCostKnown
 	switch {
 	case cost.State == v1alpha1.CostUnknown:
-		return status.False(known, v1alpha1.ReasonTelemetryMissing, "nothing is enforced while costs are unknown: "+status.Shorten(missing.Error()))
+		return status.False(known, v1alpha1.ReasonTelemetryMissing,
+			"nothing is enforced while costs are unknown: "+status.Shorten(missing.Error()))
 	case cost.State == v1alpha1.CostExceeded && !believable(cost):
 		return status.False(known, v1alpha1.ReasonPricingSuspect, fmt.Sprintf(
-			"the budget is spent by days that cost more than %d times the usual, or in fewer than %d days: look at the prices of OpenCost", plausible, leastDays))
+			"the budget is spent by days that cost more than %d times the usual, or in fewer than %d days: look at the prices of OpenCost",
+			plausible, leastDays))
 	case missing != nil:
 		return status.False(known, v1alpha1.ReasonTelemetryMissing, "only the days that are known count: "+status.Shorten(missing.Error()))
 	}

@@ -35,7 +35,9 @@ type Ledger struct {
 }
 
 func (l *Ledger) find(day time.Time) (index int, found bool) {
-	return slices.BinarySearchFunc(l.Days, day.Format(time.DateOnly), func(d v1alpha1.Day, date string) int { return cmp.Compare(date, d.Date) })
+	return slices.BinarySearchFunc(l.Days, day.Format(time.DateOnly), func(d v1alpha1.Day, date string) int {
+		return cmp.Compare(date, d.Date)
+	})
 }
 
 // Due returns the days whose costs must be read from OpenCost, starting with today. It goes back at most 14 days, and

@@ -20,14 +20,14 @@ const (
 )
 
 // errNoResponse is the error for a request to a Git server that timed out.
-var errNoAnswer = errors.New("no answer")
+var errNoResponse = errors.New("no answer")
 
 // server contains the state that all accounts on one Git host share. The sessions limit how many workers a slow server
 // can occupy. The circuit breaker makes requests fail immediately while the server is unresponsive, so that callers do
 // not each wait for a timeout.
 type server struct {
 	sessions chan struct{}
-	breaker  *gobreaker.CircuitBreaker[answer]
+	breaker  *gobreaker.CircuitBreaker[bufferedResponse]
 	// lastTimeout is the most recent timeout error. Requests that the circuit breaker blocks return this error, so that
 	// an App's condition message stays the same throughout an outage.
 	lastTimeout atomic.Pointer[error]
@@ -43,12 +43,12 @@ func (c *Clients) server(address string) *server {
 	if c.servers[address] == nil {
 		c.servers[address] = &server{
 			sessions: make(chan struct{}, MaxSessions),
-			breaker: gobreaker.NewCircuitBreaker[answer](gobreaker.Settings{
+			breaker: gobreaker.NewCircuitBreaker[bufferedResponse](gobreaker.Settings{
 				Timeout:     probePause,
 				ReadyToTrip: func(n gobreaker.Counts) bool { return n.ConsecutiveFailures >= timeoutsToOpen },
 				// Only timeouts count as failures. Other errors do not keep workers waiting, and they may affect only
 				// one account, for example if its ca.crt is wrong.
-				IsSuccessful: func(err error) bool { return !errors.Is(err, errNoAnswer) },
+				IsSuccessful: func(err error) bool { return !errors.Is(err, errNoResponse) },
 			}),
 		}
 	}
@@ -69,16 +69,16 @@ func (c *Clients) Session(address string) (end func()) {
 
 // call runs send through the server's circuit breaker. If the breaker is open, it returns the last timeout error
 // instead.
-func (s *server) call(send func() (answer, error)) (answer, error) {
-	a, err := s.breaker.Execute(func() (answer, error) {
-		a, err := send()
-		if errors.Is(err, errNoAnswer) {
+func (s *server) call(send func() (bufferedResponse, error)) (bufferedResponse, error) {
+	result, err := s.breaker.Execute(func() (bufferedResponse, error) {
+		result, err := send()
+		if errors.Is(err, errNoResponse) {
 			s.lastTimeout.Store(&err)
 		}
-		return a, err
+		return result, err
 	})
 	if errors.Is(err, gobreaker.ErrOpenState) || errors.Is(err, gobreaker.ErrTooManyRequests) {
-		return answer{}, *s.lastTimeout.Load()
+		return bufferedResponse{}, *s.lastTimeout.Load()
 	}
-	return a, err
+	return result, err
 }

@@ -23,10 +23,10 @@ import (
 )
 
 const (
-	maxAnswer = 16 << 20
+	maxResponseSize = 16 << 20
 	// cachedResponses is the number of responses that are cached per account for conditional requests. maxCached is the
 	// size of the largest response body that is cached.
-	cachedAnswers, maxCached = 1024, 64 << 10
+	cachedResponses, maxCached = 1024, 64 << 10
 	// cacheTTL is how long an unused response or HTTP client stays cached.
 	cacheTTL = time.Hour
 	// readTimeout and writeTimeout limit the duration of a request, including reading the response. Writes get more
@@ -59,8 +59,8 @@ func (c *Clients) For(address, token string, ca []byte) (*http.Client, error) {
 	key := [...]string{address, token, string(ca)}
 	account, found := c.accounts.Get(key)
 	if !found {
-		answers := utilcache.NewLRUExpireCache(cachedAnswers)
-		t := &transport{next: c.next, server: c.server(address), now: c.now, token: token, answers: answers}
+		responses := utilcache.NewLRUExpireCache(cachedResponses)
+		t := &transport{next: c.next, server: c.server(address), now: c.now, token: token, responses: responses}
 		if len(ca) > 0 {
 			private := http.DefaultTransport.(*http.Transport).Clone()
 			t.next, private.TLSClientConfig = private, &tls.Config{RootCAs: x509.NewCertPool()}
@@ -79,17 +79,17 @@ func (c *Clients) For(address, token string, ca []byte) (*http.Client, error) {
 // does not send requests while the account is rate limited. It repeats earlier reads as conditional requests, which
 // GitHub does not count against the rate limit if nothing has changed.
 type transport struct {
-	next    http.RoundTripper
-	server  *server
-	now     func() time.Time
-	token   string
-	answers *utilcache.LRUExpireCache
+	next      http.RoundTripper
+	server    *server
+	now       func() time.Time
+	token     string
+	responses *utilcache.LRUExpireCache
 	// limitedUntil is the Unix time at which the account's current rate limit ends.
 	limitedUntil atomic.Int64
 }
 
 // bufferedResponse is an HTTP response whose body has been read completely.
-type answer struct {
+type bufferedResponse struct {
 	status int
 	header http.Header
 	body   []byte
@@ -101,72 +101,77 @@ func (t *transport) RoundTrip(request *http.Request) (*http.Response, error) {
 		return nil, t.limited()
 	}
 	key := request.Method + request.URL.String()
-	cached, found := t.answers.Get(key)
+	cached, found := t.responses.Get(key)
 	if found {
 		request = request.Clone(request.Context())
-		request.Header.Set("If-None-Match", cached.(answer).header.Get("ETag"))
+		request.Header.Set("If-None-Match", cached.(bufferedResponse).header.Get("ETag"))
 	}
-	a, err := t.server.call(func() (answer, error) { return t.send(request) })
+	result, err := t.server.call(func() (bufferedResponse, error) { return t.send(request) })
 	switch {
 	case err != nil:
 		return nil, err
-	case found && a.status == http.StatusNotModified:
-		a = cached.(answer)
-	case a.status >= http.StatusMultipleChoices:
-		return nil, t.failure(a)
+	case found && result.status == http.StatusNotModified:
+		result = cached.(bufferedResponse)
+	case result.status >= http.StatusMultipleChoices:
+		return nil, t.failure(result)
 	}
-	if request.Method == http.MethodGet && a.header.Get("ETag") != "" && len(a.body) <= maxCached {
-		t.answers.Add(key, a, cacheTTL)
+	if request.Method == http.MethodGet && result.header.Get("ETag") != "" && len(result.body) <= maxCached {
+		t.responses.Add(key, result, cacheTTL)
 	}
-	return &http.Response{StatusCode: a.status, Header: a.header.Clone(), Body: io.NopCloser(bytes.NewReader(a.body)), Request: request}, nil
+	return &http.Response{
+		StatusCode: result.status,
+		Header:     result.header.Clone(),
+		Body:       io.NopCloser(bytes.NewReader(result.body)),
+		Request:    request,
+	}, nil
 }
 
 // send sends a request and reads the whole response. GET requests are limited to readTimeout, and all others to
 // writeTimeout.
-func (t *transport) send(request *http.Request) (answer, error) {
+func (t *transport) send(request *http.Request) (bufferedResponse, error) {
 	timeout := writeTimeout
 	if request.Method == http.MethodGet {
 		timeout = readTimeout
 	}
-	ctx, cancel := context.WithTimeoutCause(request.Context(), timeout, fmt.Errorf("%w within %s", errNoAnswer, timeout))
+	ctx, cancel := context.WithTimeoutCause(request.Context(), timeout, fmt.Errorf("%w within %s", errNoResponse, timeout))
 	defer cancel()
 	response, err := t.next.RoundTrip(request.WithContext(ctx))
 	if err != nil {
-		return answer{}, cmp.Or(context.Cause(ctx), err)
+		return bufferedResponse{}, cmp.Or(context.Cause(ctx), err)
 	}
-	body, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, maxAnswer))
+	body, err := io.ReadAll(http.MaxBytesReader(nil, response.Body, maxResponseSize))
 	if err != nil {
 		err = cmp.Or(context.Cause(ctx), err)
 	}
-	return answer{response.StatusCode, response.Header, body}, errors.Join(err, response.Body.Close())
+	return bufferedResponse{response.StatusCode, response.Header, body}, errors.Join(err, response.Body.Close())
 }
 
 // failure converts an unsuccessful response to an error. The error is a *Refused, except for rate limits, request
 // timeouts and server errors, where a retry may succeed.
-func (t *transport) failure(a answer) error {
-	var said struct {
+func (t *transport) failure(result bufferedResponse) error {
+	var errorBody struct {
 		// GitLab returns strings, lists or objects in these fields.
 		Message, Error any
 		Description    any `json:"error_description"`
 		Errors         []struct{ Message string }
 	}
 	// The body may not be JSON, for example if it is a proxy's error page. The HTTP status text is used in that case.
-	_ = json.Unmarshal(a.body, &said)
-	message := fmt.Sprint(cmp.Or[any](said.Message, said.Description, said.Error, http.StatusText(a.status)))
-	for _, detail := range said.Errors {
+	_ = json.Unmarshal(result.body, &errorBody)
+	message := fmt.Sprint(cmp.Or[any](errorBody.Message, errorBody.Description, errorBody.Error, http.StatusText(result.status)))
+	for _, detail := range errorBody.Errors {
 		message += " " + detail.Message
 	}
 	message = fmt.Sprintf("%.500s", strings.ReplaceAll(message, t.token, "***"))
 	switch {
-	case a.status < http.StatusBadRequest:
-		return &Refused{a.status, "it has moved to " + a.header.Get("Location")}
-	case a.status == http.StatusTooManyRequests, a.status == http.StatusForbidden && strings.Contains(message, "rate limit"):
-		t.limitedUntil.Store(t.now().Unix() + t.retryAfter(a.header))
+	case result.status < http.StatusBadRequest:
+		return &Refused{result.status, "it has moved to " + result.header.Get("Location")}
+	case result.status == http.StatusTooManyRequests, result.status == http.StatusForbidden && strings.Contains(message, "rate limit"):
+		t.limitedUntil.Store(t.now().Unix() + t.retryAfter(result.header))
 		return t.limited()
-	case a.status >= http.StatusInternalServerError, a.status == http.StatusRequestTimeout:
-		return fmt.Errorf("status %d: %s", a.status, message)
+	case result.status >= http.StatusInternalServerError, result.status == http.StatusRequestTimeout:
+		return fmt.Errorf("status %d: %s", result.status, message)
 	}
-	return &Refused{a.status, message}
+	return &Refused{result.status, message}
 }
 
 // retryAfter returns the number of seconds until a rate limit ends, according to the response headers. It defaults to

@@ -17,12 +17,12 @@ import (
 
 const (
 	// todayTTL is how long the costs of the current day are cached.
-	fresh = 10 * time.Minute
+	todayTTL = 10 * time.Minute
 	// pastDayTTL is how long the costs of a day that has ended are cached.
-	closed = 24 * time.Hour
+	pastDayTTL = 24 * time.Hour
 	// failureTTL is how long an error is cached before the request is retried.
-	retry     = time.Minute
-	maxAnswer = 32 << 20
+	failureTTL      = time.Minute
+	maxResponseSize = 32 << 20
 )
 
 // ErrNoCosts means that OpenCost reported no namespace, or a cost of zero for all of them. A running cluster always
@@ -41,13 +41,13 @@ type Cache struct {
 }
 
 // serverCache contains the cached results of one OpenCost server, keyed by date.
-type answers struct {
+type serverCache struct {
 	mu    sync.Mutex
-	known map[string]*answer
+	known map[string]*dayResult
 }
 
 // dayResult is the cached result of the query for one day. It expires at the time in until.
-type answer struct {
+type dayResult struct {
 	costs map[string]float64
 	err   error
 	until time.Time
@@ -56,34 +56,34 @@ type answer struct {
 // Day returns the cost of each namespace on one day in UTC. For the current day, it returns the costs so far.
 // Namespaces for which OpenCost reports no cost are omitted. If no namespace has any cost, the error is [ErrNoCosts].
 func (c *Cache) Day(ctx context.Context, server string, day time.Time) (map[string]float64, error) {
-	entry, _ := c.servers.LoadOrStore(server, &answers{known: map[string]*answer{}})
-	s := entry.(*answers)
+	entry, _ := c.servers.LoadOrStore(server, &serverCache{known: map[string]*dayResult{}})
+	s := entry.(*serverCache)
 	// Hold the lock during the request. All Apps need the same result, so concurrent callers wait for it instead of
 	// sending their own requests.
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	now, begin := c.Now().UTC(), day.UTC().Truncate(24*time.Hour)
-	maps.DeleteFunc(s.known, func(_ string, a *answer) bool { return !now.Before(a.until) })
+	maps.DeleteFunc(s.known, func(_ string, result *dayResult) bool { return !now.Before(result.until) })
 	key := begin.Format(time.DateOnly)
-	if a := s.known[key]; a != nil {
-		return a.costs, a.err
+	if result := s.known[key]; result != nil {
+		return result.costs, result.err
 	}
 	// Query the whole day, even if it has not ended yet. An OpenCost installation without Prometheus responds with the
 	// single stored time bucket whose length is closest to the requested window. A shorter window could therefore
 	// return only the costs of the first hour.
-	a, end := &answer{until: now.Add(closed)}, begin.Add(24*time.Hour)
+	result, end := &dayResult{until: now.Add(pastDayTTL)}, begin.Add(24*time.Hour)
 	if now.Before(end) {
-		a.until = now.Add(fresh)
-		if end.Before(a.until) {
+		result.until = now.Add(todayTTL)
+		if end.Before(result.until) {
 			// Expire the result at midnight, when the costs of the complete day can be read.
-			a.until = end
+			result.until = end
 		}
 	}
-	if a.costs, a.err = c.read(ctx, server, begin, end); a.err != nil {
-		a.until = now.Add(retry)
+	if result.costs, result.err = c.read(ctx, server, begin, end); result.err != nil {
+		result.until = now.Add(failureTTL)
 	}
-	s.known[key] = a
-	return a.costs, a.err
+	s.known[key] = result
+	return result.costs, result.err
 }
 
 func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (map[string]float64, error) {
@@ -91,7 +91,8 @@ func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (
 		"window":    {begin.Format(time.RFC3339) + "," + end.Format(time.RFC3339)},
 		"aggregate": {"namespace"}, "accumulate": {"true"}, "includeIdle": {"false"},
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, strings.TrimRight(server, "/")+"/allocation?"+query.Encode(), http.NoBody)
+	address := strings.TrimRight(server, "/") + "/allocation?" + query.Encode()
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, http.NoBody)
 	if err != nil {
 		return nil, fmt.Errorf("ask OpenCost: %w", err)
 	}
@@ -109,7 +110,7 @@ func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (
 			TotalCost *float64 `json:"totalCost"`
 		} `json:"data"`
 	}
-	err = json.NewDecoder(io.LimitReader(response.Body, maxAnswer)).Decode(&body)
+	err = json.NewDecoder(io.LimitReader(response.Body, maxResponseSize)).Decode(&body)
 	switch {
 	case response.StatusCode != http.StatusOK:
 		return nil, fmt.Errorf("OpenCost answers %s: %.200s", response.Status, body.Message)

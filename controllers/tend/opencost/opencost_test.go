@@ -10,18 +10,18 @@ import (
 )
 
 // server answers each request with the next answer, and the last one again and again.
-func server(t *testing.T, answers ...string) (address string, windows *[]string) {
+func server(t *testing.T, responses ...string) (address string, windows *[]string) {
 	windows = &[]string{}
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		*windows = append(*windows, r.URL.Query().Get("window"))
-		answer := answers[min(len(*windows), len(answers))-1]
-		if status, text, found := strings.Cut(answer, " "); found && len(status) == 3 {
+		response := responses[min(len(*windows), len(responses))-1]
+		if status, text, found := strings.Cut(response, " "); found && len(status) == 3 {
 			code := 0
 			_, _ = fmt.Sscan(status, &code)
 			w.WriteHeader(code)
-			answer = text
+			response = text
 		}
-		_, _ = fmt.Fprint(w, answer)
+		_, _ = fmt.Fprint(w, response)
 	}))
 	t.Cleanup(s.Close)
 	return s.URL, windows
@@ -29,7 +29,7 @@ func server(t *testing.T, answers ...string) (address string, windows *[]string)
 
 func TestAnswers(t *testing.T) {
 	now := time.Date(2026, 12, 17, 12, 0, 0, 0, time.UTC)
-	for name, c := range map[string]struct{ answer, want string }{
+	for name, c := range map[string]struct{ response, want string }{
 		"costs":              {`{"code":200,"data":[{"a":{"totalCost":1.5},"b":{"totalCost":0}}]}`, "map[a:1.5 b:0]"},
 		"not computed":       {`{"code":200,"data":[{"a":{"totalCost":null},"b":{"totalCost":1}}]}`, "map[b:1]"},
 		"empty":              {`{"code":200,"data":[]}`, ErrNoCosts.Error()},
@@ -43,7 +43,7 @@ func TestAnswers(t *testing.T) {
 		"a proxy's 200 page": {``, "read the answer of OpenCost: EOF"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			address, _ := server(t, c.answer)
+			address, _ := server(t, c.response)
 			costs, err := (&Cache{HTTP: http.DefaultClient, Now: func() time.Time { return now }}).Day(t.Context(), address, now)
 			got := fmt.Sprint(costs)
 			if err != nil {

@@ -53,14 +53,17 @@ func LatestBuild(runs []Run, pipelines []string, known *v1alpha1.Artifact) (*v1a
 	slices.SortFunc(runs, func(a, b Run) int { return compareBuilds(a.artifact(), b.artifact()) })
 	var problem *metav1.Condition
 	for _, run := range runs {
+		if known != nil && compareBuilds(run.artifact(), known) <= 0 {
+			continue
+		}
 		switch reason, why := run.check(pipelines); {
-		case known != nil && compareBuilds(run.artifact(), known) <= 0:
 		case reason == "":
 			known, problem = run.artifact(), nil
 		// Report the newest invalid run, except that ResultsMissing is never replaced by a different reason.
 		// ResultsMissing blocks promotions, so an unrelated run must not hide it.
 		case problem == nil || problem.Reason == reason || reason == v1alpha1.ReasonResultsMissing:
-			problem = new(status.False(v1alpha1.ConditionBuild, reason, fmt.Sprintf("PipelineRun %s does not count: %s", run.Metadata.Name, why)))
+			problem = new(status.False(v1alpha1.ConditionBuild, reason,
+				fmt.Sprintf("PipelineRun %s does not count: %s", run.Metadata.Name, why)))
 		}
 	}
 	return known, problem
@@ -77,8 +80,12 @@ func compareBuilds(a, b *v1alpha1.Artifact) int {
 
 func (r Run) artifact() *v1alpha1.Artifact {
 	return &v1alpha1.Artifact{
-		Image: r.result("image"), Attestation: r.result("attestation-digest"), PromptHash: r.result("prompt-hash"), Model: r.result("model"),
-		StartedAt: r.Status.StartTime, BuiltAt: *r.Status.CompletionTime,
+		Image:       r.result("image"),
+		Attestation: r.result("attestation-digest"),
+		PromptHash:  r.result("prompt-hash"),
+		Model:       r.result("model"),
+		StartedAt:   r.Status.StartTime,
+		BuiltAt:     *r.Status.CompletionTime,
 	}
 }
 
@@ -103,14 +110,16 @@ var cacheModes = sets.New("cache=always", "cache=never", "cache=auto")
 func (r Run) pipeline() string {
 	ref, params, name := r.Spec.PipelineRef, sets.New[string](), ""
 	for _, p := range ref.Params {
-		if params.Insert(fmt.Sprintf("%s=%v", p.Name, p.Value)); p.Name == "name" {
+		params.Insert(fmt.Sprintf("%s=%v", p.Name, p.Value))
+		if p.Name == "name" {
 			name = fmt.Sprint(p.Value)
 		}
 	}
+	inRunNamespace := sets.New("kind=pipeline", "name="+name, "namespace="+r.Metadata.Namespace)
 	switch {
 	case ref.Resolver == "":
 		return ref.Name
-	case ref.Resolver == "cluster" && params.Difference(cacheModes).Equal(sets.New("kind=pipeline", "name="+name, "namespace="+r.Metadata.Namespace)):
+	case ref.Resolver == "cluster" && params.Difference(cacheModes).Equal(inRunNamespace):
 		return name
 	}
 	return ref.Resolver + ":" + strings.Join(sets.List(params), ",")
@@ -122,16 +131,19 @@ func (r Run) pipeline() string {
 // The run must use a pipeline that the AppClass allows, because a run with an embedded pipeline could report arbitrary
 // results. All results are checked even if the run succeeded, because a skipped task does not produce its result.
 func (r Run) check(pipelines []string) (reason, why string) {
-	missing := slices.DeleteFunc([]string{"image", "attestation-digest", "prompt-hash", "model"}, func(name string) bool { return r.result(name) != "" })
+	required := []string{"image", "attestation-digest", "prompt-hash", "model"}
+	missing := slices.DeleteFunc(required, func(name string) bool { return r.result(name) != "" })
 	switch pipeline := r.pipeline(); {
 	case pipeline == "":
 		return v1alpha1.ReasonRunIgnored, "its pipeline is embedded: use a pipelineRef that the AppClass allows"
 	case !slices.Contains(pipelines, pipeline):
-		return v1alpha1.ReasonRunIgnored, fmt.Sprintf("build.pipelines of the AppClass lacks %q", credential.ReplaceAllString(pipeline, "***"))
+		return v1alpha1.ReasonRunIgnored,
+			fmt.Sprintf("build.pipelines of the AppClass lacks %q", credential.ReplaceAllString(pipeline, "***"))
 	case !meta.IsStatusConditionTrue(r.Status.Conditions, "Succeeded"):
 		return v1alpha1.ReasonRunIgnored, "it has failed"
 	case len(missing) > 0:
-		return v1alpha1.ReasonResultsMissing, fmt.Sprintf("it needs the results %s, as texts of at most %d characters", strings.Join(missing, ", "), maxResult)
+		return v1alpha1.ReasonResultsMissing,
+			fmt.Sprintf("it needs the results %s, as texts of at most %d characters", strings.Join(missing, ", "), maxResult)
 	case !pinned.MatchString(r.result("image")):
 		return v1alpha1.ReasonResultsMissing, "its result image must have the form name@sha256:digest"
 	}

@@ -36,7 +36,7 @@ func (v values) isDevelopment() bool { return v["tier"] == string(steward.TierDe
 // spec. It returns an empty string if backups are enabled.
 func (v values) whyNoBackups(block string) string {
 	enabled := v[block+".backup.enabled"]
-	isRequested := enabled == "true" || v.has(block+".backup.schedule") || block == "volume" && v.has("volume.backup")
+	isRequested := enabled == "true" || v.has(block+".backup.schedule") || (block == "volume" && v.has("volume.backup"))
 	switch {
 	case enabled == "false":
 		return block + ".backup.enabled is false"

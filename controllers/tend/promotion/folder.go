@@ -27,11 +27,11 @@ const (
 	EvidenceFile = "evidence.txt"
 	// legacyEvidenceFile is the name that operator version 0.2 used for the evidence file. The next promotion deletes a
 	// file with this name.
-	evidenceFile02 = "evidence.json"
+	legacyEvidenceFile = "evidence.json"
 )
 
 // Files lists the names of all files that a promotion may change in an App's folder.
-var Files = []string{ManifestFile, EvidenceFile, evidenceFile02}
+var Files = []string{ManifestFile, EvidenceFile, legacyEvidenceFile}
 
 // Folder represents an App's folder in the production repository. It maps file names to their content, and only
 // includes those of [Files] that exist.
@@ -59,7 +59,7 @@ func (f Folder) Digest() string { return digest(f) }
 
 // Evidence parses the folder's evidence file. It returns the zero value if the file is missing or invalid.
 func (f Folder) Evidence() (e Evidence) {
-	if json.Unmarshal([]byte(cmp.Or(f[EvidenceFile], f[evidenceFile02])), &e) != nil {
+	if json.Unmarshal([]byte(cmp.Or(f[EvidenceFile], f[legacyEvidenceFile])), &e) != nil {
 		return Evidence{}
 	}
 	return e
@@ -96,8 +96,10 @@ func (f Folder) Production() *v1alpha1.Production {
 //   - The folder was assigned to the App by setting the `app` label on its Application.
 func (f Folder) belongsTo(next Evidence) bool {
 	last := f.Evidence()
-	return len(f) == 0 || last.App == next.App && (last.UID == next.UID || last.Owner.User == next.Owner.User) ||
-		imageName(f.Production().Image) == imageName(next.Build.Image) || f.manifest().GetLabels()[v1alpha1.LabelApp] == next.App
+	isSameAppOrOwner := last.App == next.App && (last.UID == next.UID || last.Owner.User == next.Owner.User)
+	return len(f) == 0 || isSameAppOrOwner ||
+		imageName(f.Production().Image) == imageName(next.Build.Image) ||
+		f.manifest().GetLabels()[v1alpha1.LabelApp] == next.App
 }
 
 var imageVersion = regexp.MustCompile(`(:[^/@]*)?(@.*)?$`)
@@ -129,7 +131,8 @@ func IsRebased(p *v1alpha1.Promotion, proposed, base, head Folder) bool {
 	var err error
 	want := maps.Clone(proposed)
 	// If the proposal had no manifest, only the evidence file changes and the base's manifest is expected unmodified.
-	if want[ManifestFile] = base[ManifestFile]; proposed[ManifestFile] != "" {
+	want[ManifestFile] = base[ManifestFile]
+	if proposed[ManifestFile] != "" {
 		want[ManifestFile], err = WithImage(base[ManifestFile], p.Snapshot.Image)
 	}
 	// Reject a base that equals head. Such a base already contains the merge, so comparing with it proves nothing.

@@ -16,12 +16,13 @@ const copiedAgain = "(copied from the sandbox: " + ManifestFile + " was missing 
 // of the earlier promotion, so that the next request is not mistaken for a first promotion after the folder was moved.
 func RecordProduction(app *v1alpha1.App, base Folder) {
 	production := base.Production()
-	switch {
-	case len(base) > 0:
-	case wasPromoted(app):
-		production.AnswersDigest = app.Status.Production.AnswersDigest
-	case isMerged(app) && app.Status.Promotion.Answers != nil:
-		production.AnswersDigest = answersDigest(*app.Status.Promotion.Answers)
+	if len(base) == 0 {
+		switch {
+		case wasPromoted(app):
+			production.AnswersDigest = app.Status.Production.AnswersDigest
+		case isMerged(app) && app.Status.Promotion.Answers != nil:
+			production.AnswersDigest = answersDigest(*app.Status.Promotion.Answers)
+		}
 	}
 	app.Status.Production = production
 }

@@ -155,8 +155,10 @@ func checkPromotable(source, production values) error {
 	var secret, bound, problems []string
 	names := source.sandboxNames()
 	for _, field := range slices.Sorted(maps.Keys(production)) {
+		if strings.HasSuffix(field, ".image") {
+			continue
+		}
 		switch {
-		case strings.HasSuffix(field, ".image"):
 		case production.isSecret(field):
 			secret = append(secret, field)
 		case names.MatchString(production[field]):
@@ -170,7 +172,9 @@ func checkPromotable(source, production values) error {
 		problems = append(problems, "move what looks like a secret into a Secret: "+strings.Join(secret, ", "))
 	}
 	if len(bound) > 0 {
-		problems = append(problems, "remove what works only in the sandbox, or ask the platform team for production.replacements: "+strings.Join(bound, ", "))
+		problems = append(problems,
+			"remove what works only in the sandbox, or ask the platform team for production.replacements: "+
+				strings.Join(bound, ", "))
 	}
 	if len(problems) == 0 {
 		return nil
@@ -267,8 +271,11 @@ func differences(source, production *unstructured.Unstructured) (rows [][2]strin
 	}
 	a, b := valuesOf(source), valuesOf(production)
 	for _, field := range sets.List(sets.KeySet(a).Union(sets.KeySet(b)).Delete("suspended")) {
+		isPromotedImage := a[field] == a["workload.image"] && b[field] == b["workload.image"]
+		if a[field] == b[field] || isPromotedImage {
+			continue
+		}
 		switch {
-		case a[field] == b[field], a[field] == a["workload.image"] && b[field] == b["workload.image"]:
 		case b[field] == "":
 			rows = append(rows, [2]string{"Only in the sandbox", field})
 		case a[field] == "":

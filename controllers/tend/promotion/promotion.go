@@ -118,14 +118,17 @@ func Accept(app *v1alpha1.App, class *v1alpha1.AppClass, now time.Time) (*v1alph
 func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, error) {
 	if image := app.Spec.Promotion.Image; image != "" {
 		registries := ptr.Deref(class.Spec.Production, v1alpha1.ProductionRules{}).Registries
+		name := imageName(image)
 		for _, registry := range registries {
+			prefix := strings.ReplaceAll(registry, "__APP__", app.Name) + "/"
 			// Require a slash, because a name without one refers to an image on Docker Hub even if it looks like a
 			// registry host.
-			if name := imageName(image); strings.Contains(name, "/") && strings.HasPrefix(name+"/", strings.ReplaceAll(registry, "__APP__", app.Name)+"/") {
+			if strings.Contains(name, "/") && strings.HasPrefix(name+"/", prefix) {
 				return &v1alpha1.Artifact{Image: image}, nil
 			}
 		}
-		return nil, refuse(v1alpha1.ReasonImageNotAllowed, "spec.promotion.image is not from production.registries of AppClass %s (%s): remove it, or ask the platform team",
+		return nil, refuse(v1alpha1.ReasonImageNotAllowed,
+			"spec.promotion.image is not from production.registries of AppClass %s (%s): remove it, or ask the platform team",
 			class.Name, cmp.Or(strings.Join(registries, ", "), "none"))
 	}
 	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionBuild); c != nil && c.Reason == v1alpha1.ReasonResultsMissing {
@@ -134,7 +137,8 @@ func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, 
 		return nil, refuse(v1alpha1.ReasonNoBuild, "%s", c.Message)
 	}
 	if app.Status.SandboxArtifact == nil {
-		return nil, refuse(v1alpha1.ReasonNoBuild, "there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline, or set spec.promotion.image")
+		return nil, refuse(v1alpha1.ReasonNoBuild,
+			"there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline, or set spec.promotion.image")
 	}
 	return app.Status.SandboxArtifact, nil
 }
@@ -183,7 +187,8 @@ func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict
 	case pull.State == gitprovider.Closed:
 		p.Decision = v1alpha1.Closed
 	case !verdict.Intact:
-		return refuse(v1alpha1.ReasonEvidenceChanged, "the branch of %s has other changes than were proposed: remove them, or change spec.promotion.request", p.URL)
+		return refuse(v1alpha1.ReasonEvidenceChanged,
+			"the branch of %s has other changes than were proposed: remove them, or change spec.promotion.request", p.URL)
 	case verdict.Conflict:
 		return refuse(v1alpha1.ReasonMergeConflict,
 			"%s cannot be merged, because %s has changed on the base branch. %s", p.URL, p.Path, askAgain)
@@ -212,7 +217,8 @@ func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	case p.URL == "":
 		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProgressing, "there is no pull request yet")
 	case p.Decision == "":
-		return v1alpha1.StateInReview, notPromoted(v1alpha1.ReasonInReview, "%s waits for a decision: %s %s", p.Snapshot.Image, p.URL, p.Warning)
+		return v1alpha1.StateInReview, notPromoted(v1alpha1.ReasonInReview,
+			"%s waits for a decision: %s %s", p.Snapshot.Image, p.URL, p.Warning)
 	case p.Decision == v1alpha1.Merged:
 		return observeMerged(app)
 	case p.Decision == v1alpha1.EvidenceChanged:
@@ -230,14 +236,17 @@ func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 // still match the spec.
 func observeMerged(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	p := app.Status.Promotion
-	switch inGit := app.Status.Production; {
-	// Operator version 0.2 recorded the merge without setting status.production, and the base branch has not been read
-	// since. There is nothing to compare with yet.
-	case inGit == nil:
-	case inGit.Image != p.Snapshot.Image:
-		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProductionChanged, "Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, askAgain)
-	case inGit.AnswersDigest != answersDigest(AnswersOf(app)) || answersChanged(app):
-		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonAnswersChanged, "%s was merged with another purpose or other dataScopes than the spec has. %s", inGit.Image, askAgain)
+	// status.production is nil if operator version 0.2 recorded the merge and the base branch has not been read since.
+	// There is nothing to compare with in that case.
+	if inGit := app.Status.Production; inGit != nil {
+		switch {
+		case inGit.Image != p.Snapshot.Image:
+			return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProductionChanged,
+				"Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, askAgain)
+		case inGit.AnswersDigest != answersDigest(AnswersOf(app)) || answersChanged(app):
+			return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonAnswersChanged,
+				"%s was merged with another purpose or other dataScopes than the spec has. %s", inGit.Image, askAgain)
+		}
 	}
 	message := fmt.Sprintf("%s was merged by %s %s", p.Snapshot.Image, p.DecidedBy, p.Warning)
 	return v1alpha1.StatePromoted, status.True(v1alpha1.ConditionPromotion, v1alpha1.ReasonPromoted, strings.TrimSpace(message))

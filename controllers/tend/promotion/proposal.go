@@ -63,7 +63,8 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, contents Contents, bas
 		return nil, err
 	}
 	if !base.belongsTo(e) {
-		return nil, refuse(v1alpha1.ReasonFolderTaken, "%s in the repository belongs to another service: choose another name for the App, or have the label %s: %s added to its %s",
+		return nil, refuse(v1alpha1.ReasonFolderTaken,
+			"%s in the repository belongs to another service: choose another name for the App, or have the label %s: %s added to its %s",
 			Path(app, class.Spec.Git), v1alpha1.LabelApp, app.Name, ManifestFile)
 	}
 	p := &Proposal{Title: fmt.Sprintf("Promote %s to production", app.Name), Folder: Folder{EvidenceFile: string(record) + "\n"}}

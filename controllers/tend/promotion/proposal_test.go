@@ -136,11 +136,11 @@ func TestExistingFolders(t *testing.T) {
 	f := newFixture(t)
 	f.set("workload.env", "[{name: API_KEY, value: hunter2}]")
 	for _, f.base = range []Folder{
-		{ManifestFile: other, evidenceFile02: `{"app": "shop", "uid": "5018541e"}`},
+		{ManifestFile: other, legacyEvidenceFile: `{"app": "shop", "uid": "5018541e"}`},
 		{ManifestFile: other + "metadata: {labels: {tendtech.io/app: shop}}"},
 		{ManifestFile: strings.Replace(other, "ledger", "shop", 1)},
 	} {
-		f.Expect(f.propose()).To(And(HaveField("Folder", Not(HaveKey(evidenceFile02))), HaveField("Body", Not(ContainSubstring("hunter2")))))
+		f.Expect(f.propose()).To(And(HaveField("Folder", Not(HaveKey(legacyEvidenceFile))), HaveField("Body", Not(ContainSubstring("hunter2")))))
 	}
 	for _, f.base = range []Folder{{ManifestFile: other}, {ManifestFile: other, EvidenceFile: `{"app": "shop", "uid": "1", "owner": {"user": "bob"}}`}} {
 		f.Expect(f.propose()).Error().To(MatchError(HavePrefix("FolderTaken")))

@@ -86,7 +86,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	// A missing AppClass ends the reconcile, unless the App is being deleted. A deletion must be able to finish without
 	// the AppClass.
 	err := r.Client.Get(ctx, client.ObjectKey{Name: app.Spec.ClassRef.Name}, p.class)
-	if client.IgnoreNotFound(err) != nil || err != nil && !p.w.Deleting() {
+	if client.IgnoreNotFound(err) != nil || (err != nil && !p.w.Deleting()) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 	// Skip an App whose AppClass cannot be decoded. The sandbox controller reports that problem in the Ready condition.

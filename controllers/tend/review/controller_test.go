@@ -41,7 +41,7 @@ func TestFailuresAreThrottled(t *testing.T) {
 		"Sandbox Unreachable":   func(w *world) { w.git.Down = true },
 		"Sandbox NotPromotable": func(w *world) { w.class.Spec.Production = nil },
 		"InReview EvidenceChanged": func(w *world) {
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			w.push(w.git.Pulls[0].Branch, manifestPath, "unreviewed")
 		},
 	}
@@ -52,7 +52,7 @@ func TestFailuresAreThrottled(t *testing.T) {
 				w.class.Spec.Git.Provider = v1alpha1.GitHub
 				fail(w)
 				w.reporter.Resync = 10 * time.Minute
-				w.is(want)
+				w.expectReconcile(want)
 				for cause, change := range map[string]func(){
 					"the interval":   func() { <-time.After(5 * time.Minute) },
 					"the spec":       func() { w.app.Generation++ },
@@ -62,11 +62,11 @@ func TestFailuresAreThrottled(t *testing.T) {
 				} {
 					w.sent = 0
 					for range 8 {
-						w.is(want)
+						w.expectReconcile(want)
 					}
 					w.Expect(w.sent).To(BeZero(), "before "+cause)
 					change()
-					w.is(want)
+					w.expectReconcile(want)
 					w.Expect(w.sent).NotTo(BeZero(), cause)
 				}
 			})
@@ -79,9 +79,9 @@ func TestRequestGoesOnWithTheFirstBuild(t *testing.T) {
 	w.reporter.Resync = time.Hour
 	built := w.app.Status.SandboxArtifact
 	w.app.Status.SandboxArtifact = nil
-	w.is("Sandbox NoBuild")
+	w.expectReconcile("Sandbox NoBuild")
 	w.app.Status.SandboxArtifact = built
-	w.is("InReview InReview")
+	w.expectReconcile("InReview InReview")
 }
 
 // staleCache shows an earlier version of the App.
@@ -134,7 +134,7 @@ func TestDeletion(t *testing.T) {
 	for want, change := range map[string]func(*world){
 		"Normal PromotionClosed: closed": func(w *world) {
 			w.git.Down = true
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			w.git.Down = false
 		},
 		"Warning PromotionClosed: remove branch .* connection refused": func(w *world) {
@@ -145,10 +145,10 @@ func TestDeletion(t *testing.T) {
 	} {
 		w := newWorld(t)
 		w.reporter.Resync = time.Hour
-		w.is("InReview InReview")
+		w.expectReconcile("InReview InReview")
 		w.app.DeletionTimestamp = new(metav1.Now())
 		change(w)
-		w.is("Sandbox ")
+		w.expectReconcile("Sandbox ")
 		w.Expect(w.app.Status.Promotion).To(BeNil(), "the finalizer waits for this")
 		w.Expect(w.events).To(ContainElement(MatchRegexp(want)))
 	}
@@ -182,17 +182,17 @@ func TestHangingServerHoldsFewWorkers(t *testing.T) {
 		}
 		synctest.Wait()
 		healthy.Expect(waiting.Load()).To(BeEquivalentTo(gitprovider.MaxSessions), "the others have given their workers back")
-		healthy.is("InReview InReview")
+		healthy.expectReconcile("InReview InReview")
 
 		<-time.After(10 * time.Second) // on the fake clock
 		synctest.Wait()
 		for _, w := range stuck {
-			w.is("Sandbox Unreachable")
+			w.expectReconcile("Sandbox Unreachable")
 			w.Expect(w.message()).To(HaveSuffix("no answer within 10s"))
 		}
 		healthy.Expect(sent.Load()).To(BeEquivalentTo(gitprovider.MaxSessions), "the circuit breaker is open")
 		healthy.merge(healthy.git.Pulls[0])
-		healthy.is("Promoted Promoted")
+		healthy.expectReconcile("Promoted Promoted")
 	})
 }
 
@@ -200,12 +200,12 @@ func TestServerThatAnswersAgainIsUsed(t *testing.T) {
 	onSlowServer(t, func(w *world, server *slowServer) {
 		server.read = time.Hour
 		for range 3 {
-			w.is("Sandbox Unreachable")
+			w.expectReconcile("Sandbox Unreachable")
 		}
 		server.read = 0
-		w.is("Sandbox Unreachable")
+		w.expectReconcile("Sandbox Unreachable")
 		w.Expect(w.sent).To(BeZero(), "the circuit breaker is open")
 		<-time.After(2 * time.Second) // on the fake clock
-		w.is("InReview InReview")
+		w.expectReconcile("InReview InReview")
 	})
 }

@@ -26,16 +26,16 @@ func TestExpiredRequestStaysRefused(t *testing.T) {
 			w := newWorld(t)
 			w.reporter.Resync = time.Hour
 			w.expireIn(2000)
-			w.is("Sandbox Expired")
+			w.expectReconcile("Sandbox Expired")
 			w.Expect(w.message()).To(ContainSubstring(v1alpha1.AnnotationResume))
 
 			extend(w)
-			w.is("Sandbox Expired")
+			w.expectReconcile("Sandbox Expired")
 			w.Expect(w.message()).To(HavePrefix(`request "1" was refused while the App was expired`))
 			w.Expect(w.git.Pulls).To(BeEmpty())
 
-			w.ask("2")
-			w.is("InReview InReview")
+			w.requestPromotion("2")
+			w.expectReconcile("InReview InReview")
 			w.Expect(w.git.Pulls[0].Body).To(MatchRegexp("Sandbox expires +2099-01-01"))
 		})
 	}
@@ -52,10 +52,10 @@ func TestStoredRefusals(t *testing.T) {
 		w := newWorld(t)
 		w.app.Spec.Promotion.Image = image
 		w.app.Status.Conditions = []metav1.Condition{status.False(v1alpha1.ConditionPromotion, v1alpha1.ReasonExpired, message)}
-		w.is(want)
-		w.is(want)
-		w.ask("2")
-		w.is("InReview InReview")
+		w.expectReconcile(want)
+		w.expectReconcile(want)
+		w.requestPromotion("2")
+		w.expectReconcile("InReview InReview")
 	}
 }
 
@@ -64,16 +64,16 @@ func TestRefusalSurvivesACrash(t *testing.T) {
 	for requests := range 20 {
 		w := newWorld(t)
 		w.git.Down = true
-		w.is("Sandbox Unreachable")
+		w.expectReconcile("Sandbox Unreachable")
 		w.expireIn(2000)
-		w.ask("2")
-		w.is("Sandbox Expired")
+		w.requestPromotion("2")
+		w.expectReconcile("Sandbox Expired")
 
 		w.git.Down = false
 		w.expireIn(2099)
 		w.crashIn = requests
 		w.reconcile()
-		w.is("InReview Expired")
+		w.expectReconcile("InReview Expired")
 		w.Expect(w.app.Status.Promotion.Request).To(Equal("1"))
 	}
 }

@@ -10,7 +10,7 @@ import (
 // convertLegacyRequest fills in the fields of status.promotion that operator version 0.2 did not record: the answers
 // (purpose and data scopes), the folder's path and its digest. It reads them from the proposed commit. If the request
 // has no pull request yet, it only sets the answers, and takes them from the spec.
-func (r *pullRequest) convert02(ctx context.Context) error {
+func (r *pullRequest) convertLegacyRequest(ctx context.Context) error {
 	accepted := r.accepted()
 	if accepted.Answers != nil {
 		return nil

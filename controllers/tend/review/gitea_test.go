@@ -173,7 +173,7 @@ func TestMergeStyles(t *testing.T) {
 					h.after(b)
 				}
 				b.Expect(b.clone.Err).To(Succeed())
-				b.is(h.want)
+				b.expectReconcile(h.want)
 				if h.warning != "" && style != "fast-forward-only" { // after which Gitea's record may be empty
 					b.Expect(b.message()).To(ContainSubstring(h.warning))
 				}
@@ -190,7 +190,7 @@ func propose(t *testing.T, server *gitea.Gitea, token, name string) branch {
 	w.Expect(err).NotTo(HaveOccurred())
 	w.class.Spec.Git.URL, w.class.Spec.Git.Repository, w.token = server.URL, repository, token
 	w.reviewer.Git = gitprovider.NewClients(nil, time.Now)
-	w.is("InReview InReview")
+	w.expectReconcile("InReview InReview")
 	b := branch{w, server, server.Clone(t.Context(), repository), repository, w.app.Status.Promotion.Branch}
 	b.run("checkout " + b.name)
 	return b

@@ -15,7 +15,7 @@ import (
 func (r *pullRequest) judge(ctx context.Context) (verdict promotion.Verdict, err error) {
 	// An empty head counts as unchanged, because GitLab fills in the head of a new merge request with a delay.
 	unmoved := r.pull.Head == r.accepted().SnapshotRef || r.pull.Head == ""
-	if r.pull.State == gitprovider.Closed || r.pull.State == gitprovider.Open && unmoved {
+	if r.pull.State == gitprovider.Closed || (r.pull.State == gitprovider.Open && unmoved) {
 		return promotion.Verdict{Intact: unmoved}, nil
 	}
 	paths, err := r.repository.ChangedPaths(ctx, r.number)
@@ -23,8 +23,10 @@ func (r *pullRequest) judge(ctx context.Context) (verdict promotion.Verdict, err
 		return verdict, err
 	}
 	inFolder, outside := promotion.OtherFiles(r.accepted(), paths)
+	if len(inFolder) > 0 {
+		return verdict, nil
+	}
 	switch {
-	case len(inFolder) > 0:
 	case r.pull.State == gitprovider.Merged:
 		verdict.OtherFiles = outside
 		verdict.Intact, err = r.isProposed(ctx, cmp.Or(r.pull.MergeCommit, r.pull.Head), r.basesOfMerge)

@@ -19,9 +19,9 @@ func TestManifestWasMoved(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			warns := ContainSubstring("move it back")
 			w := newWorld(t)
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			w.merge(w.git.Pulls[0])
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 			w.Expect(w.message() + w.git.Pulls[0].Body).NotTo(warns)
 
 			manifest := w.git.Branches["main"].Files[manifestPath]
@@ -30,18 +30,18 @@ func TestManifestWasMoved(t *testing.T) {
 				delete(w.git.Branches["main"].Files, file)
 			}
 			if c.state != "" {
-				w.is(c.state)
+				w.expectReconcile(c.state)
 				w.Expect(w.message()).To(warns)
 			}
 			for i, request := range []string{"2", "3"} {
-				w.ask(request)
-				w.is("InReview InReview")
+				w.requestPromotion(request)
+				w.expectReconcile("InReview InReview")
 				w.Expect([]string{w.message(), w.git.Pulls[i+1].Body}).To(HaveEach(warns))
 			}
 
 			w.push("main", manifestPath, manifest)
-			w.ask("4")
-			w.is("InReview InReview")
+			w.requestPromotion("4")
+			w.expectReconcile("InReview InReview")
 			w.Expect(w.message() + w.git.Pulls[3].Body).NotTo(warns)
 		})
 	}
@@ -51,10 +51,10 @@ func TestEvidenceAloneIsNoMove(t *testing.T) {
 	w := newWorld(t)
 	w.source = nil
 	for i, request := range []string{"1", "2"} {
-		w.ask(request)
-		w.is("InReview InReview")
+		w.requestPromotion(request)
+		w.expectReconcile("InReview InReview")
 		w.merge(w.git.Pulls[i])
-		w.is("Promoted Promoted")
+		w.expectReconcile("Promoted Promoted")
 		w.Expect(w.message()).NotTo(ContainSubstring("moved"))
 	}
 }

@@ -44,7 +44,7 @@ func (p *promoter) findPullRequest(ctx context.Context) (r *pullRequest, err err
 		}
 		if err = r.read(ctx); err == nil {
 			accepted.Repository = name
-			return r, r.convert02(ctx)
+			return r, r.convertLegacyRequest(ctx)
 		} else if gitprovider.Status(err) == 0 {
 			break
 		}
@@ -73,7 +73,8 @@ func (r *pullRequest) read(ctx context.Context) (err error) {
 // existing branch contains the current proposal.
 func (r *pullRequest) commit(ctx context.Context, base folder, proposal *promotion.Proposal) error {
 	git, accepted := r.class.Spec.Git, r.accepted()
-	if digest := proposal.Folder.Digest(); accepted.Digest != digest || accepted.Path != base.path || accepted.Repository != git.Repository {
+	digest := proposal.Folder.Digest()
+	if accepted.Digest != digest || accepted.Path != base.path || accepted.Repository != git.Repository {
 		if err := gitprovider.EnsureDeleted(ctx, r.repository, accepted.Branch); err != nil {
 			return err
 		}
@@ -88,7 +89,10 @@ func (r *pullRequest) commit(ctx context.Context, base folder, proposal *promoti
 		}
 	}
 	sha, err := gitprovider.EnsureCommit(ctx, r.repository, gitprovider.Commit{
-		Base: git.BaseBranch, Branch: accepted.Branch, Message: proposal.Title + "\n\nApp " + sandbox.Reference(r.app), Files: base.changes(proposal.Folder),
+		Base:    git.BaseBranch,
+		Branch:  accepted.Branch,
+		Message: proposal.Title + "\n\nApp " + sandbox.Reference(r.app),
+		Files:   base.changes(proposal.Folder),
 	})
 	if err != nil || sha == r.accepted().SnapshotRef {
 		return err
@@ -101,7 +105,9 @@ func (r *pullRequest) commit(ctx context.Context, base folder, proposal *promoti
 // protected from deletion, it only records a warning.
 func (r *pullRequest) withdraw(ctx context.Context) error {
 	if r.pull.State == gitprovider.Open {
-		if err := cmp.Or(r.repository.Close(ctx, r.number), r.read(ctx)); err != nil {
+		closeErr := r.repository.Close(ctx, r.number)
+		readErr := r.read(ctx)
+		if err := cmp.Or(closeErr, readErr); err != nil {
 			return err
 		}
 		r.w.Event(v1alpha1.EventPromotionClosed, "closed %s, which the App no longer asks for", r.pull.URL)
@@ -165,7 +171,8 @@ func (r *pullRequest) requestReview(ctx context.Context) error {
 		return err
 	default:
 		promotion.AddWarning(r.accepted(), "(the operator could not request a review: ask "+group+" yourself)")
-		r.w.Warning(v1alpha1.EventReviewNotRequested, "%s cannot be asked for a review, and may lack access: %s", group, status.Shorten(err.Error()))
+		r.w.Warning(v1alpha1.EventReviewNotRequested,
+			"%s cannot be asked for a review, and may lack access: %s", group, status.Shorten(err.Error()))
 	}
 	return nil
 }

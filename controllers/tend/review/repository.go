@@ -28,7 +28,8 @@ func (p *promoter) connect(ctx context.Context, repository string) (gitprovider.
 	}
 	token := strings.TrimSpace(string(secret.Data["token"]))
 	if token == "" {
-		return nil, status.Waiting(v1alpha1.ConditionPromotion, v1alpha1.ReasonSecretNotFound, "Secret %s with the key token does not exist: ask the platform team", name)
+		return nil, status.Waiting(v1alpha1.ConditionPromotion, v1alpha1.ReasonSecretNotFound,
+			"Secret %s with the key token does not exist: ask the platform team", name)
 	}
 	account, err := p.Git.For(git.URL, token, secret.Data["ca.crt"])
 	if err != nil {

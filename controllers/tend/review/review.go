@@ -44,7 +44,8 @@ func (p *promoter) follow(ctx context.Context) error {
 	}
 	next, err := promotion.Accept(p.app, p.class, p.w.Now())
 	if err != nil {
-		return cmp.Or(err, p.sync(ctx))
+		syncErr := p.sync(ctx)
+		return cmp.Or(err, syncErr)
 	}
 	promoted, err := p.isPromoted(ctx, next)
 	if err != nil {
@@ -126,7 +127,8 @@ func (p *promoter) supersede(ctx context.Context) error {
 func (p *promoter) warnNotClosed(err error) {
 	p.leftover = "(remove branch " + p.app.Status.Promotion.Branch + " and its pull request yourself)"
 	promotion.AddWarning(p.app.Status.Promotion, p.leftover)
-	p.w.Warning(v1alpha1.EventPromotionClosed, "remove branch %s and its pull request yourself: %s", p.app.Status.Promotion.Branch, status.Shorten(err.Error()))
+	p.w.Warning(v1alpha1.EventPromotionClosed, "remove branch %s and its pull request yourself: %s",
+		p.app.Status.Promotion.Branch, status.Shorten(err.Error()))
 }
 
 // withdraw closes the pull request of the last accepted promotion request and deletes its branch, unless it was merged.
@@ -152,8 +154,10 @@ func (p *promoter) sync(ctx context.Context) error {
 		return p.readProduction(ctx)
 	}
 	r, err := p.findPullRequest(ctx)
+	if err != nil {
+		return err
+	}
 	switch wanted := promotion.IsWanted(p.app); {
-	case err != nil:
 	case wanted && r.number == 0:
 		r, err = p.propose(ctx)
 	case !wanted && (accepted.Decision == "" || r.pull.State == gitprovider.Open):
@@ -189,7 +193,9 @@ func (p *promoter) propose(ctx context.Context) (*pullRequest, error) {
 	if err = r.commit(ctx, base, proposal); err != nil {
 		return nil, err
 	}
-	r.number, err = r.repository.Open(ctx, gitprovider.Proposal{Base: git.BaseBranch, Branch: r.accepted().Branch, Title: proposal.Title, Body: proposal.Body})
+	r.number, err = r.repository.Open(ctx, gitprovider.Proposal{
+		Base: git.BaseBranch, Branch: r.accepted().Branch, Title: proposal.Title, Body: proposal.Body,
+	})
 	if err != nil {
 		return nil, err
 	}

@@ -153,13 +153,13 @@ func (w *world) reconcile() string {
 	return fmt.Sprint(w.app.Status.State, " ", ptr.Deref(meta.FindStatusCondition(w.app.Status.Conditions, v1alpha1.ConditionPromotion), metav1.Condition{}).Reason)
 }
 
-func (w *world) is(want string) {
+func (w *world) expectReconcile(want string) {
 	w.t.Helper()
 	w.Expect(w.reconcile()).To(Equal(want), "%+v", w.app.Status.Conditions)
 }
 
-// ask requests a promotion of a new build.
-func (w *world) ask(request string) {
+// requestPromotion requests a promotion of a new build.
+func (w *world) requestPromotion(request string) {
 	w.app.Generation++
 	w.app.Spec.Promotion = &v1alpha1.PromotionRequest{Request: request}
 	w.app.Status.SandboxArtifact.Image = fmt.Sprintf("registry.example.com/shop@sha256:%064d", w.app.Generation)
@@ -174,118 +174,118 @@ func (w *world) push(branch, file, content string) {
 const manifestPath, evidencePath = "apps/shop/application.yaml", "apps/shop/evidence.txt"
 
 func TestReviews(t *testing.T) {
-	for name, play := range map[string]func(*world, *gitfake.Pull){
+	for name, test := range map[string]func(*world, *gitfake.Pull){
 		"taken back": func(w *world, _ *gitfake.Pull) {
 			w.app.Spec.Promotion = nil
-			w.is("Rejected Rejected")
+			w.expectReconcile("Rejected Rejected")
 			w.Expect(w.git.Branches).To(HaveLen(1))
 		},
 		"taken back after the merge": func(w *world, first *gitfake.Pull) {
 			w.merge(first)
 			w.app.Spec.Promotion = nil
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 		},
 		"taken back before there is a pull request": func(w *world, first *gitfake.Pull) {
 			w.merge(first)
-			w.is("Promoted Promoted")
-			w.ask("2")
+			w.expectReconcile("Promoted Promoted")
+			w.requestPromotion("2")
 			w.git.Down = true
-			w.is("Sandbox Unreachable")
+			w.expectReconcile("Sandbox Unreachable")
 			w.git.Down, w.app.Spec.Promotion = false, nil
-			w.is("Sandbox ")
+			w.expectReconcile("Sandbox ")
 		},
 		"a typo in the class, lost access, and a new name": func(w *world, first *gitfake.Pull) {
 			w.class.Spec.Git.Repository = "platform/other"
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			w.git.Repository = "platform/renamed"
-			w.is("InReview RepositoryRefused")
+			w.expectReconcile("InReview RepositoryRefused")
 			w.class.Spec.Git.Repository = w.git.Repository
 			w.merge(first)
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 		},
 		"a new token": func(w *world, _ *gitfake.Pull) {
 			w.git.Token = "second-token"
-			w.is("InReview RepositoryRefused")
+			w.expectReconcile("InReview RepositoryRefused")
 			w.token = w.git.Token
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 		},
 		"the pull request is deleted": func(w *world, _ *gitfake.Pull) {
 			w.git.Pulls = nil
-			w.is("InReview RepositoryRefused")
-			w.ask("2")
-			w.is("InReview InReview")
+			w.expectReconcile("InReview RepositoryRefused")
+			w.requestPromotion("2")
+			w.expectReconcile("InReview InReview")
 		},
 		"changed by hand after the merge": func(w *world, first *gitfake.Pull) {
 			w.merge(first)
 			w.push("main", manifestPath, "spec: {workload: {image: hotfix}}")
-			w.is("Sandbox ProductionChanged")
+			w.expectReconcile("Sandbox ProductionChanged")
 			w.Expect(w.app.Status.Production.Image).To(Equal("hotfix"))
 		},
 		"a push that Gitea had not noticed at the merge": func(w *world, first *gitfake.Pull) {
 			first.Lag(true)
 			w.push(first.Branch, manifestPath, "unreviewed")
-			w.is("InReview EvidenceChanged")
+			w.expectReconcile("InReview EvidenceChanged")
 			w.merge(first)
 			delete(w.git.Branches, first.Branch)
-			w.is("Rejected EvidenceChanged")
+			w.expectReconcile("Rejected EvidenceChanged")
 		},
 		"an update that Gitea had half noticed at the merge": func(w *world, first *gitfake.Pull) {
 			first.Lag(false)
 			w.push("main", "README.md", "Others work here, too.")
 			w.git.Rebase(first)
 			w.merge(first)
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 		},
 		"a merge base that already has the merge": func(w *world, first *gitfake.Pull) {
 			w.push(first.Branch, manifestPath, "unreviewed")
 			w.merge(first)
 			first.RecordMergeAsBase()
-			w.is("Rejected EvidenceChanged")
+			w.expectReconcile("Rejected EvidenceChanged")
 		},
 		"a file in front of the proposal, and a merge base that has the merge": func(w *world, first *gitfake.Pull) {
 			w.git.Prepend(first, map[string]string{"more.yaml": "unreviewed"})
 			w.git.FastForward(first)
 			first.RecordMergeAsBase()
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 		},
 		"only the proposal, and a merge base that has the merge": func(w *world, first *gitfake.Pull) {
 			w.git.FastForward(first)
 			first.RecordMergeAsBase()
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 		},
 		"a push after the merge": func(w *world, first *gitfake.Pull) {
 			w.push("main", "README.md", "Others work here, too.")
 			w.merge(first)
 			w.push(first.Branch, manifestPath, "not merged")
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 		},
 		"a change that is undone on the branch after the merge": func(w *world, first *gitfake.Pull) {
 			proposed := first.Head.Files[manifestPath]
 			w.push(first.Branch, manifestPath, proposed+"# unreviewed\n")
 			w.merge(first)
 			w.push(first.Branch, manifestPath, proposed)
-			w.is("Rejected EvidenceChanged")
+			w.expectReconcile("Rejected EvidenceChanged")
 		},
 		"the evidence is changed with the manifest, and restored": func(w *world, first *gitfake.Pull) {
 			proposed := first.Head.Files
 			w.push(first.Branch, manifestPath, proposed[manifestPath]+"# unreviewed\n")
 			w.push(first.Branch, evidencePath, "{}")
 			w.push(first.Branch, evidencePath, proposed[evidencePath])
-			w.is("InReview EvidenceChanged")
+			w.expectReconcile("InReview EvidenceChanged")
 		},
 		"a folder of 0.2": func(w *world, first *gitfake.Pull) {
 			w.push("main", "apps/shop/evidence.json", first.Head.Files[evidencePath])
-			w.ask("2")
-			w.is("InReview InReview")
+			w.requestPromotion("2")
+			w.expectReconcile("InReview InReview")
 			w.merge(w.git.Pulls[1])
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 			w.Expect(w.git.Branches["main"].Files).NotTo(HaveKey(HaveSuffix(".json")))
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.is("InReview InReview")
-			play(w, w.git.Pulls[0])
+			w.expectReconcile("InReview InReview")
+			test(w, w.git.Pulls[0])
 		})
 	}
 }
@@ -305,13 +305,13 @@ func TestSameImageIsAskedForAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			w.merge(w.git.Pulls[0])
-			w.is("Promoted Promoted")
+			w.expectReconcile("Promoted Promoted")
 			c.change(w)
 			w.app.Generation++
 			w.app.Spec.Promotion.Request = "again"
-			w.is(c.want)
+			w.expectReconcile(c.want)
 			w.Expect(w.app.Status.Promotion.Request).To(Equal("again"))
 			w.Expect(w.git.Pulls).To(HaveLen(c.pulls))
 			w.Expect(strings.Contains(w.message(), "opened no pull request")).To(Equal(c.pulls == 1), w.message())
@@ -323,14 +323,14 @@ func TestSameImageIsAskedForAgain(t *testing.T) {
 func TestStatusSaysWhatIsLeftToDo(t *testing.T) {
 	w := newWorld(t)
 	w.class.Spec.Git.ApproverGroup = "strangers"
-	w.is("InReview InReview")
+	w.expectReconcile("InReview InReview")
 	w.Expect(w.message()).To(HaveSuffix("(the operator could not request a review: ask strangers yourself)"))
 
 	branch := w.app.Status.Promotion.Branch
 	w.class.Spec.Git.ApproverGroup = "approvers"
 	w.app.Status.Promotion.Number = 99 // the server has lost the pull request
-	w.ask("again")
-	w.is("InReview InReview")
+	w.requestPromotion("again")
+	w.expectReconcile("InReview InReview")
 	w.Expect(w.message()).To(ContainSubstring("(remove branch " + branch + " and its pull request yourself)"))
 	w.Expect(w.message()).NotTo(ContainSubstring("strangers"))
 }
@@ -343,13 +343,13 @@ func TestManifestEditedDuringTheReview(t *testing.T) {
 				w.class.Spec.Git.Provider = provider
 				const manifest = "spec: {workload: {image: registry.example.com/shop}}\n"
 				w.push("main", manifestPath, manifest)
-				w.is("InReview InReview")
+				w.expectReconcile("InReview InReview")
 				pull := w.git.Pulls[0]
 				w.push("main", manifestPath, manifest+"# edited\n")
 				w.git.Rebase(pull)
 				w.push(pull.Branch, manifestPath, pull.Head.Files[manifestPath]+onBranch)
 				w.merge(pull)
-				w.is(want)
+				w.expectReconcile(want)
 			})
 		}
 	}
@@ -360,12 +360,12 @@ func TestManifestAddedDuringTheReview(t *testing.T) {
 		t.Run(provider, func(t *testing.T) {
 			w := newWorld(t)
 			w.class.Spec.Git.Provider, w.source = provider, nil
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			w.push("main", manifestPath, "spec: {workload: {image: by-hand}}")
 			w.git.Rebase(w.git.Pulls[0])
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			w.merge(w.git.Pulls[0])
-			w.is("Sandbox ProductionChanged")
+			w.expectReconcile("Sandbox ProductionChanged")
 		})
 	}
 }
@@ -375,12 +375,12 @@ func TestRequestsPerHour(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.class.Spec.Git.Provider, w.reporter.Resync = v1alpha1.GitHub, 10*time.Minute
-		w.is("InReview InReview")
+		w.expectReconcile("InReview InReview")
 		hour := func() (sent, counted int) {
 			w.sent, w.git.Counted = 0, 0
 			for range 360 {
 				<-time.After(10 * time.Second) // on the fake clock
-				w.is("InReview InReview")
+				w.expectReconcile("InReview InReview")
 			}
 			return w.sent, w.git.Counted
 		}
@@ -400,7 +400,7 @@ func TestStatusSaysWhatIsInGit(t *testing.T) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w, random := newWorld(t), rand.New(rand.NewPCG(seed, 0))
 			w.class.Spec.Git.Provider = []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab}[seed%3]
-			w.is("InReview InReview")
+			w.expectReconcile("InReview InReview")
 			for range 60 {
 				w.act(random)
 				switch random.IntN(6) {
@@ -428,7 +428,7 @@ func TestStatusSaysWhatIsInGit(t *testing.T) {
 // act does one thing that an owner or an approver may do.
 func (w *world) act(random *rand.Rand) {
 	last, some := w.git.Pulls[len(w.git.Pulls)-1], w.git.Pulls[random.IntN(len(w.git.Pulls))]
-	ask, merge := func() { w.ask(fmt.Sprint(random.IntN(3))) }, func() { w.merge(last) }
+	requestPromotion, merge := func() { w.requestPromotion(fmt.Sprint(random.IntN(3))) }, func() { w.merge(last) }
 	update := func() { w.push("main", "README.md", fmt.Sprint(random.Int())); w.git.Rebase(last) }
 	tamper := func() {
 		w.push(last.Branch, []string{"more.yaml", manifestPath}[random.IntN(2)], fmt.Sprintf("spec: {workload: {image: unreviewed%d}}", random.Int()))
@@ -443,7 +443,7 @@ func (w *world) act(random *rand.Rand) {
 		}
 	}
 	actions := []func(){
-		ask, ask, ask, merge, merge, merge, last.Close,
+		requestPromotion, requestPromotion, requestPromotion, merge, merge, merge, last.Close,
 		func() { w.app.Generation++; w.app.Spec.Promotion = nil },
 		func() { w.app.Generation++; w.app.Spec.Purpose.Summary = fmt.Sprint("purpose ", random.IntN(2)) },
 		func() { w.git.Reopen(last) },

@@ -32,14 +32,14 @@ func (s *slowServer) RoundTrip(request *http.Request) (*http.Response, error) {
 }
 
 // onSlowServer runs a test for each provider, on the fake clock.
-func onSlowServer(t *testing.T, play func(*world, *slowServer)) {
+func onSlowServer(t *testing.T, test func(*world, *slowServer)) {
 	for _, provider := range []string{v1alpha1.Gitea, v1alpha1.GitHub, v1alpha1.GitLab} {
 		t.Run(provider, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				w := newWorld(t)
 				server := &slowServer{next: w}
 				w.class.Spec.Git.Provider, w.reviewer.Git = provider, gitprovider.NewClients(server, time.Now)
-				play(w, server)
+				test(w, server)
 			})
 		})
 	}
@@ -48,10 +48,10 @@ func onSlowServer(t *testing.T, play func(*world, *slowServer)) {
 func TestSlowWritesFinish(t *testing.T) {
 	onSlowServer(t, func(w *world, server *slowServer) {
 		server.write = 25 * time.Second
-		w.is("InReview InReview")
+		w.expectReconcile("InReview InReview")
 		w.app.Generation++
 		w.app.Spec.Promotion = nil
-		w.is("Rejected Rejected")
+		w.expectReconcile("Rejected Rejected")
 		w.Expect(w.git.Branches).To(HaveLen(1))
 	})
 }
@@ -59,13 +59,13 @@ func TestSlowWritesFinish(t *testing.T) {
 func TestHangingServerIsReported(t *testing.T) {
 	onSlowServer(t, func(w *world, server *slowServer) {
 		server.read, server.write = time.Hour, time.Hour
-		w.is("Sandbox Unreachable")
+		w.expectReconcile("Sandbox Unreachable")
 		w.Expect(w.message()).To(HaveSuffix("no answer within 10s"))
 		server.read = 0
-		w.is("Sandbox Unreachable")
+		w.expectReconcile("Sandbox Unreachable")
 		w.Expect(w.message()).To(HaveSuffix("no answer within 30s"))
 		server.write = 0
-		w.is("InReview InReview")
+		w.expectReconcile("InReview InReview")
 		w.Expect(w.git.Pulls).To(HaveLen(1))
 	})
 }

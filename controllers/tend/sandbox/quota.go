@@ -61,7 +61,8 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 	} {
 		if exceeds(limit[1], limit[2]) {
 			return status.Stalled(v1alpha1.ConditionCapsEnforced, v1alpha1.ReasonCapsTooHigh,
-				"spec.resourceCaps.%s is %s, and AppClass %s allows %s: lower it, or ask the platform team", limit[0], limit[1], class.Name, limit[2])
+				"spec.resourceCaps.%s is %s, and AppClass %s allows %s: lower it, or ask the platform team",
+				limit[0], limit[1], class.Name, limit[2])
 		}
 	}
 	return nil
@@ -105,7 +106,9 @@ func (s Sandbox) Hard() corev1.ResourceList {
 	caps := Caps(s.App, s.Class)
 	cpu, memory := resource.MustParse(caps.CPU), resource.MustParse(caps.Memory)
 	hard := corev1.ResourceList{
-		corev1.ResourceRequestsCPU: cpu, corev1.ResourceRequestsMemory: memory, corev1.ResourceRequestsStorage: resource.MustParse(caps.Storage),
+		corev1.ResourceRequestsCPU:           cpu,
+		corev1.ResourceRequestsMemory:        memory,
+		corev1.ResourceRequestsStorage:       resource.MustParse(caps.Storage),
 		corev1.ResourcePods:                  *resource.NewQuantity(int64(caps.Pods), resource.DecimalSI),
 		corev1.ResourceServicesLoadBalancers: {}, corev1.ResourceServicesNodePorts: {},
 	}
@@ -165,7 +168,10 @@ func (s Sandbox) PriorityQuota() *corev1ac.ResourceQuotaApplyConfiguration {
 func (s Sandbox) LimitRange() runtime.ApplyConfiguration {
 	caps := Caps(s.App, s.Class)
 	capped := func(cpu, memory string) corev1.ResourceList {
-		return corev1.ResourceList{corev1.ResourceCPU: resource.MustParse(lower(caps.CPU, cpu)), corev1.ResourceMemory: resource.MustParse(lower(caps.Memory, memory))}
+		return corev1.ResourceList{
+			corev1.ResourceCPU:    resource.MustParse(lower(caps.CPU, cpu)),
+			corev1.ResourceMemory: resource.MustParse(lower(caps.Memory, memory)),
+		}
 	}
 	requests := capped("50m", "64Mi")
 	limits := corev1.ResourceList{}

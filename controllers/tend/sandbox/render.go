@@ -33,8 +33,8 @@ const (
 	PriorityQuotaName = "tend-priority-classes"
 	// BindingName is the name of the RoleBinding that gives the App's owner access to the sandbox.
 	BindingName = "tend-owner"
-	// OwnerRole is the name of the ClusterRole for sandbox owners, which the Helm chart installs. It resembles the
-	// built-in edit role, but does not allow changing network policies.
+	// OwnerRole is the name of the ClusterRole for sandbox owners, which the Helm chart installs. It allows managing
+	// common workloads and their configuration, but not changing network policies or quotas.
 	OwnerRole = "tend-sandbox-owner"
 )
 
@@ -100,7 +100,8 @@ func (s Sandbox) domain() string {
 // route is allowed. The name parameter identifies the route in the error message, such as "Ingress web".
 func (s Sandbox) CheckRoute(name string, hosts []string) error {
 	outside := func(host string) bool { return !strings.HasSuffix("."+host, "."+s.domain()) }
-	if s.domain() == "" || len(hosts) > 0 && !slices.ContainsFunc(hosts, outside) {
+	isInDomain := len(hosts) > 0 && !slices.ContainsFunc(hosts, outside)
+	if s.domain() == "" || isInDomain {
 		return nil
 	}
 	return status.Conflict(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname,
@@ -123,9 +124,11 @@ func (s Sandbox) Policy(template v1alpha1.Policy) (runtime.ApplyConfiguration, e
 	var spec map[string]any
 	text := strings.ReplaceAll(string(template.Spec.Raw), "__APP_NAMESPACE__", s.Name())
 	if err := json.Unmarshal([]byte(text), &spec); err != nil {
-		return nil, status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonApplyFailed, "policy %s of AppClass %s cannot be read: %v", template.Name, s.Class.Name, err)
+		return nil, status.Stalled(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonApplyFailed,
+			"policy %s of AppClass %s cannot be read: %v", template.Name, s.Class.Name, err)
 	}
-	return apply.Custom(PolicyKinds[template.Kind], metav1.ObjectMeta{Namespace: s.Name(), Name: template.Name, Labels: s.Labels()}, spec), nil
+	metadata := metav1.ObjectMeta{Namespace: s.Name(), Name: template.Name, Labels: s.Labels()}
+	return apply.Custom(PolicyKinds[template.Kind], metadata, spec), nil
 }
 
 // Data returns the ConfigMap that provides the URL of the data gateway and the App's data scopes to pods. It returns

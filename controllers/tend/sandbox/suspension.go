@@ -11,7 +11,7 @@ import (
 )
 
 // warningDays lists how many days before a sandbox's expiry its owner is warned, in ascending order.
-var warnings = []int32{1, 3, 14}
+var warningDays = []int32{1, 3, 14}
 
 // WarningDue returns the most recent expiry warning that has become due, as its number of days before the expiry (14, 3
 // or 1). It returns 0 if no warning is due yet, if there is no expiry, or if the expiry has passed.
@@ -19,7 +19,7 @@ func WarningDue(expiry *metav1.Time, now time.Time) int32 {
 	if expiry == nil || !now.Before(expiry.Time) {
 		return 0
 	}
-	for _, days := range warnings {
+	for _, days := range warningDays {
 		if expiry.Sub(now) <= time.Duration(days)*24*time.Hour {
 			return days
 		}
@@ -69,7 +69,7 @@ func StopsForCost(app *v1alpha1.App, overBudget bool, now time.Time) bool {
 	value, annotated := app.Annotations[v1alpha1.AnnotationResume]
 	resumed := annotated && value == "" && !budget.IsSpent(app.Status.CostStatus)
 	stopped := app.Status.Suspension != nil && app.Status.Suspension.Reason == v1alpha1.ReasonBudgetExceeded
-	return !isExtended(app, now) && (overBudget || stopped && !resumed)
+	return !isExtended(app, now) && (overBudget || (stopped && !resumed))
 }
 
 // isExtended reports whether the `resume` annotation contains a date in the future. Until that date, neither the budget
@@ -97,7 +97,8 @@ func (s Sandbox) StopMessage() string {
 			return resumeProblem(s.App) + "the sandbox was suspended for its costs, and is within its budget again: " +
 				"to resume it, set the annotation " + v1alpha1.AnnotationResume + "= (empty)"
 		}
-		return resumeProblem(s.App) + "the budget of the month is spent: raise spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
+		return resumeProblem(s.App) +
+			"the budget of the month is spent: raise spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
 			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count"
 	}
 	if why := s.App.Annotations[v1alpha1.AnnotationHold]; why != "" {

@@ -33,7 +33,8 @@ func (r repository) call(ctx context.Context, method, path string, in, out any) 
 			return err
 		}
 	}
-	request, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(r.URL, "/")+"/api/v1/repos/"+escape(r.Repository)+"/"+path, body)
+	address := strings.TrimSuffix(r.URL, "/") + "/api/v1/repos/" + escape(r.Repository) + "/" + path
+	request, err := http.NewRequestWithContext(ctx, method, address, body)
 	if err != nil {
 		return err
 	}
@@ -61,7 +62,8 @@ func escape(path string) string { return (&url.URL{Path: path}).EscapedPath() }
 func list[T any](ctx context.Context, r repository, number int64, what string) (all []T, err error) {
 	for page := 1; ; page++ {
 		var items []T
-		if err = r.call(ctx, http.MethodGet, fmt.Sprintf("pulls/%d/%s?limit=50&page=%d", number, what, page), nil, &items); err != nil || len(items) == 0 {
+		path := fmt.Sprintf("pulls/%d/%s?limit=50&page=%d", number, what, page)
+		if err = r.call(ctx, http.MethodGet, path, nil, &items); err != nil || len(items) == 0 {
 			return all, err
 		}
 		all = append(all, items...)
@@ -102,9 +104,9 @@ func (r repository) Commit(ctx context.Context, commit gitprovider.Commit) (stri
 	for _, file := range commit.Files {
 		request.Files = append(request.Files, change{file.Action(), file.Path, []byte(file.Content), file.Version})
 	}
-	var answer struct{ Commit struct{ SHA string } }
-	err := r.call(ctx, http.MethodPost, "contents", request, &answer)
-	return answer.Commit.SHA, err
+	var response struct{ Commit struct{ SHA string } }
+	err := r.call(ctx, http.MethodPost, "contents", request, &response)
+	return response.Commit.SHA, err
 }
 
 func (r repository) DeleteBranch(ctx context.Context, name string) error {
@@ -145,12 +147,14 @@ func (r repository) Find(ctx context.Context, base, branch string) (int64, error
 }
 
 func (r repository) Open(ctx context.Context, p gitprovider.Proposal) (int64, error) {
-	pull, err := r.pull(ctx, http.MethodPost, "pulls", map[string]string{"base": p.Base, "head": p.Branch, "title": p.Title, "body": p.Body})
+	pull, err := r.pull(ctx, http.MethodPost, "pulls",
+		map[string]string{"base": p.Base, "head": p.Branch, "title": p.Title, "body": p.Body})
 	return pull.Number, err
 }
 
 func (r repository) RequestReview(ctx context.Context, number int64, group string) error {
-	return r.call(ctx, http.MethodPost, fmt.Sprintf("pulls/%d/requested_reviewers", number), map[string][]string{"team_reviewers": {group}}, nil)
+	return r.call(ctx, http.MethodPost, fmt.Sprintf("pulls/%d/requested_reviewers", number),
+		map[string][]string{"team_reviewers": {group}}, nil)
 }
 
 func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.PullRequest, error) {

@@ -79,7 +79,8 @@ func (r repository) Commit(ctx context.Context, commit gitprovider.Commit) (stri
 	if err != nil {
 		return "", err
 	}
-	created, _, err := r.api.Git.CreateCommit(ctx, r.owner, r.name, github.Commit{Message: &commit.Message, Tree: tree, Parents: []*github.Commit{parent}}, nil)
+	created, _, err := r.api.Git.CreateCommit(ctx, r.owner, r.name,
+		github.Commit{Message: &commit.Message, Tree: tree, Parents: []*github.Commit{parent}}, nil)
 	if err != nil {
 		return "", err
 	}
@@ -93,7 +94,8 @@ func (r repository) DeleteBranch(ctx context.Context, name string) error {
 }
 
 func (r repository) Find(ctx context.Context, base, branch string) (int64, error) {
-	pulls, _, err := r.api.PullRequests.List(ctx, r.owner, r.name, &github.PullRequestListOptions{State: "all", Base: base, Head: r.owner + ":" + branch})
+	pulls, _, err := r.api.PullRequests.List(ctx, r.owner, r.name,
+		&github.PullRequestListOptions{State: "all", Base: base, Head: r.owner + ":" + branch})
 	for _, pull := range pulls {
 		if pull.GetHead().GetRef() == branch {
 			return int64(pull.GetNumber()), nil
@@ -103,12 +105,14 @@ func (r repository) Find(ctx context.Context, base, branch string) (int64, error
 }
 
 func (r repository) Open(ctx context.Context, p gitprovider.Proposal) (int64, error) {
-	pull, _, err := r.api.PullRequests.Create(ctx, r.owner, r.name, github.CreatePullRequest{Base: p.Base, Head: p.Branch, Title: &p.Title, Body: &p.Body})
+	pull, _, err := r.api.PullRequests.Create(ctx, r.owner, r.name,
+		github.CreatePullRequest{Base: p.Base, Head: p.Branch, Title: &p.Title, Body: &p.Body})
 	return int64(pull.GetNumber()), err
 }
 
 func (r repository) RequestReview(ctx context.Context, number int64, group string) error {
-	_, _, err := r.api.PullRequests.RequestReviewers(ctx, r.owner, r.name, int(number), github.ReviewersRequest{TeamReviewers: []string{group}})
+	_, _, err := r.api.PullRequests.RequestReviewers(ctx, r.owner, r.name, int(number),
+		github.ReviewersRequest{TeamReviewers: []string{group}})
 	return err
 }
 
@@ -125,7 +129,8 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 		mergeCommit = pull.GetMergeCommitSHA()
 	}
 	return gitprovider.PullRequest{
-		Number: number, State: state, URL: pull.GetHTMLURL(), Branch: pull.GetHead().GetRef(), Head: pull.GetHead().GetSHA(), Base: pull.GetBase().GetSHA(),
+		Number: number, State: state, URL: pull.GetHTMLURL(),
+		Branch: pull.GetHead().GetRef(), Head: pull.GetHead().GetSHA(), Base: pull.GetBase().GetSHA(),
 		MergedBy: pull.GetMergedBy().GetLogin(), EndedAt: cmp.Or(pull.MergedAt, pull.ClosedAt).GetTime(),
 		MergeCommit: mergeCommit, Unmergeable: pull.Mergeable != nil && !*pull.Mergeable,
 	}, nil

@@ -49,7 +49,9 @@ func (r repository) Branch(ctx context.Context, name string) (sha, message strin
 func (r repository) Commit(ctx context.Context, commit gitprovider.Commit) (string, error) {
 	options := &gitlab.CreateCommitOptions{StartBranch: &commit.Base, Branch: &commit.Branch, CommitMessage: &commit.Message}
 	for _, file := range commit.Files {
-		action := &gitlab.CommitActionOptions{Action: new(gitlab.FileActionValue(file.Action())), FilePath: &file.Path, Content: &file.Content}
+		action := &gitlab.CommitActionOptions{
+			Action: new(gitlab.FileActionValue(file.Action())), FilePath: &file.Path, Content: &file.Content,
+		}
 		if file.Version != "" {
 			action.LastCommitID = &file.Version
 		}
@@ -68,7 +70,9 @@ func (r repository) DeleteBranch(ctx context.Context, name string) error {
 }
 
 func (r repository) Find(ctx context.Context, base, branch string) (int64, error) {
-	options := &gitlab.ListProjectMergeRequestsOptions{ListOptions: fullPages, State: new("all"), SourceBranch: &branch, TargetBranch: &base}
+	options := &gitlab.ListProjectMergeRequestsOptions{
+		ListOptions: fullPages, State: new("all"), SourceBranch: &branch, TargetBranch: &base,
+	}
 	requests, _, err := r.api.MergeRequests.ListProjectMergeRequests(r.project, options, gitlab.WithContext(ctx))
 	for _, request := range requests {
 		// Skip merge requests from forks, which may have a branch with the same name.
@@ -91,7 +95,8 @@ func (r repository) Open(ctx context.Context, p gitprovider.Proposal) (int64, er
 // RequestReview implements gitprovider.Repository. GitLab only accepts users as reviewers, so it assigns the first 100
 // direct members of the group. GitLab's free tier keeps only the first of them.
 func (r repository) RequestReview(ctx context.Context, number int64, group string) error {
-	members, _, err := r.api.Groups.ListGroupMembers(group, &gitlab.ListGroupMembersOptions{ListOptions: fullPages}, gitlab.WithContext(ctx))
+	members, _, err := r.api.Groups.ListGroupMembers(group,
+		&gitlab.ListGroupMembersOptions{ListOptions: fullPages}, gitlab.WithContext(ctx))
 	if err != nil {
 		return err
 	}
@@ -99,7 +104,8 @@ func (r repository) RequestReview(ctx context.Context, number int64, group strin
 	for _, member := range members {
 		ids = append(ids, member.ID)
 	}
-	request, _, err := r.api.MergeRequests.UpdateMergeRequest(r.project, number, &gitlab.UpdateMergeRequestOptions{ReviewerIDs: &ids}, gitlab.WithContext(ctx))
+	request, _, err := r.api.MergeRequests.UpdateMergeRequest(r.project, number,
+		&gitlab.UpdateMergeRequestOptions{ReviewerIDs: &ids}, gitlab.WithContext(ctx))
 	if err == nil && len(request.Reviewers) == 0 {
 		return &gitprovider.Refused{Status: http.StatusUnprocessableEntity, Message: "no direct member of the group may review"}
 	}
@@ -167,6 +173,7 @@ func (r repository) Approvals(ctx context.Context, number int64, _ ...string) (s
 }
 
 func (r repository) Close(ctx context.Context, number int64) error {
-	_, _, err := r.api.MergeRequests.UpdateMergeRequest(r.project, number, &gitlab.UpdateMergeRequestOptions{StateEvent: new("close")}, gitlab.WithContext(ctx))
+	_, _, err := r.api.MergeRequests.UpdateMergeRequest(r.project, number,
+		&gitlab.UpdateMergeRequestOptions{StateEvent: new("close")}, gitlab.WithContext(ctx))
 	return err
 }
