@@ -52,8 +52,8 @@ type Child struct {
 	// Stop is the reason why the child must not start pods, or empty if it may. The stop takes effect even while
 	// SkipApply is set.
 	Stop Stop
-	// Undone is true if a user has run "kubectl rollout undo" on the Deployment. Applying the child then also removes
-	// the fields that this command restored.
+	// Undone is true if applying the child reverts a "kubectl rollout undo" that a user has run on the Deployment. The
+	// apply then also removes the fields that this command restored.
 	Undone bool
 	// RandomLength is the length of the generated value that replaces [Random] in a Secret.
 	RandomLength int
@@ -117,9 +117,10 @@ func Custom(app *v1alpha1.Application, ref kinds.Ref, metadata metav1.ObjectMeta
 	return Child{Ref: ref, Object: apply.Custom(ref.Kind.GroupVersionKind, metadata, objectSpec), Needs: needs}
 }
 
-// OneShot returns a child for a custom resource that its controller acts on only once, such as a Backup. subject
-// identifies the target of that action, for example the UID of a database. If subject is not empty and the existing
-// resource was created for a different subject, the resource is deleted and recreated. annotations may be nil.
+// OneShot returns a child for a custom resource that its controller acts on only once, such as a Backup. The subject
+// parameter identifies the target of that action, for example the UID of a database. If the subject is not empty and
+// the existing resource was created for a different subject, the resource is deleted and recreated. The annotations may
+// be nil.
 func OneShot[Status any](
 	app *v1alpha1.Application, subject string, annotations map[string]string,
 	existing *kinds.Object[struct{}, Status], ref kinds.Ref, objectSpec any, needs ...kinds.Ref,

@@ -88,7 +88,8 @@ func WithHash(template *PodTemplate, hash string) *PodTemplate {
 	return template.WithAnnotations(map[string]string{v1alpha1.AnnotationSecretsHash: hash})
 }
 
-// Service returns a Service that selects the pods of the child target and has the same name as target.
+// Service returns a Service for the pods of another child, such as a Deployment. The target parameter identifies that
+// child, and the Service has the same name.
 func Service(
 	app *v1alpha1.Application, target kinds.Ref, label string, podLabels map[string]string,
 	ports ...*corev1ac.ServicePortApplyConfiguration,
@@ -106,7 +107,8 @@ func ServicePort(name string, number int32, target intstr.IntOrString) *corev1ac
 	return corev1ac.ServicePort().WithName(name).WithPort(number).WithTargetPort(target)
 }
 
-// DisruptionBudget returns a PodDisruptionBudget that allows the pods of the child target to be evicted one at a time.
+// DisruptionBudget returns a PodDisruptionBudget that allows the pods of another child, such as a Deployment, to be
+// evicted one at a time. The target parameter identifies that child.
 func DisruptionBudget(app *v1alpha1.Application, target kinds.Ref, podLabels map[string]string) Child {
 	budget := policyv1ac.PodDisruptionBudgetSpec().
 		WithMaxUnavailable(intstr.FromInt32(1)).

@@ -7,8 +7,8 @@
 // NetworkPolicies. The package does not use a client.
 //
 // Keep two rules in mind when you change this package or its callers:
-//   - A child that is not rendered is pruned. To leave an existing object unchanged, render its child with SkipApply
-//     set.
+//   - A child that is not rendered is pruned, apart from the exceptions in package decide. To leave an existing object
+//     unchanged, render its child with SkipApply set.
 //   - An operator upgrade must not restart pods. A change to the pod template of a Deployment therefore needs a
 //     property in package defaults. See [ChooseTemplate].
 package child

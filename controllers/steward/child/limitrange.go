@@ -21,8 +21,8 @@ func ClientResources(rules []corev1.LimitRangeItem, containers int64) *corev1ac.
 	return corev1ac.ResourceRequirements().WithRequests(resources.Requests).WithLimits(resources.Limits)
 }
 
-// FitLimitRanges adjusts the CPU and memory values in resources, in place and as little as possible, so that they
-// satisfy the given LimitRange rules. containers is the number of containers in the pod, which must all use these same
+// FitLimitRanges adjusts the given CPU and memory values, in place and as little as possible, so that they satisfy the
+// LimitRange rules. The containers parameter is the number of containers in the pod. All of them must use these same
 // resources.
 func FitLimitRanges(resources corev1.ResourceRequirements, rules []corev1.LimitRangeItem, containers int64) {
 	fitResource(resources, corev1.ResourceCPU, rules, containers)

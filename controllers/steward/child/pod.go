@@ -56,8 +56,9 @@ func Pod(
 	return corev1ac.PodTemplateSpec().WithLabels(podLabelsOf(app, deployment)).WithAnnotations(d.Annotations()).WithSpec(pod)
 }
 
-// AttachVolume adds the Application's PersistentVolumeClaim to a pod template. Set pinned if only one node can attach
-// the volume. All pods that use the volume are then scheduled on the same node, through a required pod affinity.
+// AttachVolume adds the Application's PersistentVolumeClaim to a pod template. The pinned parameter must be true if
+// only one node can attach the volume. All pods that use the volume are then scheduled on the same node, through a
+// required pod affinity.
 //
 // The affinity is set even if there is only one pod. It prevents a replacement pod from starting on another node while
 // the old pod still exists, which not every storage driver would prevent.
@@ -88,7 +89,7 @@ func ContainerPort(name string, number int32) *corev1ac.ContainerPortApplyConfig
 	return corev1ac.ContainerPort().WithName(name).WithContainerPort(number).WithProtocol(corev1.ProtocolTCP)
 }
 
-// Requirements returns the wanted resources of a container with defaults filled in. The result always contains CPU and
+// Requirements returns the given resources of a container with defaults filled in. The result always contains CPU and
 // memory requests, because autoscalers need them.
 func Requirements(wanted corev1.ResourceRequirements, d defaults.Set) *corev1ac.ResourceRequirementsApplyConfiguration {
 	requests := corev1.ResourceList{

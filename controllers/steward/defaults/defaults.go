@@ -77,8 +77,8 @@ func Warnings(app *v1alpha1.Application) []warning.Warning {
 // has requested newer defaults, or if its CPU or memory changes, which restarts it anyway. Otherwise the object keeps
 // its current set.
 func ForData(app *v1alpha1.Application, existing metav1.ObjectMeta, previous, desired corev1.ResourceRequirements) Set {
-	// If the object lacks the annotation with the last rendered spec, previous comes from its live spec. A difference
-	// may then be a manual repair, which the operator preserves, so it does not count as a resize.
+	// If the object lacks the annotation with the last rendered spec, the previous resources were taken from its live
+	// spec. A difference may then be a manual repair, which the operator preserves, so it does not count as a resize.
 	resized := existing.Annotations[apply.RenderedAnnotation] != "" && !equality.Semantic.DeepEqual(previous, desired)
 	if existing.Name == "" || resized || NewerRequested(app, Of(existing.Annotations)) {
 		return Latest

@@ -12,8 +12,8 @@
 //
 // Foreign pods delay a cutover only while the service is still up. If the stop has begun, or all Deployments are
 // already scaled to zero, they only cause a warning. The annotation remains after the cutover until these pods are
-// gone. The readiness of the new database is checked only if it is a CloudNativePG Cluster created by this operator,
-// and only if the Application is not suspended.
+// gone. The readiness of the new database is checked only if the name of its Secret identifies it as an Application's
+// CloudNativePG Cluster. The check is skipped while the Application that moves is suspended.
 //
 // [Read] determines the current step, [Hold] keeps the processes from being applied too early, and [Advance] stops
 // them. A cutover lasts as long as the workload's pod template refers to the old database. During that time, only a

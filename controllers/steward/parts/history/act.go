@@ -57,8 +57,9 @@ func Write(
 			errs = errors.Join(errs, err)
 		}
 	}
-	// The ControllerRevision may still list the failure that the user wants to retry. Postpone the retry to the next
-	// reconcile, so that it results in exactly one attempt.
+	// The user has requested a retry of a failed migration or rollout, but a write failed, so the ControllerRevision
+	// may still record that failure. Postpone the retry to the next reconcile, so that the request results in exactly
+	// one attempt.
 	if errs != nil && snap.Retry {
 		w.KeepForced()
 		snap.Retry = false
@@ -80,7 +81,7 @@ func createRecord(
 		warnNotRecorded(snap, "its processes take more than 1 MiB: move large values from env into files")
 		return nil
 	case !isNew(app, snap):
-		// An outdated Application from the cache would be recorded as a new revision.
+		// Check that the cached Application is current. An outdated spec would be recorded as a new revision.
 		if err = w.CheckFresh(ctx); err != nil {
 			return err
 		}

@@ -3,8 +3,8 @@
 // never changes. Its annotations contain the facts that are learned later, such as the result of the migration, and
 // whether the revision has served, which means that all its pods have been ready.
 //
-// [Pending] computes the records to write, and [Write] writes them before any other child changes, so that a crash
-// cannot lose a failure.
+// [Pending] computes the records to write, and [Write] writes them before any other child changes. Otherwise a crash
+// could lose information that only the old child holds, such as the failure of a migration Job.
 package history
 
 // +kubebuilder:rbac:groups=apps,resources=controllerrevisions,verbs=get;list;watch;create;patch;delete

@@ -57,9 +57,9 @@ func removeRecord(app *v1alpha1.Application, snap *live.Snapshot, number int64) 
 	snap.RemoveChild(rollout.RecordRef(app, number))
 }
 
-// ReadPending returns the ControllerRevisions that must be created or updated. If their current state affects what runs
-// next, it first reads them from the API server. The cache may lack what the previous reconcile wrote, such as the
-// failure of a migration that must not run again.
+// ReadPending returns the ControllerRevisions that must be created or updated. If an outdated cache could change which
+// revision or migration runs, it first reads them from the API server. The cache may lack what the previous reconcile
+// wrote, such as the failure of a migration that must not run again.
 func ReadPending(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 ) ([]Record, error) {
@@ -92,8 +92,8 @@ func Refresh(ctx context.Context, reader *live.Reader, app *v1alpha1.Application
 }
 
 // needsFreshRecords reports whether the ControllerRevisions must be read from the API server, because an outdated cache
-// could change which revision or migration runs. No read is needed just to mark the only revision as having served,
-// because that patch fails if the cached object is outdated.
+// could change which revision or migration runs. No read is needed just to record that all pods of the Application's
+// only revision are ready. That patch fails if the cached object is outdated.
 func needsFreshRecords(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, records []Record) bool {
 	runsOtherRevision := choice.Applied != choice.Wanted && choice.Applied.Number != 0
 	if runsOtherRevision || !choice.Migrated(app, snap) {

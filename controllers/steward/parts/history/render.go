@@ -118,8 +118,8 @@ func appliedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollo
 		}
 	}
 	markRolledOut(app, snap, choice, record)
-	// A revision that has served before can only become the serving revision again through a rollback. If it appears to
-	// serve without one, the cache is showing outdated objects.
+	// Once a revision has served (had all its pods ready) and has been replaced, only a rollback can make it serve
+	// again. If it appears to serve without a rollback, the cache is showing outdated objects.
 	mayTakeOver := !record.HasServed() || choice.RollbackTo == key.Number
 	if mayTakeOver && choice.Serves(app, snap, key) && history.LastServed().Number != key.Number {
 		markServed(snap, record)
@@ -156,13 +156,15 @@ func wantedRecord(app *v1alpha1.Application, snap *live.Snapshot, choice *rollou
 	return record
 }
 
-// slowRollout is the age of a revision after which its unfinished rollout is noted in the ControllerRevision. Otherwise
-// the rollout would be noted only when another revision replaces it. That write is attempted only once, and if it
-// failed, a rollback could never select the revision.
+// slowRollout is how old a revision must be before the operator records in its ControllerRevision that its rollout has
+// started. A rollback can only select a revision whose rollout has started. For a younger revision, this fact is
+// recorded when another revision replaces it. That write is attempted only once, so the operator does not rely on it
+// for slow rollouts.
 const slowRollout = 2 * time.Minute
 
-// setProgress updates the record of the spec's revision with the state of its rollout: since when it has lacked ready
-// pods, whether it has timed out, and whether all its pods are ready.
+// setProgress updates the record of the spec's revision with the state of its rollout: whether it has timed out, and
+// whether all its pods are ready. If the operator has to enforce the rollout timeout itself, setProgress also records
+// since when ready pods have been missing.
 func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, record *Record) {
 	key := choice.Wanted
 	if !choice.LacksDeadline(app, snap) || (snap.Retry && choice.HasTimedOut(app, snap, key)) {

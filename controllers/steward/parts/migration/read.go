@@ -142,7 +142,7 @@ func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
 		}
 	}
 	attempt.Tolerated = attempt.IsRevert() && attempt.Failed() && slices.ContainsFunc(jobPods, live.ExitedWithError)
-	// Once the migration's container has started, the Job is not stuck. Any remaining problem concerns a sidecar.
+	// Once the migration's container has started, the Job is not stuck, even if a sidecar fails to start.
 	if slices.ContainsFunc(jobPods, live.ContainerStarted) {
 		return
 	}

@@ -106,8 +106,13 @@ func isObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 }
 
 // KeepsJob reports whether the migration Job is exempt from pruning when it is no longer rendered. A running Job is
-// always kept. A finished Job is kept for its logs while its migration is still relevant. A Job whose migration
-// succeeded while an injected sidecar keeps running is not kept, because it would eventually be marked as failed.
+// always kept. If the spec still has a migration, a finished Job is kept for its logs in two cases:
+//   - It succeeded or its failure was tolerated, and it ran either the migration in the spec or the one that is
+//     recorded on the workload's Deployment.
+//   - It ran the migration in the spec and failed, and that migration still blocks the release.
+//
+// A Job whose migration succeeded while an injected sidecar keeps running is not kept, because it would eventually be
+// marked as failed.
 func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) bool {
 	attempt := snap.Migration
 	switch {
@@ -124,8 +129,8 @@ func KeepsJob(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 }
 
 // awaitData returns a problem if the migration must wait for a database, cache, queue or volume, and nil otherwise. A
-// migration has only one attempt, so each of these services must have been reported as ready for the current generation
-// of the spec.
+// migration has only one attempt, so the database, cache and queue must have been reported as ready for the current
+// generation of the spec. The volume's PersistentVolumeClaim only has to exist.
 func awaitData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, service := range spec.DataServices(app) {
 		isReported := service.Managed || meta.FindStatusCondition(app.Status.Conditions, service.Condition) != nil

@@ -152,8 +152,8 @@ func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	return pods.Failure(&last), nil
 }
 
-// failureProblem returns the problem to report for a failed migration. how completes the sentence "the migration for
-// IMAGE ...", for example with "has failed".
+// failureProblem returns the problem to report for a failed migration. The how parameter completes the sentence "the
+// migration for IMAGE ...", for example with "has failed".
 func failureProblem(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, how string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration for %s %s. This version is not rolled out. %s%s",
 		app.Spec.Workload.Image, how, HowToRetry(app), choice.HowToSkipMigration(app, snap))

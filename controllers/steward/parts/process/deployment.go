@@ -116,10 +116,10 @@ func WantedTemplate(
 // runningTemplate returns the pod template of a Deployment in the revision that was chosen to run, and the annotations
 // to set on that Deployment.
 //
-// A Deployment that is held at an earlier revision must restart only if a value in a Secret or ConfigMap really
-// changes. The hash in its template cannot show that, because it may have been computed over a different set of values.
-// The current hash is therefore tracked in an annotation of the Deployment, and copied into the template only when it
-// changes.
+// A Deployment that is held at an earlier revision may reuse its live pod template. Its pods must then restart only if
+// a value in a Secret or ConfigMap really changes. The hash in the live template may cover a different set of values
+// than the current hash, so comparing the two would cause needless restarts. The current hash is therefore tracked in
+// an annotation of the Deployment, and copied into the template only when it changes.
 func runningTemplate(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process,
 ) (*child.PodTemplate, map[string]string) {

@@ -42,8 +42,8 @@ func renderFiles(
 
 // filesRef returns the ConfigMap for the files defined in the spec. Its name normally ends in a hash of the content, so
 // that earlier revisions keep their own files. The legacy name without a hash is used in two cases:
-//   - The spec refers to that name in env or envFrom.
-//   - The Deployment already mounts it and the content is unchanged. A new name would restart the pods.
+//   - The workload is the only process, and refers to that name in env or envFrom.
+//   - The Deployment already mounts that ConfigMap and the content is unchanged. A new name would restart the pods.
 func filesRef(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) kinds.Ref {
 	unversioned := spec.UnversionedFiles(app)
 	if usesUnversionedFiles(app) {
@@ -61,8 +61,8 @@ func filesRef(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) ki
 }
 
 // usesUnversionedFiles reports whether the workload's env or envFrom refers to the files ConfigMap by its legacy name,
-// "<app>-files". It returns false for an Application with more than one process, because only single-process
-// Applications ever had that name.
+// "<app>-files". It returns false for an Application with more than one process, because operator versions up to 0.3
+// used that name only for Applications with a single process.
 func usesUnversionedFiles(app *v1alpha1.Application) bool {
 	workload := app.Spec.Workload
 	isFiles := func(use spec.Use) bool { return use.Ref == spec.UnversionedFiles(app) }

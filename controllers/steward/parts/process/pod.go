@@ -135,7 +135,7 @@ func sidecarContainer(
 	return container
 }
 
-// sidecarResources returns the wanted resources of a sidecar with its default requests filled in. wanted may be nil.
+// sidecarResources returns the given resources, which may be nil, with the default requests of a sidecar filled in.
 func sidecarResources(wanted *corev1.ResourceRequirements) corev1.ResourceRequirements {
 	resources := ptr.Deref(wanted, corev1.ResourceRequirements{})
 	requests := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("25m")}

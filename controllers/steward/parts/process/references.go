@@ -63,9 +63,9 @@ func referenceWarnings(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pr
 	return append(warnings, probeReferenceWarnings(p)...)
 }
 
-// whyNotExpanded explains why the kubelet will not expand a reference to the variable name. The result completes the
-// sentence "... refers to $(NAME), which". It returns "" if the reference may be expanded. earlier contains the
-// variables declared before the reference.
+// whyNotExpanded explains why the kubelet will not expand a reference to the named variable. The result completes the
+// sentence "... refers to $(NAME), which". It returns "" if the reference may be expanded. The earlier parameter
+// contains the variables that are declared before the reference.
 //
 // An unknown name with lowercase letters is not reported, because it is probably a shell command substitution such as
 // $(date).

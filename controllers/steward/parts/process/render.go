@@ -85,7 +85,7 @@ func RenderJobs(
 }
 
 // Child returns the child for the Deployment, CronJob or Job of a process in the current spec. The child is not applied
-// until everything that its new pods need is available, such as their Secrets, ConfigMaps and data services.
+// until everything that its new pods need exists, such as their Secrets, ConfigMaps and data services.
 func Child(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process, object runtime.ApplyConfiguration) child.Child {
 	c := child.Child{
 		Ref:       p.Ref,
@@ -140,8 +140,8 @@ func heldChild(
 	switch existing := snap.PodsOf(app, p.Ref); {
 	case p.Earlier == nil:
 		c.SkipApply = cmp.Or(c.NotReady, choice.Held)
-	// The database or volume was replaced and has not been migrated yet. Do not apply the process, because new
-	// credentials or the end of a stop would start pods on that data.
+	// The database or volume was replaced and has not been migrated yet. Do not apply the process. Applying it could
+	// pick up new credentials or scale up a stopped Deployment, and either would start pods on the unmigrated data.
 	case choice.AwaitsMigrationOfNewData(app, snap):
 		c.SkipApply = cmp.Or(guard.MissingData(app, snap), choice.Held)
 	case choice.IsRolledBack() && existing.CronJob != nil && guard.MissingData(app, snap) == nil:
@@ -157,8 +157,8 @@ func heldChild(
 }
 
 // checkEarlierUses returns a problem if the Secret and ConfigMap values of an earlier revision do not allow it to start
-// new pods. Otherwise it returns nil. If the current spec does not have the same kind of problem, the message also
-// names the earlier revision, because it refers to a field that may no longer be in the spec.
+// new pods. Otherwise it returns nil. If the current spec passes the same check, the message also names the earlier
+// revision, because the field that the message mentions may no longer be in the spec.
 func checkEarlierUses(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) *status.Error {
 	problem := guard.CheckUses(app, snap, p.Earlier.Uses)
 	if problem != nil && (p.Workload == nil || guard.CheckUses(app, snap, p.Uses()) == nil) {

@@ -57,7 +57,8 @@ func SizeInSpec(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) 
 	if p.Scaling != nil {
 		replicas = min(max(replicas, p.Scaling.MinReplicas, 1), p.Scaling.MaxReplicas)
 	}
-	// A worker with one replica may be a scheduler, which must never run twice at the same time, so it uses Recreate.
+	// A worker with one replica and no autoscaler uses Recreate. It may be a scheduler, which must never run twice at
+	// the same time.
 	return Size{Replicas: replicas, Recreate: replicas <= 1 && !MayScale(app, snap, p)}
 }
 
@@ -93,8 +94,8 @@ func Recreates(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.C
 }
 
 // setsReplicas reports whether the operator sets spec.replicas on a Deployment, instead of leaving the field to an
-// autoscaler. A suspension normally sets it to 0. The exception is a value from an autoscaler that cannot start a pod,
-// either because it is already 0 or because a scheduling gate blocks the pods.
+// autoscaler. Suspending the Application normally sets the field to 0. An autoscaler's value is left alone if no pod
+// can start anyway, either because the value is already 0 or because a scheduling gate blocks the pods.
 func setsReplicas(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, size Size) bool {
 	if existing := snap.PodsOf(app, p.Ref); app.Spec.Suspended && existing.IsScaledToZero() {
 		return !existing.ScaledByOthers()
@@ -181,7 +182,8 @@ func renderAutoscaler(app *v1alpha1.Application, p spec.Process) child.Child {
 }
 
 // hasPinnedPods reports whether the pods of a process must run on the node that has the Application's volume attached,
-// according to either the live Deployment or the spec.
+// according to either the spec or the live Deployment. When "kubectl terdut plan" simulates the final state, the live
+// Deployment counts only if it stays at an earlier revision.
 func hasPinnedPods(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) bool {
 	return spec.IsPinned(&app.Spec) || (snap.IsPinnedNow(app, p.Ref) && (!snap.Settled || choice.Held != nil))
 }

@@ -29,11 +29,11 @@ func renderService(app *v1alpha1.Application, snap *live.Snapshot, p spec.Proces
 	return []child.Child{child.Service(app, p.Ref, p.Label, spec.Selector(p.Label), ports...)}
 }
 
-// servicePorts returns the ports for the Service of a process. wanted are the ports of the process, and kept are the
-// ports of the existing Service that must keep working during a rollout.
+// servicePorts returns the ports for the Service of a process. The wanted parameter lists the ports of the process. The
+// kept parameter lists the ports of the existing Service that must keep working during a rollout.
 //
 // A Service port normally targets a container port by name, so that both old and new pods receive traffic while the
-// port number changes. While the name changes instead, it targets the number.
+// port number changes. During a rollout that renames the port, the Service targets the number instead.
 //
 // Proxies look up endpoints by port name, so a kept port is never renamed:
 //   - If a port's name changes, the new name is added on a spare number. It then already has endpoints when it takes

@@ -32,8 +32,8 @@ func WorkloadStatus(
 }
 
 // WorkersStatus computes the WorkersReady condition. It returns a message if the workers are ready, and the problem as
-// an error otherwise. A worker that is deliberately scaled to zero does not count as a problem, so that it cannot hide
-// the problem of another worker.
+// an error otherwise. A worker that the spec or an autoscaler has scaled to zero does not count as a problem, so that
+// it cannot hide the problem of another worker.
 func WorkersStatus(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, rep *report.Report,

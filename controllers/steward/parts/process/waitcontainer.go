@@ -40,10 +40,11 @@ const (
 var waitMemory = resource.MustParse("64Mi")
 
 // WithWaitContainer adds an init container to a Job if the Job uses services that are protected by NetworkPolicies. The
-// container waits until those services accept connections from the pod.
+// container waits until those services accept connections from the pod. It is not added if the site settings have no
+// image for it. It is also left out for some Applications with older defaults; see omitsWaitContainer.
 //
-// The container depends on the site settings and on spec.network, so it is not stored in a revision. If job comes from
-// an earlier revision, any existing wait container is removed and computed again.
+// The container depends on the site settings and on spec.network, so it is not stored in a revision. If the Job spec
+// comes from an earlier revision, any existing wait container is removed and computed again.
 func WithWaitContainer(
 	app *v1alpha1.Application, snap *live.Snapshot,
 	choice *rollout.Choice, running []spec.Process, p spec.Process, job *batchv1ac.JobSpecApplyConfiguration,
@@ -69,8 +70,8 @@ func WithWaitContainer(
 	return job
 }
 
-// waitInitContainer returns the init container that waits until the addresses accept connections. main holds the
-// resources of the pod's main container.
+// waitInitContainer returns the init container that waits until the addresses accept connections. The main parameter
+// holds the resources of the pod's main container.
 func waitInitContainer(
 	image string, addresses []string, timeout time.Duration, main *corev1ac.ResourceRequirementsApplyConfiguration,
 ) *corev1ac.ContainerApplyConfiguration {
@@ -86,9 +87,9 @@ func waitInitContainer(
 			WithCapabilities(corev1ac.Capabilities().WithDrop("ALL")))
 }
 
-// omitsWaitContainer reports whether the workload's pod template still uses defaults from before the wait container was
-// added to Applications without spec.network. The Application's Jobs then omit the container, so that an operator
-// upgrade does not change them.
+// omitsWaitContainer reports whether the workload's pod template still uses an older set of defaults, in which Jobs
+// wait for NetworkPolicies only if spec.network is in effect. Without spec.network, the Jobs then omit the init
+// container that waits, so that an operator upgrade does not change them.
 func omitsWaitContainer(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) bool {
@@ -164,8 +165,8 @@ func commandAnnotations(app *v1alpha1.Application, snap *live.Snapshot) map[stri
 }
 
 // CommandWait returns the init container that makes the pod of a one-off command wait until the Application's
-// NetworkPolicies allow its connections. It returns nil if there is nothing to wait for. shared is the ConfigMap named
-// after the Application, and resources are the command's requests and limits.
+// NetworkPolicies allow its connections. It returns nil if there is nothing to wait for. The shared parameter is the
+// ConfigMap named after the Application, and the resources are the command's requests and limits.
 func CommandWait(
 	app *v1alpha1.Application, shared *corev1.ConfigMap, resources corev1.ResourceRequirements,
 ) []corev1.Container {
