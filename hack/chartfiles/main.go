@@ -1,5 +1,6 @@
-// Command chartfiles writes the files that follow from the chart: the table of values in its README, the copy of its defaults, and
-// the Kustomize manifests of the modules steward and tend. Run it in the root of the module, after test/programs/install.sh helm.
+// Command chartfiles generates the files that are derived from the Helm chart: the table of values in the chart's
+// README, defaults.yaml, and the Kustomize manifests of the steward and tend modules. Run it in the repository root,
+// after installing Helm with "test/programs/install.sh helm".
 package main
 
 import (
@@ -16,12 +17,13 @@ import (
 
 const chartPath = "charts/terdut-operator"
 
-// modules are those whose manifests come from the chart. Module terdut has its own.
+// modules lists the modules whose Kustomize manifests are generated from the chart. The manifests of the terdut module
+// are maintained separately.
 var modules = []string{"steward", "tend"}
 
 var (
 	emptyLine = regexp.MustCompile(`(?m)^\s*\n`)
-	// emptyDocuments are printed by some versions of Helm only.
+	// emptyDocuments matches a run of empty YAML documents, which only some versions of Helm print.
 	emptyDocuments = regexp.MustCompile(`(?:(# Source: .*\n)(?:---\n)*)+`)
 	helmOnly       = regexp.MustCompile(`(?m)^ *(# Source|helm.sh/chart|app.kubernetes.io/managed-by): .*\n`)
 	setValues      = regexp.MustCompile(`  annotations:\n    terdut.ryuvia.com/set-values: .*\n`)
@@ -59,7 +61,8 @@ func run(ctx context.Context) error {
 	return nil
 }
 
-// defaults returns values.yaml without its comments. Helm hides that file from the templates, which compare the values with it.
+// defaults returns the content of defaults.yaml, which is values.yaml without its comments. The templates compare the
+// user's values with the defaults, and need this copy because Helm does not let them read values.yaml.
 func defaults(chart string) (string, error) {
 	text, err := os.ReadFile(filepath.Join(chart, "values.yaml"))
 	if err != nil {
@@ -76,11 +79,15 @@ func manifestPath(module string) string {
 	return filepath.Join("config", "modules", module, "operator.yaml")
 }
 
-// manifest returns what the chart installs for one module, without what only Helm needs.
+// manifest renders the chart with only the given module enabled. It removes the labels, annotations and source comments
+// that only a Helm installation needs.
 func manifest(ctx context.Context, chart, module string) (string, error) {
-	h := helm.Helm{Home: filepath.Join(os.TempDir(), "chartfiles")} // helm template writes nothing there
+	// The Helm home directory needs no cleanup, because helm template does not write to it.
+	h := helm.Helm{Home: filepath.Join(os.TempDir(), "chartfiles")}
 	text, err := h.Run(ctx, "template", "terdut-operator", chart, "--namespace="+module+"-system",
-		"--set=modules.steward.site.waitImage=none", // Kustomize does not replace an image in an argument
+		// Disable the wait image. It is passed as a container argument, where Kustomize's image override would not
+		// replace it.
+		"--set=modules.steward.site.waitImage=none",
 		"--set=crds.upgrade=false,modules.terdut.enabled=false,modules."+module+".enabled=true")
 	text = setValues.ReplaceAllString(text, "")
 	text = emptyLine.ReplaceAllString(text, "")

@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// readme returns the README of a chart, with a table of the values that follows the comments in values.yaml.
+// readme returns the chart's README, with the table of values regenerated from the comments in values.yaml.
 func readme(chart string) (string, error) {
 	values, err := os.ReadFile(filepath.Join(chart, "values.yaml"))
 	if err != nil {
@@ -34,8 +34,8 @@ func readme(chart string) (string, error) {
 
 var keyLine = regexp.MustCompile(`^( *)([A-Za-z]+):(.*)$`)
 
-// table returns a row for each value with a comment that begins with "# --". A value without one is an error, unless it is
-// part of a documented value.
+// table returns a Markdown table with a row for each chart value whose comment begins with "# --". It returns an error
+// if a value has no such comment, unless the value is nested inside a documented value.
 func table(values string) (string, error) {
 	var defaults any
 	if err := yaml.UnmarshalStrict([]byte(values), &defaults); err != nil {
@@ -43,7 +43,9 @@ func table(values string) (string, error) {
 	}
 	out := "| Value | Default | |\n|---|---|---|\n"
 	var path, comment []string
-	documented := -1 // the depth of the last documented value
+	// documented is the nesting depth of the most recent documented value, or -1 after the loop has reached an
+	// undocumented parent key.
+	documented := -1
 	for line := range strings.SplitSeq(values, "\n") {
 		if text, ok := strings.CutPrefix(strings.TrimSpace(line), "# "); ok {
 			comment = append(comment, text)
@@ -72,7 +74,8 @@ func table(values string) (string, error) {
 	return out, nil
 }
 
-// defaultOf returns the default of a value; nothing if it is empty.
+// defaultOf returns the default of the chart value at the given path, formatted as Markdown code. It returns "" if the
+// default is null or an empty string.
 func defaultOf(defaults any, path []string) string {
 	for _, key := range path {
 		defaults = defaults.(map[string]any)[key]
@@ -80,6 +83,7 @@ func defaultOf(defaults any, path []string) string {
 	if defaults == nil || defaults == "" {
 		return ""
 	}
-	raw, _ := json.Marshal(defaults) // it was read from YAML
+	// Marshaling cannot fail, because the value was decoded from YAML.
+	raw, _ := json.Marshal(defaults)
 	return "`" + string(raw) + "`"
 }

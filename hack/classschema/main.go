@@ -1,5 +1,5 @@
-// Command classschema derives the schema of the chart value modules.tend.class from the AppClass
-// definition, so that Helm refuses a wrong class before it installs anything.
+// Command classschema generates the JSON schema of the modules.tend.class chart value from the AppClass CRD. The schema
+// lets Helm reject an invalid class before it installs anything.
 //
 //	classschema DEFINITION VALUES_SCHEMA
 package main
@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// schema is the part of JSON Schema that the definition needs.
+// schema is the subset of JSON Schema that is needed to describe the spec of an AppClass.
 type schema struct {
 	Comment              string                 `json:"$comment,omitempty"`
 	Type                 []string               `json:"type"`
@@ -38,7 +38,7 @@ type schema struct {
 
 const quantityPattern = `^[+]?[0-9.]+([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]+)?$`
 
-// requiresFields matches a CEL rule such as has(self.a) && has(self.b).
+// requiresFields matches a CEL rule that only requires fields to be present, such as has(self.a) && has(self.b).
 var requiresFields = regexp.MustCompile(`^(has\(self\.\w+\)( && |$))+$`)
 
 func main() {
@@ -62,7 +62,8 @@ func run(definitionFile, schemaFile string) error {
 		return fmt.Errorf("%s: %w", definitionFile, err)
 	}
 	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
-	// The chart fills in policies that are missing or empty.
+	// The CRD requires at least one policy. The chart value does not, because the chart generates the policies if they
+	// are missing or empty.
 	spec.Required = slices.DeleteFunc(spec.Required, func(name string) bool { return name == "policies" })
 	class := convert(spec, false)
 	class.Properties["policies"].MinItems = nil
@@ -70,7 +71,8 @@ func run(definitionFile, schemaFile string) error {
 	return replaceClass(schemaFile, class)
 }
 
-// convert translates an OpenAPI schema. An optional field may be null, which the API server drops.
+// convert translates an OpenAPI schema to JSON Schema. An optional field also accepts null, because the API server
+// treats a null field as omitted.
 func convert(in apiextensionsv1.JSONSchemaProps, optional bool) *schema {
 	out := &schema{
 		Type: []string{in.Type}, Enum: in.Enum, Pattern: in.Pattern, Required: in.Required, Minimum: in.Minimum, Maximum: in.Maximum,
@@ -98,7 +100,8 @@ func convert(in apiextensionsv1.JSONSchemaProps, optional bool) *schema {
 	return out
 }
 
-// addRule translates CEL rules for required fields and for the syntax of quantities. All others are left to the API server.
+// addRule adds the JSON Schema equivalent of a CEL rule to the schema. Only rules that require fields or check the
+// syntax of a quantity are translated. All other rules are enforced only by the API server.
 func (s *schema) addRule(rule string) {
 	switch {
 	case requiresFields.MatchString(rule):
@@ -108,7 +111,7 @@ func (s *schema) addRule(rule string) {
 	}
 }
 
-// replaceClass replaces definitions.class in a schema file, and keeps the order of all other keys.
+// replaceClass replaces the definitions.class entry in a JSON schema file. It preserves the order of all other keys.
 func replaceClass(file string, class *schema) error {
 	value, err := json.Marshal(class)
 	if err != nil {

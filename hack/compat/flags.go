@@ -14,10 +14,11 @@ import (
 	"strings"
 )
 
-// flagFunction matches the functions of the packages flag and pflag that define a flag.
+// flagFunction matches the names of the functions that define a flag in the flag and pflag packages.
 var flagFunction = regexp.MustCompile(`^((?:String|Bool|Duration|Float64|Int|Int64|Uint|Uint64)(?:Slice|Array)?)(Var|Func)?(P)?$`)
 
-// flagChanges returns the flags and commands that were removed, or have another type.
+// flagChanges returns the flags and commands that exist in the old source tree but not in the current one. A flag whose
+// type has changed is reported as removed.
 func flagChanges(old, current string) ([]string, error) {
 	before, err := flags(old)
 	if err != nil {
@@ -29,10 +30,12 @@ func flagChanges(old, current string) ([]string, error) {
 	}
 	var changes []string
 	for _, name := range before {
-		// A string flag may become repeatable: unlike a StringSlice, a StringArray splits no value.
+		// Changing a String flag to a repeatable StringArray flag is compatible. Unlike a StringSlice, a StringArray
+		// does not split its values at commas.
 		repeatable := strings.Replace(name, "(String)", "(StringArray)", 1)
 		if i := max(slices.Index(after, name), slices.Index(after, repeatable)); i >= 0 {
-			after = slices.Delete(after, i, i+1) // several commands may define the same flag
+			// Several commands may define a flag with the same name, so each current flag may match only one old flag.
+			after = slices.Delete(after, i, i+1)
 		} else {
 			changes = append(changes, name+": removed")
 		}
@@ -40,11 +43,13 @@ func flagChanges(old, current string) ([]string, error) {
 	return changes, nil
 }
 
-// sitePackage defines the flags that the programs share. A program has them if it calls AddFlags on its site.
+// sitePackage is the package that defines the site settings flags, which several programs share. A program is assumed
+// to have these flags if it calls AddFlags on an expression whose name ends in "site".
 const sitePackage = "controllers/steward/site"
 
-// flags returns the flags and cobra commands that the programs in cmd define, also in their packages. It reads their
-// source, because building each release takes minutes; so it does not see the flags of libraries.
+// flags returns the flags and cobra commands that are defined by the programs in the cmd directory, including their
+// subpackages. It parses the source code, because building every earlier version would take minutes. As a result, it
+// does not find flags that are registered by libraries.
 func flags(root string) ([]string, error) {
 	programs, err := os.ReadDir(filepath.Join(root, "cmd"))
 	if err != nil {
@@ -66,7 +71,8 @@ func flags(root string) ([]string, error) {
 	return all, nil
 }
 
-// namesBelow returns the flags and commands that the code below a directory defines.
+// namesBelow returns the flags and commands that are defined by the Go files in a directory and its subdirectories. It
+// includes the flags from sitePackage if the code registers them.
 func namesBelow(root, directory string) ([]string, error) {
 	var names []string
 	hasSiteFlags := false
@@ -97,7 +103,8 @@ func addsSiteFlags(node ast.Node) bool {
 	return ok && strings.HasSuffix(strings.ToLower(types.ExprString(call.Fun)), "site.addflags")
 }
 
-// flagNames returns the long and the short name of the flag that a node defines, with its type.
+// flagNames returns the long name and, if there is one, the short name of the flag that an AST node defines. Each name
+// includes the flag's type. It returns nil if the node does not define a flag.
 func flagNames(node ast.Node) []string {
 	call, ok := node.(*ast.CallExpr)
 	if !ok || len(call.Args) < 3 {
@@ -107,7 +114,8 @@ func flagNames(node ast.Node) []string {
 	if !ok {
 		return nil
 	}
-	if function.Sel.Name == "Func" { // it takes one text, as a string flag does
+	// A flag defined with Func takes a single string, so it is treated as a String flag.
+	if function.Sel.Name == "Func" {
 		return []string{fmt.Sprintf("--%s (String)", literal(call.Args[0]))}
 	}
 	match, args := flagFunction.FindStringSubmatch(function.Sel.Name), call.Args
@@ -124,7 +132,8 @@ func flagNames(node ast.Node) []string {
 	return names
 }
 
-// commandNames returns the name of the command, if the node is the field Use of one.
+// commandNames returns the name of a cobra command if the AST node is that command's Use field. It returns nil for any
+// other node.
 func commandNames(node ast.Node) []string {
 	field, ok := node.(*ast.KeyValueExpr)
 	if !ok || fmt.Sprint(field.Key) != "Use" {
@@ -134,7 +143,7 @@ func commandNames(node ast.Node) []string {
 	return words[:min(len(words), 1)]
 }
 
-// literal returns the text of a string literal, or "" for another expression.
+// literal returns the text of a string literal. It returns "" if the expression is not a literal.
 func literal(e ast.Expr) string {
 	if text, ok := e.(*ast.BasicLit); ok {
 		return strings.Trim(text.Value, "\"`")

@@ -9,7 +9,7 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// goChanges returns the incompatible changes of the public Go packages.
+// goChanges returns the incompatible changes to the public Go packages between the old and the current source tree.
 func goChanges(old, current string) ([]string, error) {
 	before, err := publicPackages(old)
 	if err != nil {
@@ -34,7 +34,8 @@ func goChanges(old, current string) ([]string, error) {
 	return changes, nil
 }
 
-// publicPackages returns the packages that are meant for import, by their path in the module.
+// publicPackages loads the packages that other Go modules are meant to import. The result is keyed by the package path
+// relative to the module root.
 func publicPackages(root string) (map[string]*types.Package, error) {
 	config := &packages.Config{Dir: root, Mode: packages.NeedName | packages.NeedTypes | packages.NeedModule}
 	loaded, err := packages.Load(config, "./api/...", "./applyconfig/...", "./terdutapi/...", "./openapi")

@@ -1,6 +1,6 @@
-// Command compat compares the working tree with each release, and fails if something that
-// programs rely on was removed or changed: exported Go, fields of the custom resource
-// definitions, chart values, flags and commands. It runs in its own directory.
+// Command compat checks that the working tree is backward compatible with every operator version listed in
+// releases.yaml. It fails if an exported Go API, a CRD field, a chart value, a flag or a command was removed or changed
+// incompatibly. Run it in the hack/compat directory.
 package main
 
 import (
@@ -19,13 +19,14 @@ import (
 
 const releasesFile = "hack/compat/releases.yaml"
 
-// release is an entry of releasesFile.
+// release is an entry in releases.yaml: an earlier operator version that the working tree must stay compatible with.
 type release struct {
 	Version, Commit string
 	Exceptions      []exception
 }
 
-// exception accepts incompatible changes, written as this command prints them.
+// exception lists incompatible changes that are accepted. Each change must be written exactly as this command prints
+// it.
 type exception struct {
 	Why     string
 	Changes []string
@@ -66,7 +67,8 @@ func run(root string, progress io.Writer) error {
 	return errors.Join(problems...)
 }
 
-// check returns an error for changes without an exception, and for exceptions without a change.
+// check compares the detected incompatible changes with the exceptions listed for this version. It returns an error if
+// a change is not covered by an exception, or if an exception lists a change that was not detected.
 func (r release) check(changes []string) error {
 	var problems []error
 	for _, e := range r.Exceptions {
@@ -85,8 +87,9 @@ func (r release) check(changes []string) error {
 	return errors.Join(problems...)
 }
 
-// unpack writes the source of the release into a directory, and returns its path. The path is
-// always the same and go.mod is today's, so that Go's build cache has nearly everything.
+// unpack extracts the source code of an earlier operator version into a directory, and returns the directory's path. It
+// uses the same path on every run, and replaces go.mod and go.sum with the current ones, so that Go can reuse its build
+// cache for nearly all packages.
 func (r release) unpack(root string) (string, error) {
 	archive, err := output(root, nil, "git", "archive", r.Commit)
 	if err != nil {

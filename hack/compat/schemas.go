@@ -10,8 +10,8 @@ import (
 	"slices"
 )
 
-// schema has the parts of a JSON schema that are compared. Patterns and CEL rules are not: test/integration/cel
-// has values that they must admit.
+// schema contains the parts of a JSON schema that are compared between versions. Patterns and CEL rules are not
+// compared. Instead, the tests in test/integration/cel check that they accept a set of known values.
 type schema struct {
 	Ref                         string `json:"$ref"`
 	Definitions, Properties     map[string]*schema
@@ -26,7 +26,7 @@ type schema struct {
 	Maximum, MaxLength, MaxItems, MaxProperties *float64
 }
 
-// UnmarshalJSON reads the schemas true and false as one without content.
+// UnmarshalJSON decodes a JSON schema. The boolean schemas true and false are both decoded as an empty schema.
 func (s *schema) UnmarshalJSON(data []byte) error {
 	type plain schema
 	if data[0] != '{' {
@@ -35,9 +35,10 @@ func (s *schema) UnmarshalJSON(data []byte) error {
 	return json.Unmarshal(data, (*plain)(s))
 }
 
-// typeNames is one name of a type, or a list of them.
+// typeNames is the "type" keyword of a JSON schema, which may be either a single type name or a list of names.
 type typeNames []string
 
+// UnmarshalJSON decodes a list of type names, or a single name as a list with one entry.
 func (t *typeNames) UnmarshalJSON(data []byte) error {
 	if data[0] != '[' {
 		data = fmt.Appendf(nil, "[%s]", data)
@@ -45,7 +46,7 @@ func (t *typeNames) UnmarshalJSON(data []byte) error {
 	return json.Unmarshal(data, (*[]string)(t))
 }
 
-// schemaChanges returns the incompatible changes of the definitions and of the chart's values.
+// schemaChanges returns the incompatible changes to the CRDs and to the schema of the chart values.
 func schemaChanges(old, current string) ([]string, error) {
 	before, err := schemas(old)
 	if err != nil {
@@ -64,7 +65,7 @@ func schemaChanges(old, current string) ([]string, error) {
 	return changes, nil
 }
 
-// schemas returns the schema of the chart's values, and that of each served version of each kind.
+// schemas reads the schemas in a source tree: one for the chart values, and one for each served version of each CRD.
 func schemas(root string) (map[string]*schema, error) {
 	all := map[string]*schema{"values": {}}
 	if err := readYAML(filepath.Join(root, "charts/terdut-operator/values.schema.json"), all["values"]); err != nil {
@@ -107,7 +108,7 @@ func (c *comparison) report(field, format string, args ...any) {
 	c.changes = append(c.changes, field+": "+fmt.Sprintf(format, args...))
 }
 
-// resolve follows references into the definitions of the root.
+// resolve follows $ref references to the definitions of the root schema, and returns the schema that they point to.
 func resolve(root, s *schema) *schema {
 	for s != nil && s.Ref != "" {
 		s = root.Definitions[path.Base(s.Ref)]
@@ -115,7 +116,7 @@ func resolve(root, s *schema) *schema {
 	return s
 }
 
-// compare reports the changes of a field and of everything in it.
+// compare records the incompatible changes to a field and to all fields nested in it.
 func (c *comparison) compare(field string, old, current *schema) {
 	old, current = resolve(c.oldRoot, old), resolve(c.currentRoot, current)
 	switch {
@@ -124,7 +125,8 @@ func (c *comparison) compare(field string, old, current *schema) {
 	case current == nil:
 		c.report(field, "removed")
 		return
-	case reflect.DeepEqual(current, &schema{PreserveUnknownFields: true}): // admits and keeps anything
+	// The current schema accepts and preserves any value, so it is compatible with every old schema.
+	case reflect.DeepEqual(current, &schema{PreserveUnknownFields: true}):
 		return
 	}
 	c.compareValues(field, old, current)
@@ -156,14 +158,16 @@ func (c *comparison) compareValues(field string, old, current *schema) {
 	}
 }
 
-// narrowed reports whether a list of choices has lost one. An empty list permits all.
+// narrowed reports whether the current list of allowed values rejects a value that the old list allowed. An empty list
+// allows all values.
 func narrowed[T comparable](old, current []T) bool {
 	return len(current) > 0 && (len(old) == 0 || slices.ContainsFunc(old, func(v T) bool { return !slices.Contains(current, v) }))
 }
 
 func (c *comparison) compareBounds(field string, old, current *schema) {
-	// sign is 1 for an upper bound and -1 for a lower one. The range of int32 is no new bound: Go
-	// could never decode more.
+	// bound reports a limit that has become stricter. The sign parameter is 1 for an upper limit and -1 for a lower
+	// limit. A new limit that only enforces the int32 range is not reported, because the Go types could never decode
+	// values outside that range.
 	bound := func(name string, sign float64, before, after *float64) {
 		limit := float64(math.MaxInt32)
 		if before != nil {

@@ -1,5 +1,6 @@
-// Command definitions finishes the custom resource definitions that controller-gen has written, and gives them and the
-// Kustomize image the version of the chart. It edits lines, so that the files keep the layout of controller-gen.
+// Command definitions post-processes the CRDs that controller-gen has generated. It also writes the given chart version
+// into the CRDs and into the image tag of the Kustomize manifests. It edits the files as text, so that they keep
+// controller-gen's formatting.
 //
 //	definitions VERSION CONFIG_DIRECTORY
 package main
@@ -14,12 +15,15 @@ import (
 )
 
 var (
-	// exponent is the end of the usual pattern of quantities. It permits 1e1.5, which Go cannot read.
+	// exponent matches the end of the regular expression that controller-gen generates for quantities. That part allows
+	// fractional exponents such as 1e1.5, which the Go Quantity type cannot parse.
 	exponent = regexp.MustCompile(`\|\(\[eE\].*`)
-	// unboundedInt32 matches a field without a minimum or a maximum. Not every API server checks the range of int32, and one
-	// value outside of it would fail the list of the whole kind.
+	// unboundedInt32 matches an int32 field that has neither a minimum nor a maximum. Such a field needs explicit
+	// bounds, because not every API server version checks the int32 range. A single stored value outside the range
+	// could not be decoded, so listing the objects of that kind would fail.
 	unboundedInt32 = regexp.MustCompile(`(format: int32\n)( *)type:`)
-	// generatorAnnotation is the only annotation that controller-gen writes.
+	// generatorAnnotation matches the only annotation that controller-gen writes. The other annotations are inserted
+	// around it.
 	generatorAnnotation = regexp.MustCompile(`(?m)^    controller-gen.kubebuilder.io/.*\n`)
 	imageTag            = regexp.MustCompile(`newTag: .*`)
 )
@@ -51,10 +55,14 @@ func run(version, config string) error {
 	return errors.Join(err, edit(filepath.Join(config, "manager", "kustomization.yaml"), setTag))
 }
 
-// finish returns a definition with stricter numbers, its version, and annotations against pruning, which would delete all its objects.
+// finish returns the text of a CRD with these changes:
+//   - Quantities and int32 fields are validated more strictly.
+//   - An annotation records the operator version.
+//   - Annotations prevent Argo CD and Flux from pruning the CRD, which would delete all of its custom resources.
 func finish(text, version string, isOfTerdut bool) string {
 	patternEnd := `)?$`
-	if isOfTerdut { // this module has always admitted 129e6
+	// The CRDs of the terdut module have always accepted integer exponents such as 129e6, so they must continue to.
+	if isOfTerdut {
 		patternEnd = `|[eE][-+]?[0-9]{1,2})?$`
 	}
 	text = exponent.ReplaceAllLiteralString(text, patternEnd)

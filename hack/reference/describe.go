@@ -8,10 +8,11 @@ import (
 	"strings"
 )
 
-// markup matches what Markdown, a table, GitHub's formulas or the site's templates would not show as text.
+// markup matches the characters that must be escaped because they have a special meaning in Markdown, in Markdown
+// tables, in GitHub's math syntax or in the templates of the documentation website.
 var markup = regexp.MustCompile("[\\\\`*_<\\[\\]|${]")
 
-// describe returns the description of a field, its limits and its rules, as a cell of a table.
+// describe returns the Markdown table cell for a field, with its description, constraints and validation rules.
 func describe(schema *props) string {
 	lines := []string{text(schema.Description)}
 	facts := limits(schema)
@@ -26,7 +27,8 @@ func describe(schema *props) string {
 		lines = append(lines, "Schema: "+strings.Join(facts, "; ")+".")
 	}
 	for _, value := range values {
-		if len(value.Properties) > 0 { // its rules are in its section
+		// The validation rules of an object are listed in that object's own section.
+		if len(value.Properties) > 0 {
 			continue
 		}
 		for _, rule := range value.XValidations {
@@ -36,7 +38,8 @@ func describe(schema *props) string {
 	return strings.Join(lines, "<br>")
 }
 
-// limits returns the default and the constraints of a value, except for its pattern: descriptions say that in words.
+// limits returns phrases that describe the default and the constraints of a value. The pattern is omitted, because
+// field descriptions explain the expected format in words.
 func limits(schema *props) []string {
 	var facts []string
 	if schema.Default != nil {
@@ -58,7 +61,8 @@ func limits(schema *props) []string {
 	return slices.DeleteFunc(facts, func(fact string) bool { return fact == "" })
 }
 
-// bound returns a limit of a number, or nil for one that only says that the number has 32 bits.
+// bound converts the minimum or maximum of a number to an integer. It returns nil if there is no limit, or if the limit
+// only enforces the int32 range.
 func bound(limit *float64) *int64 {
 	if limit == nil || *limit == math.MinInt32 || *limit == math.MaxInt32 {
 		return nil
@@ -78,12 +82,13 @@ func span(least, most *int64, unit string) string {
 	return ""
 }
 
-// text returns plain text as one line of Markdown.
+// text converts plain text to a single line of Markdown, with special characters escaped.
 func text(plain string) string {
 	return markup.ReplaceAllString(strings.Join(strings.Fields(plain), " "), `\$0`)
 }
 
-// code returns a value as code in a table. A string of JSON loses its quotes, unless it is empty.
+// code formats a value as inline code for a Markdown table. It removes the quotes from a JSON string, unless the string
+// is empty.
 func code(value string) string {
 	if len(value) > 2 && value[0] == '"' {
 		value = value[1 : len(value)-1]

@@ -18,7 +18,8 @@ const (
 )
 
 var (
-	// cobraFlag and goFlag match a flag in a help text. The groups are its name with its type, and its description.
+	// cobraFlag and goFlag match a flag in the help output of cobra and of the standard flag package, respectively. The
+	// first group captures the flag's name and type, and the second captures its description.
 	cobraFlag = regexp.MustCompile(`(?m)^ +((?:-\w, )?--\S+(?: \S+)?)  +(.+)$`)
 	goFlag    = regexp.MustCompile(`(?m)^  (-.+)\n +\t(.+)$`)
 
@@ -27,13 +28,15 @@ var (
 	indentation  = regexp.MustCompile(`(?m)^  `)
 )
 
-// writeHelpPages builds the plugin and the operator, and writes a page from the help of each.
+// writeHelpPages builds the kubectl plugin and the operator, and generates a reference page from the help output of
+// each.
 func writeHelpPages(pages string) error {
 	bin, err := os.MkdirTemp("", "reference-")
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(bin) }() // a temporary directory may stay
+	// A failure to remove the temporary directory is harmless.
+	defer func() { _ = os.RemoveAll(bin) }()
 	if _, err = output("go", "build", "-ldflags=-s -w", "-o", bin, "./cmd/kubectl-terdut", "./cmd/terdut-operator"); err != nil {
 		return err
 	}
@@ -59,7 +62,8 @@ func output(program string, args ...string) (string, error) {
 	return string(out), nil
 }
 
-// commandsPage describes each command that the plugin offers for completion.
+// commandsPage returns the Markdown page that documents the commands of the kubectl plugin. It discovers the commands
+// through the plugin's shell completion.
 func commandsPage(plugin string) (string, error) {
 	names, err := output(plugin, "__complete", "")
 	if err != nil {
@@ -79,7 +83,7 @@ func commandsPage(plugin string) (string, error) {
 	return commandsIntroduction + flagTable(cobraFlag, helpSection(help, "Global Flags")) + commands, nil
 }
 
-// describeCommand turns the help of a cobra command into Markdown.
+// describeCommand converts the help output of a cobra command to Markdown.
 func describeCommand(name, help string) string {
 	description, _, _ := strings.Cut(help, "\nUsage:\n")
 	out := fmt.Sprintf("\n## %s\n\n`%s`\n\n", name, strings.TrimSpace(helpSection(help, "Usage")))
@@ -93,13 +97,14 @@ func describeCommand(name, help string) string {
 	return out
 }
 
-// helpSection returns the lines under a title of cobra's help, or "".
+// helpSection returns the section with the given title from cobra's help output. It returns "" if there is no such
+// section.
 func helpSection(help, title string) string {
 	_, rest, _ := strings.Cut(help, "\n"+title+":\n")
 	return strings.TrimRight(sectionTitle.Split(rest, 2)[0], "\n")
 }
 
-// flagsPage describes the flags of the operator and of its subcommands.
+// flagsPage returns the Markdown page that documents the flags of the operator and its subcommands.
 func flagsPage(operator string) (string, error) {
 	help, err := output(operator, "--help")
 	if err != nil {
@@ -117,9 +122,11 @@ func flagsPage(operator string) (string, error) {
 	return out, nil
 }
 
-// flagTable returns a table of the flags in a help text, or "" if there is only --help.
+// flagTable returns a Markdown table of the flags in a command's help output. It returns "" if the command has no flags
+// other than --help.
 func flagTable(pattern *regexp.Regexp, help string) string {
-	help = strings.ReplaceAll(help, "[=true|false]", "") // pflag adds this to each boolean flag
+	// Remove the suffix that pflag prints after each boolean flag.
+	help = strings.ReplaceAll(help, "[=true|false]", "")
 	var rows string
 	for _, match := range pattern.FindAllStringSubmatch(help, -1) {
 		name := match[1]
@@ -127,7 +134,8 @@ func flagTable(pattern *regexp.Regexp, help string) string {
 			continue
 		}
 		if !strings.Contains(name, "--") {
-			name = "-" + name // package flag prints one dash, and accepts two
+			// The standard flag package prints flags with one dash but also accepts two, so document them with two.
+			name = "-" + name
 		}
 		rows += fmt.Sprintf("| `%s` | %s |\n", name, text(match[2]))
 	}

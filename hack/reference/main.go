@@ -1,5 +1,5 @@
-// Command reference writes the field reference: a page for each custom resource definition, and a list of these pages.
-// It also writes the pages of commands and flags. Run it in the root of the module.
+// Command reference generates the reference documentation: a page with the fields of each CRD, an index of those pages,
+// and the pages for the plugin's commands and the operator's flags. Run it in the repository root.
 //
 //	reference DEFINITIONS_DIRECTORY PAGES_DIRECTORY
 package main

@@ -12,14 +12,15 @@ import (
 
 type props = apiextensionsv1.JSONSchemaProps
 
-// section is an object whose fields get a table.
+// section is an object in a CRD's schema whose fields are documented in their own table.
 type section struct {
 	path   string
 	schema props
 	goType reflect.Type
 }
 
-// writer writes a page. Its sections grow while it does: each row may add one.
+// writer builds the reference page for one CRD. Its list of sections grows while the page is written, because a table
+// row for a nested object may add a section for that object.
 type writer struct {
 	strings.Builder
 	sections []section
@@ -27,7 +28,8 @@ type writer struct {
 
 func (w *writer) printf(format string, args ...any) { fmt.Fprintf(&w.Builder, format, args...) }
 
-// page returns the Markdown for a kind. The Go type tells which fields have a type of Kubernetes.
+// page returns the Markdown reference page for a CRD. The goType parameter is the Go type of the custom resource. It is
+// used to recognize fields with a standard Kubernetes type, which the page does not expand.
 func page(definition *apiextensionsv1.CustomResourceDefinitionSpec, goType reflect.Type) string {
 	version := &definition.Versions[0]
 	root := version.Schema.OpenAPIV3Schema
@@ -50,7 +52,7 @@ func page(definition *apiextensionsv1.CustomResourceDefinitionSpec, goType refle
 	return w.String()
 }
 
-// section writes the table of an object, and then those of the objects in it.
+// section writes the table for an object, followed by the tables for the objects nested in it.
 func (w *writer) section(s section) {
 	level := "##"
 	if strings.Count(s.path, ".") > 1 {
@@ -72,8 +74,9 @@ func (w *writer) section(s section) {
 	}
 }
 
-// fieldNames returns the fields of an object in alphabetical order, but workload first. A shared block is described
-// where it first occurs, and readers look for ports and health checks under the workload.
+// fieldNames returns the field names of an object in alphabetical order, except that "workload" comes first. An object
+// that appears under several fields is documented only where it first occurs, and readers expect to find ports and
+// health checks under the workload.
 func fieldNames(schema *props) []string {
 	names := slices.Sorted(maps.Keys(schema.Properties))
 	if i := slices.Index(names, "workload"); i > 0 {
@@ -91,7 +94,8 @@ func (w *writer) rules(rules apiextensionsv1.ValidationRules) {
 	}
 }
 
-// typeOf names the type of a field. An object links to its section, which it shares with objects that have the same fields and rules.
+// typeOf returns the text for the Type column of a field. For a nested object, it returns a link to the object's
+// section, and adds that section if necessary. Objects with identical fields and validation rules share one section.
 func (w *writer) typeOf(field section) string {
 	switch schema := field.schema; {
 	case schema.Items != nil:
@@ -124,7 +128,8 @@ func (s section) hasSameFields(other section) bool {
 		reflect.DeepEqual(s.schema.XValidations, other.schema.XValidations)
 }
 
-// fieldType returns the type of the field with a JSON name, without its pointers, lists and maps. It is nil if there is none.
+// fieldType returns the Go type of the struct field that has the given JSON name. For a pointer, slice or map, it
+// returns the innermost element type. It returns nil if there is no such field.
 func fieldType(parent reflect.Type, name string) reflect.Type {
 	if parent == nil || parent.Kind() != reflect.Struct {
 		return nil

@@ -30,13 +30,15 @@ import (
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 )
 
-// epoch is the time of everything in an image: the time of the build would give each build another digest.
+// epoch is the timestamp of an image and of every file in it. Using the actual build time would give each build a
+// different digest.
 var epoch = time.Unix(0, 0).UTC()
 
-// compiler returns a go command that writes a static program to a file.
+// compiler returns the go command that builds a program as a static binary and writes it to the given path.
 type compiler func(program, architecture, binary string) *exec.Cmd
 
-// reproducible is the compiler of releases. Its programs contain neither paths of this machine nor the state of its git repository.
+// reproducible is the compiler for published images. Its binaries contain neither file paths of the build machine nor
+// information about the Git checkout.
 func reproducible(program, architecture, binary string) *exec.Cmd {
 	build := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", binary, "./"+program)
 	build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+architecture,
@@ -44,14 +46,18 @@ func reproducible(program, architecture, binary string) *exec.Cmd {
 	return build
 }
 
-// likeTests is the compiler of test images. It differs from go test only in flags of the linker, so it compiles no library again.
-// It needs gcc, and builds only for this machine. The linker warns of glibc's resolver, which Go does not use in an empty image.
+// likeTests is the compiler for test images. Its flags differ from those of go test only at the link step, so it reuses
+// the packages that go test has already compiled. It requires gcc, and builds only for the local architecture.
+//
+// The linker prints a warning about statically linking glibc's DNS resolver. The warning is harmless, because Go does
+// not use that resolver in an otherwise empty image.
 func likeTests(program, _, binary string) *exec.Cmd {
 	const static = "-ldflags=-s -w -linkmode=external -extldflags=-static"
 	return exec.Command("go", "build", "-buildvcs=false", static, "-o", binary, "./"+program)
 }
 
-// build returns an image of a program below root, for each architecture, and its SBOM.
+// build compiles a program in the source tree at root for each architecture. It returns the multi-platform image and
+// its software bill of materials (SBOM).
 func build(with compiler, root string, p program, version string, architectures ...string) (v1.ImageIndex, []byte, error) {
 	index := mutate.IndexMediaType(empty.Index, types.OCIImageIndex)
 	var builds []*debug.BuildInfo
@@ -108,13 +114,14 @@ func newImage(p program, binary []byte, version, architecture string) (v1.Image,
 	return mutate.ConfigFile(image, config)
 }
 
-// compile returns a static program.
+// compile builds a program as a static binary and returns the binary's content.
 func compile(with compiler, root, program, architecture string) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "image-")
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = os.RemoveAll(dir) }() // a temporary directory may stay
+	// A failure to remove the temporary directory is harmless.
+	defer func() { _ = os.RemoveAll(dir) }()
 	binary := filepath.Join(dir, "program")
 	build := with(program, architecture, binary)
 	build.Dir = root
@@ -124,7 +131,8 @@ func compile(with compiler, root, program, architecture string) ([]byte, error) 
 	return os.ReadFile(binary)
 }
 
-// push sends the images of all platforms to a registry, and the SBOM as what refers to them.
+// push uploads a multi-platform image to a registry. It then uploads the SBOM as an OCI artifact that refers to the
+// image.
 func push(image string, index v1.ImageIndex, sbom []byte) error {
 	target, err := name.ParseReference(image)
 	if err != nil {
@@ -152,20 +160,25 @@ func push(image string, index v1.ImageIndex, sbom []byte) error {
 	return remote.Write(target.Context().Digest(digest.String()), artifact, access)
 }
 
-// file is a file of an image, or a directory if its path ends with a slash. All belong to root.
+// file is an entry in a tar archive, such as an image layer. It is a directory if its path ends with a slash. All
+// entries are owned by root.
 type file struct {
 	path    string
 	mode    int64
 	content []byte
 }
 
-// system returns what a static program needs: certificate roots, and names for its user and group. The roots are
-// Mozilla's, as the Go project publishes them; they are a file so that an installation can mount its own over it.
+// system returns the base files that a static binary needs in an otherwise empty image: the root CA certificates,
+// /etc/passwd, /etc/group and /tmp. The certificates are Mozilla's, as published by the Go project. They are stored as
+// a file instead of being compiled in, so that users can mount their own CA bundle over them.
 func system() []file {
 	var roots bytes.Buffer
 	for root := range bundle.Roots() {
-		if root.Constraint == nil { // a file cannot say that a root is trusted for some names only
-			_ = pem.Encode(&roots, &pem.Block{Type: "CERTIFICATE", Bytes: root.Certificate}) // a buffer never fails
+		// Skip root certificates that are trusted only under constraints, because a PEM file cannot express
+		// constraints.
+		if root.Constraint == nil {
+			// Writing to a bytes.Buffer never fails.
+			_ = pem.Encode(&roots, &pem.Block{Type: "CERTIFICATE", Bytes: root.Certificate})
 		}
 	}
 	return []file{
@@ -185,7 +198,7 @@ func newLayer(files ...file) (v1.Layer, error) {
 	return tarball.LayerFromOpener(open, tarball.WithMediaType(types.OCILayer), tarball.WithCompressedCaching)
 }
 
-// pack returns a tar of the files.
+// pack returns a tar archive that contains the files.
 func pack(files []file) ([]byte, error) {
 	var content bytes.Buffer
 	w := tar.NewWriter(&content)
@@ -202,18 +215,19 @@ func pack(files []file) ([]byte, error) {
 	return content.Bytes(), err
 }
 
-// writeArchive writes an OCI image layout as a tar.
+// writeArchive writes an image to a tar file in the OCI image layout format.
 func writeArchive(archive, name string, index v1.ImageIndex) error {
 	dir, err := os.MkdirTemp("", "layout-")
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(dir) }() // a temporary directory may stay
+	// A failure to remove the temporary directory is harmless.
+	defer func() { _ = os.RemoveAll(dir) }()
 	target, err := layout.Write(dir, empty.Index)
 	if err != nil {
 		return err
 	}
-	// Containerd reads the first name, others the second.
+	// containerd reads the image name from the first annotation, and other tools read it from the second.
 	names := map[string]string{"io.containerd.image.name": name, "org.opencontainers.image.ref.name": name}
 	if err = target.AppendIndex(index, layout.WithAnnotations(names)); err != nil {
 		return err

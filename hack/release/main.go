@@ -1,12 +1,14 @@
-// Command release builds the image of the operator without a container engine, and the list of what is in it. The image is
-// a static program on an empty base, for two architectures. Containerd, Podman, kind and Docker 25 or later load the
-// archive. The same source gives the same digest on every machine with the same Go.
+// Command release builds the operator's image and its software bill of materials (SBOM), without a container engine.
+// The image contains a static binary on an empty base, by default for amd64 and arm64. It is written as an archive that
+// containerd, Podman, kind and Docker 25 or later can load. The build is reproducible: the same source and Go version
+// produce the same digest on every machine.
 //
 //	go -C hack/release run . -version v1.2.3 -out DIRECTORY [-push registry.example.com/team]
 //
-// With -trial, it builds the image of the reference server instead, which is no part of a release.
+// With -trial, the command instead builds the image of the reference server, a stand-in for terdut-server. That image
+// is never published.
 //
-// release.sh makes the other files of a release.
+// The script release.sh creates the other files that are published with an operator version.
 package main
 
 import (
@@ -22,12 +24,14 @@ import (
 
 const repository = "git.ryuvia.com/niklas/terdut-operator"
 
-// trialImage is the image of the reference server. No registry has its name, and config/samples/local/on-call.yaml runs it.
+// trialImage is the image name of the reference server, a stand-in for terdut-server that is used to try out the
+// operator. The image does not exist in any registry. The sample config/samples/local/on-call.yaml refers to it by this
+// name.
 const trialImage = "localhost/terdut-server-stand-in:for-trials"
 
-// program is what an image runs.
+// program describes the Go program that an image runs.
 type program struct {
-	// dir is its main package, below the root of the source tree.
+	// dir is the directory of the program's main package, relative to the root of the source tree.
 	dir                string
 	title, description string
 }
@@ -83,7 +87,8 @@ func run(with compiler, version, out, registry string, architectures []string) e
 	return err
 }
 
-// runTrial writes the image of the reference server.
+// runTrial builds the image of the reference server, a stand-in for terdut-server, and writes it to an archive. It
+// returns an error if a registry is given, because this image is never pushed.
 func runTrial(with compiler, version, out, registry string, architectures []string) error {
 	if registry != "" {
 		return errors.New("the stand-in for trials is never pushed: leave out -push, and load its archive into the cluster")

@@ -10,7 +10,8 @@ import (
 	"github.com/CycloneDX/cyclonedx-go"
 )
 
-// newSBOM lists the modules that the builds of a program are linked from, in the JSON of CycloneDX.
+// newSBOM returns a software bill of materials in CycloneDX JSON format. It lists every Go module that is linked into
+// any of the given builds of a program.
 func newSBOM(version string, builds ...*debug.BuildInfo) ([]byte, error) {
 	program := component(builds[0].Main.Path, version)
 	program.Type = cyclonedx.ComponentTypeApplication
@@ -20,7 +21,8 @@ func newSBOM(version string, builds ...*debug.BuildInfo) ([]byte, error) {
 		modules[module.BOMRef] = module
 	}
 	for _, build := range builds {
-		add("stdlib", strings.TrimPrefix(build.GoVersion, "go")) // as databases of vulnerabilities call it
+		// Vulnerability databases list the Go standard library under the name "stdlib".
+		add("stdlib", strings.TrimPrefix(build.GoVersion, "go"))
 		for _, module := range build.Deps {
 			if module.Replace != nil {
 				module = module.Replace

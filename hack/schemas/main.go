@@ -1,4 +1,4 @@
-// Command schemas writes a JSON schema for each custom resource definition, with which editors complete and check manifests.
+// Command schemas writes a JSON schema for each CRD. Editors use these schemas to complete and validate manifests.
 //
 //	schemas DEFINITIONS_DIRECTORY SCHEMAS_DIRECTORY
 package main
@@ -44,7 +44,7 @@ func run(definitions, schemas string) error {
 	return nil
 }
 
-// writeSchema writes the schema of the definition in a file into a directory.
+// writeSchema converts the CRD in the given file to a JSON schema, and writes the schema to the given directory.
 func writeSchema(file, directory string) error {
 	content, err := os.ReadFile(file)
 	if err != nil {

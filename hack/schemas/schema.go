@@ -7,8 +7,8 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 )
 
-// schema is the part of JSON Schema that the definitions need. DoNotSuggest and PatternErrorMessage are extensions that
-// editors know, and that other validators ignore.
+// schema is the subset of JSON Schema that is needed to describe the operator's CRDs. DoNotSuggest and
+// PatternErrorMessage are extensions that editors support and other validators ignore.
 type schema struct {
 	Dialect             string                 `json:"$schema,omitempty"`
 	Comment             string                 `json:"$comment,omitempty"`
@@ -32,12 +32,14 @@ type schema struct {
 	MaxProperties       *int64                 `json:"maxProperties,omitempty"`
 	Items               *schema                `json:"items,omitempty"`
 	Required            []string               `json:"required,omitempty"`
-	// AdditionalProperties is false, or the schema of the values of a map.
+	// AdditionalProperties is false for an object that rejects unknown fields. For a map, it is the schema of the map's
+	// values.
 	AdditionalProperties any                `json:"additionalProperties,omitempty"`
 	Properties           map[string]*schema `json:"properties,omitempty"`
 }
 
-// manifestSchema returns the schema of a manifest of a kind. It permits what the API server adds to one, but does not suggest it.
+// manifestSchema returns the JSON schema for a complete manifest of the CRD's kind. Fields that the API server adds,
+// such as the status, are allowed, but are marked so that editors do not suggest them.
 func manifestSchema(definition *apiextensionsv1.CustomResourceDefinitionSpec) *schema {
 	version := definition.Versions[0]
 	root := convert(version.Schema.OpenAPIV3Schema, "")
@@ -52,7 +54,7 @@ func manifestSchema(definition *apiextensionsv1.CustomResourceDefinitionSpec) *s
 	return root
 }
 
-// metadataSchema returns the fields of ObjectMeta, which definitions leave out.
+// metadataSchema returns the JSON schema for ObjectMeta, whose fields are not described in a CRD.
 func metadataSchema(scope apiextensionsv1.ResourceScope) *schema {
 	text := &schema{Type: "string"}
 	fields := map[string]*schema{
@@ -70,7 +72,9 @@ func metadataSchema(scope apiextensionsv1.ResourceScope) *schema {
 	return &schema{Type: "object", Properties: fields, AdditionalProperties: false}
 }
 
-// convert translates an OpenAPI schema, without its CEL rules. outer is the description of the list or map that has the value.
+// convert translates an OpenAPI schema to JSON Schema, and omits its CEL rules. The outer parameter is the description
+// of the enclosing list or map. It is used in the error message for a pattern mismatch if the value has no description
+// of its own.
 func convert(in *apiextensionsv1.JSONSchemaProps, outer string) *schema {
 	out := &schema{
 		Description: unwrap(in.Description), Type: in.Type, Enum: in.Enum, Default: in.Default, Pattern: in.Pattern,
@@ -100,7 +104,8 @@ func convert(in *apiextensionsv1.JSONSchemaProps, outer string) *schema {
 		out.Properties[name] = convert(&property, "")
 	}
 	for _, name := range in.Required {
-		if in.Properties[name].Default == nil { // the API server adds defaults before it validates
+		// A field with a default may be omitted, because the API server applies defaults before it validates.
+		if in.Properties[name].Default == nil {
 			out.Required = append(out.Required, name)
 		}
 	}

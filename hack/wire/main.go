@@ -1,4 +1,5 @@
-// Command wire writes the routes and the pinned properties of an OpenAPI description as Go constants.
+// Command wire generates Go constants from the OpenAPI description of terdut-server. It writes one constant for each
+// route, and one for the JSON name of each property whose Go name is pinned with x-go-name.
 //
 //	wire DESCRIPTION OUTPUT
 package main
@@ -54,7 +55,9 @@ func generate(description, output string) error {
 	return os.WriteFile(output, source, 0o644)
 }
 
-// checkRequired refuses a property that was renamed without its entry in required. Its Go field would become a pointer.
+// checkRequired returns an error if the "required" list of an OpenAPI schema contains a property that does not exist.
+// This happens when a property is renamed but the list is not updated. The renamed property would then be optional, and
+// its generated Go field would become a pointer.
 func checkRequired(document *openapi3.T) error {
 	for name, schema := range document.Components.Schemas {
 		for _, property := range schema.Value.Required {

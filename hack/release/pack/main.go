@@ -1,4 +1,5 @@
-// Command pack prints a reproducible tar.gz of files and directories. Only GNU tar has the options for that.
+// Command pack writes a reproducible tar.gz archive of files and directories to standard output. It is used instead of
+// the tar command because only GNU tar has the options that a reproducible archive requires.
 //
 //	pack DIRECTORY NAME...
 package main
@@ -24,7 +25,8 @@ func main() {
 	}
 }
 
-// pack writes the files below each name in lexical order.
+// pack writes a tar.gz archive of the named files and directories. The files in each directory are added in lexical
+// order.
 func pack(out io.Writer, files fs.FS, names ...string) error {
 	compressed := gzip.NewWriter(out)
 	archive := tar.NewWriter(compressed)
@@ -42,7 +44,8 @@ func pack(out io.Writer, files fs.FS, names ...string) error {
 	return errors.Join(archive.Close(), compressed.Close())
 }
 
-// add writes a file without its owner and time. Of its mode, it keeps only whether it is executable.
+// add writes a file to the archive without its owner and modification time. The file's mode is normalized to 0755 if it
+// is executable, and to 0644 otherwise.
 func add(archive *tar.Writer, files fs.FS, path string) error {
 	info, err := fs.Stat(files, path)
 	if err != nil {
