@@ -1,4 +1,7 @@
-{{/* The alerts of a module. Package test/integration/chart tests each of them, and that its runbook exists. */}}
+{{/*
+terdut.alerts renders the Prometheus alerting rules for one module. The tests in test/integration/chart cover every
+alert, and check that its runbook exists.
+*/}}
 {{- define "terdut.alerts" }}
 {{- $module := default "terdut" .Values.module }}
 {{- $job := printf "job=%q" (printf "%s-metrics" (include "terdut.fullname" .)) }}
@@ -43,7 +46,10 @@
     summary: {{ "{{ $labels.kind }} {{ with $labels.namespace }}{{ . }}/{{ end }}{{ $labels.name }} has not been ready for {{ $value | humanizeDuration }}: {{ $labels.reason }}" | quote }}
     runbook_url: {{ $reason | quote }}
 {{- if eq $module "terdut" }}
-{{- /* $servers has a selector for each server that the platform has chosen, or one for all. */}}
+{{- /*
+$servers contains a label selector for each TerdutServer in metrics.serviceMonitor.servers. If that list is empty, the
+alerts use $available instead, which selects all TerdutServers.
+*/}}
 {{- $available := printf "%s,kind=\"TerdutServer\",condition=\"Available\"" $job }}
 {{- $servers := list }}
 {{- range .Values.metrics.serviceMonitor.servers }}

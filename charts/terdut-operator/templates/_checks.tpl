@@ -1,4 +1,4 @@
-{{/* Checks that involve several values, which values.schema.json cannot do. */}}
+{{/* terdut.checks rejects invalid combinations of values, which values.schema.json cannot detect. */}}
 {{- define "terdut.checks" -}}
 {{- if not (or .Values.modules.terdut.enabled .Values.modules.steward.enabled .Values.modules.tend.enabled) -}}
 {{- fail "modules enables no module: set modules.terdut.enabled to true" -}}

@@ -1,6 +1,13 @@
-{{/* Checks that read the cluster. They find nothing under helm template, and so under Argo CD. */}}
+{{/*
+The checks in this file read the live cluster. They find nothing under helm template, which does not connect to a
+cluster. The same is true under Argo CD, because it renders charts with helm template.
+*/}}
 
-{{/* Lists the Deployments of this operator in a namespace, or in all, with their flags. Skips those that are scaled to zero. */}}
+{{/*
+terdut.operators returns a JSON list of the operator's Deployments in the given namespace, or in all namespaces if the
+argument is empty. Each entry includes the modules, watched namespaces and lease suffix from the Deployment's flags.
+Deployments that are scaled to zero or being deleted are skipped.
+*/}}
 {{- define "terdut.operators" }}
 {{- $found := list }}
 {{- range (lookup "apps/v1" "Deployment" . "").items }}
@@ -17,7 +24,11 @@
 {{- toJson $found }}
 {{- end }}
 
-{{/* Prints "true" for an object of this chart or of the manifests in config/. Releases up to 0.3 are known by their names. */}}
+{{/*
+terdut.isOperator returns "true" if an object was installed by this chart or by the manifests in config/. Objects from
+operator version 0.3 and earlier do not have the module label, so they are recognized by the name in their helm.sh/chart
+or app.kubernetes.io/name label.
+*/}}
 {{- define "terdut.isOperator" }}
 {{- $labels := default dict .metadata.labels }}
 {{- if or (hasKey $labels "terdut.ryuvia.com/module")
@@ -26,8 +37,14 @@
 {{- end }}
 
 {{/*
-Refuses to install a module that already runs for one of the same namespaces. A forbidden lookup fails the installation, so a
-release with watchNamespaces reads only the namespaces that it writes to. Objects with this release's names are left to Helm.
+terdut.checkOverlap fails the installation if another operator already runs the same module for one of the same
+namespaces.
+
+Helm aborts the installation if a lookup is forbidden. So with watchNamespaces, the check reads only the namespaces that
+the chart writes to, unless overlapCheck is "cluster". It then detects an operator that runs in another namespace by
+finding that operator's Role in one of the watched namespaces.
+
+The check ignores objects that have the same name as an object of this Helm release, and leaves that conflict to Helm.
 */}}
 {{- define "terdut.checkOverlap" }}
 {{- if and .Release.IsInstall (ne .Values.overlapCheck "none") }}
@@ -58,7 +75,10 @@ release with watchNamespaces reads only the namespaces that it writes to. Object
 {{- end }}
 {{- end }}
 
-{{/* Prints a warning for each module whose lease another release uses. */}}
+{{/*
+terdut.sharedLeases prints a warning during installation for each enabled module whose leader election lease is already
+used by another Helm release in the same namespace.
+*/}}
 {{- define "terdut.sharedLeases" }}
 {{- if and .Release.IsInstall (ne .Values.overlapCheck "none") }}
 {{- range include "terdut.operators" .Release.Namespace | fromJsonArray }}
@@ -71,12 +91,17 @@ Upgrade this release with --reset-then-reuse-values --set leaseSuffix={{ $.Relea
 {{- end }}
 {{- end }}
 
-{{/* Refuses an upgrade that enables a module without its definitions, unless the operator can create them in time. */}}
+{{/*
+terdut.checkDefinitions fails an upgrade if an enabled module's CRDs are missing, because helm upgrade does not install
+CRDs. The upgrade may continue if the operator can create the CRDs at startup, which requires crds.upgrade and no
+watchNamespaces. That is too late if the chart itself contains a TerdutServer or an AppClass of the module, so the
+upgrade also fails in that case.
+*/}}
 {{- define "terdut.checkDefinitions" }}
 {{- $module := default "terdut" .Values.module }}
 {{- $group := get (dict "terdut" "terdut.ryuvia.com" "steward" "platform.steward.sh" "tend" "tendtech.io") $module }}
 {{- $hasResource := get (dict "terdut" .Values.server.enabled "tend" .Values.modules.tend.class) $module }}
-{{- /* Without a cluster, Helm lists API groups but no kinds. */}}
+{{- /* Without a cluster connection, Capabilities lists API versions but not their kinds. */}}
 {{- $connected := .Capabilities.APIVersions.Has "apps/v1/Deployment" }}
 {{- if and .Release.IsUpgrade $connected (not (.Capabilities.APIVersions.Has (print $group "/v1alpha1")))
       (or $hasResource .Values.watchNamespaces (not .Values.crds.upgrade)) }}

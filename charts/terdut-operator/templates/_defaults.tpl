@@ -1,4 +1,7 @@
-{{/* Adds the values that chart 0.1 lacked: helm upgrade --reuse-values uses the old defaults in place of values.yaml. */}}
+{{/*
+terdut.defaults fills in the values that did not exist in chart version 0.1. They can be missing because helm upgrade
+--reuse-values uses the defaults of the previously installed chart instead of the current values.yaml.
+*/}}
 {{- define "terdut.defaults" }}
 {{- $modules := fromYaml "{terdut: {enabled: true}, steward: {enabled: false}, tend: {enabled: false, perimeter: {}}}" }}
 {{- $_ := set .Values "modules" (mergeOverwrite $modules (default dict .Values.modules)) }}

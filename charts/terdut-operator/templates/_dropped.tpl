@@ -1,6 +1,11 @@
-{{/* What an upgrade drops, found by comparing the release's Deployments with the new values. It finds nothing under helm template. */}}
+{{/*
+The templates in this file detect dropped values: values that were set before an upgrade and are no longer set after it.
+They compare the existing Deployments of the Helm release with the new values, so they find nothing under helm template.
+*/}}
 
-{{/* Prints a warning with the values that this upgrade drops, and the way back. */}}
+{{/*
+terdut.dropped prints a warning that lists the values dropped by this upgrade and explains how to restore them.
+*/}}
 {{- define "terdut.dropped" }}
 {{- if and .Release.IsUpgrade (ne .Values.overlapCheck "none") }}
 {{- $dropped := list }}
@@ -53,7 +58,12 @@ image.digest if the file has them, and repeat the upgrade with --values earlier-
 {{- end }}
 {{- end }}
 
-{{/* Lists the recorded paths at or below which nothing is set any more, and the lists that have become shorter. */}}
+{{/*
+terdut.droppedPaths returns a JSON list of the values that an upgrade drops. The paths argument lists the values that
+were set before the upgrade, as recorded in the Deployment's set-values annotation. A path is reported if neither it nor
+anything below it is still set. A list that has become shorter is also reported, except for watchNamespaces, which
+terdut.droppedNamespaces handles.
+*/}}
 {{- define "terdut.droppedPaths" }}
 {{- $set := printf " %s " (include "terdut.setValues" .root) }}
 {{- $dropped := list }}
@@ -70,7 +80,10 @@ image.digest if the file has them, and repeat the upgrade with --values earlier-
 {{- toJson $dropped }}
 {{- end }}
 
-{{/* Lists the namespaces that an existing container watches, and that have left watchNamespaces. */}}
+{{/*
+terdut.droppedNamespaces returns a JSON list of the namespaces that an existing operator container watches, but that are
+no longer in watchNamespaces. The result is empty if the operator now watches the whole cluster.
+*/}}
 {{- define "terdut.droppedNamespaces" }}
 {{- $watched := .root.Values.watchNamespaces }}
 {{- $dropped := list }}
@@ -82,7 +95,11 @@ image.digest if the file has them, and repeat the upgrade with --values earlier-
 {{- toJson $dropped }}
 {{- end }}
 
-{{/* Lists the values that the flags of an existing container stand for, and that are no longer set. Charts before 0.8 record no paths. */}}
+{{/*
+terdut.droppedFlags infers from the flags of an existing operator container which values were set before an upgrade, and
+returns a JSON list of those that are no longer set. It is the fallback for Deployments from chart versions before 0.8,
+which do not have the set-values annotation.
+*/}}
 {{- define "terdut.droppedFlags" }}
 {{- $values := .root.Values }}
 {{- $dropped := list }}
@@ -98,7 +115,7 @@ image.digest if the file has them, and repeat the upgrade with --values earlier-
 {{- end }}
 {{- $kept := list }}
 {{- range $flags }}
-  {{- /* The operator's own image is the default, and no setting. */}}
+  {{- /* The wait image defaults to the operator's image, so that flag counts only if waitImage is set. */}}
   {{- if or (ne . (print "--steward-wait-image=" (include "terdut.image" $.root))) (default dict $values.modules.steward.site).waitImage }}
     {{- $kept = append $kept (include "terdut.valueOfFlag" .) }}
   {{- end }}
@@ -112,7 +129,11 @@ image.digest if the file has them, and repeat the upgrade with --values earlier-
 {{- toJson $dropped }}
 {{- end }}
 
-{{/* Prints the value that an argument such as --steward-backup-store=backups comes from, or nothing if it is no site setting. */}}
+{{/*
+terdut.valueOfFlag returns the path of the chart value that produces an operator argument. For example, it returns
+modules.steward.site.backupStore for --steward-backup-store=backups. It returns nothing for arguments other than
+--default-gateway and the --steward-* flags.
+*/}}
 {{- define "terdut.valueOfFlag" }}
 {{- $flag := regexFind "^[^=]*" . }}
 {{- $setting := trimPrefix (print $flag "=") . }}

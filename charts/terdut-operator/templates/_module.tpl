@@ -1,4 +1,8 @@
-{{/* A module beside module terdut: the same objects under other names, and what terdut.<module> adds. */}}
+{{/*
+terdut.module renders the steward or tend module, if it is enabled. It reuses the templates of the terdut module, and
+adds the module's name as a suffix to the object names. Unless watchNamespaces is set, it also renders the module's
+ClusterRoles and the objects in the template terdut.<module>.
+*/}}
 {{- define "terdut.module" }}
 {{- if (index .Values.modules .module).enabled }}
 {{- $values := mergeOverwrite (deepCopy .Values) (dict

@@ -2,7 +2,10 @@
 {{- default .Chart.Name .Values.nameOverride | trunc 63 | trimSuffix "-" -}}
 {{- end }}
 
-{{/* At most 47 characters, because some names end with -leader-election. */}}
+{{/*
+terdut.fullname returns the base name of the chart's objects. It is limited to 47 characters so that a name with the
+-leader-election suffix does not exceed 63.
+*/}}
 {{- define "terdut.fullname" -}}
 {{- $name := include "terdut.name" . -}}
 {{- if .Values.fullnameOverride -}}
@@ -23,7 +26,10 @@
 {{- end -}}
 {{- end }}
 
-{{/* A selector is immutable: these labels must stay the same in all versions of the chart. */}}
+{{/*
+terdut.selector returns the labels that select the operator's pods. A Deployment's selector is immutable, so these
+labels must stay the same in all versions of the chart.
+*/}}
 {{- define "terdut.selector" -}}
 app.kubernetes.io/name: {{ include "terdut.name" . }}
 app.kubernetes.io/instance: {{ .Release.Name }}
@@ -36,7 +42,11 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- end }}
 
-{{/* Marks an operator for other releases and for the plugin. The other labels follow the chart's name, which an alias changes. */}}
+{{/*
+terdut.moduleLabel returns the label by which other Helm releases and the kubectl plugin recognize an installed
+operator. They cannot rely on the standard labels, because those contain the chart's name, which changes if a parent
+chart includes this chart under an alias.
+*/}}
 {{- define "terdut.moduleLabel" -}}
 terdut.ryuvia.com/module: {{ default "terdut" .Values.module }}
 {{- end }}

@@ -1,10 +1,13 @@
-{{/* The rules of a role, from the copy of a manifest in config/. */}}
+{{/*
+terdut.rules returns the RBAC rules of the given role. It reads them from the chart's rbac directory, which contains
+copies of the role manifests in config/.
+*/}}
 {{- define "terdut.rules" -}}
 {{- $role := .Files.Get (printf "rbac/%s.yaml" .role) | fromYaml -}}
 {{- toYaml $role.rules -}}
 {{- end }}
 
-{{/* A ClusterRole for the operator, one for each module, and its binding. */}}
+{{/* terdut.clusterRole renders a ClusterRole for one module, and binds it to that module's ServiceAccount. */}}
 {{- define "terdut.clusterRole" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

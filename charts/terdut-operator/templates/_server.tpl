@@ -1,4 +1,7 @@
-{{/* A map without empty values (null, "", [] and {}; not false and 0), as YAML. */}}
+{{/*
+terdut.compact returns a map as YAML, with empty values (null, "", [] and {}) removed from it and from its nested maps.
+The values false and 0 are kept.
+*/}}
 {{- define "terdut.compact" -}}
 {{- $out := dict -}}
 {{- range $key, $value := . -}}
@@ -12,14 +15,17 @@
 {{- toYaml $out -}}
 {{- end }}
 
-{{/* A reference to a Secret, or nothing if it has no name. */}}
+{{/* terdut.secret returns a Secret reference as YAML. It returns nothing if the reference has no name. */}}
 {{- define "terdut.secret" -}}
 {{- if and . .name -}}
 {{- include "terdut.compact" . -}}
 {{- end -}}
 {{- end }}
 
-{{/* The spec of a TerdutServer, from values with the keys of the terdut-server chart. */}}
+{{/*
+terdut.server.spec converts the server values, which use the keys of the terdut-server chart, into the spec of a
+TerdutServer.
+*/}}
 {{- define "terdut.server.spec" -}}
 {{- $values := . -}}
 {{- $networking := merge (dict "gatewayListener" .networking.listener) (omit .networking "listener") -}}

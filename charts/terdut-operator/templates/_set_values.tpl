@@ -1,6 +1,10 @@
 {{/*
-Prints the paths of the values that differ from their defaults, separated by spaces, and never a value. A template cannot read
-values.yaml, so defaults.yaml is a copy. The omitted keys come from Helm, or from a parent chart.
+terdut.setValues returns the space-separated paths of all values that differ from their defaults. It never includes the
+values themselves. The result is stored in an annotation on the Deployment, so that the next upgrade can warn about
+values that are no longer set.
+
+Templates cannot read values.yaml, so the defaults come from its copy, defaults.yaml. The omitted keys are added by Helm
+or by a parent chart.
 */}}
 {{- define "terdut.setValues" }}
 {{- $values := omit .Values "global" "enabled" "terdut" "steward" "tend" }}
@@ -8,8 +12,9 @@ values.yaml, so defaults.yaml is a copy. The omitted keys come from Helm, or fro
 {{- end }}
 
 {{/*
-Prints the paths in one map, each after a space. A default that was removed with null counts as set. Each entry of a list after
-the first has a path too, such as extraArgs[1], so that a shorter list is noticed.
+terdut.setPaths returns the paths of the values in one map that differ from their defaults, each preceded by a space. A
+default that the user removed by setting it to null counts as a difference. For a list, every entry after the first also
+has its own path, such as extraArgs[1], so that an upgrade can detect that the list has become shorter.
 */}}
 {{- define "terdut.setPaths" }}
 {{- range $key := keys .values .defaults | uniq | sortAlpha }}

@@ -1,11 +1,13 @@
 {{/*
-The variables and validations of one set of rules. Each rule has a variable <rule>Refused, which describes what the request adds
-and the rule does not allow. What the stored Application has already is never in it. The API server evaluates only the
-variables that a validation needs.
+terdut.rules.checks renders the CEL variables and validations of the admission policy for one rule set.
+
+Each rule has a variable named <rule>Refused, which lists the violations that the request introduces. The list never
+includes a violation that the stored Application already has. The API server evaluates a variable only if a validation
+uses it.
 */}}
 {{- define "terdut.rules.checks" }}
 {{- $rules := .rules }}
-{{- /* What each rule of the set allows, as text. */}}
+{{- /* $allows maps each rule in the set to the text that follows "Allowed:" in its error message. */}}
 {{- $allows := dict }}
   variables:
     # The new spec and the stored one. Each variable that maps this list has the same two entries.
@@ -90,7 +92,10 @@ variables that a validation needs.
         .map(host, 'spec.route.hostnames has ' + host)
     {{- end }}
 
-    {{- /* A set that lists only one kind of route allows none of the other, by which a team could go around it. */}}
+    {{- /*
+    If a rule set lists only Gateways or only Ingress classes, it forbids all routes of the other kind. Otherwise, a
+    team could bypass the rule by using the other kind of route.
+    */}}
     {{- if or $rules.gateways $rules.ingressClasses }}
     {{- $gateways := default list $rules.gateways }}
     {{- $classes := default list $rules.ingressClasses }}
@@ -202,7 +207,10 @@ variables that a validation needs.
     {{- end }}
 {{- end }}
 
-{{/* A CEL list of the given strings, in which __NAMESPACE__ is the namespace of the Application. */}}
+{{/*
+terdut.rules.list returns a CEL expression for the given list of strings. The expression replaces __NAMESPACE__ in each
+string with the namespace of the Application.
+*/}}
 {{- define "terdut.rules.list" -}}
 {{ toJson . }}.map(entry, string(entry).replace('__NAMESPACE__', request.namespace))
 {{- end }}

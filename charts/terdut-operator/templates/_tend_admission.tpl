@@ -1,4 +1,8 @@
-{{/* The admission policies for Apps. Without MutatingAdmissionPolicies, the API server checks names instead of writing them. */}}
+{{/*
+terdut.tend.admission renders the admission policies for Apps and their sandboxes. If the cluster supports
+MutatingAdmissionPolicies, the API server writes the requesting user's name into the App's requestedBy fields.
+Otherwise, users must set those fields themselves, and the API server validates them.
+*/}}
 {{- define "terdut.tend.admission" }}
 {{- $name := include "terdut.fullname" . }}
 {{- $writes := .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy" }}
@@ -15,7 +19,10 @@ metadata:
 spec:
   matchConstraints:
     {{- if $writes }}
-    {{- /* These are the API server's defaults. Without them, Argo CD reports a MutatingAdmissionPolicy as OutOfSync. */}}
+    {{- /*
+    The next three fields repeat the API server's defaults. If they are omitted, Argo CD reports the
+    MutatingAdmissionPolicy as OutOfSync.
+    */}}
     matchPolicy: Equivalent
     namespaceSelector: {}
     objectSelector: {}

@@ -1,4 +1,7 @@
-{{/* The network policies of the AppClass that the chart creates. */}}
+{{/*
+terdut.tend.perimeter converts the modules.tend.perimeter values into the network policies of the AppClass that the
+chart creates.
+*/}}
 {{- define "terdut.tend.perimeter" }}
 {{- $dns := .dns | default dict }}
 {{- $edge := concat (.edge | default list) (.operators | default list) }}

@@ -1,6 +1,6 @@
 {{- include "terdut.defaults" . -}}
 {{- include "terdut.checks" . -}}
-{{/* The Deployment of the operator. */}}
+{{/* terdut.deployment renders the operator's Deployment for one module. */}}
 {{- define "terdut.deployment" }}
 {{- include "terdut.checkOverlap" . }}
 {{- include "terdut.checkDefinitions" . }}
@@ -70,7 +70,7 @@ spec:
             {{- end }}
           {{- $env := .Values.extraEnv | default list }}
           {{- if not (contains "\"GOMEMLIMIT\"" (toJson $env)) }}
-          {{- /* Go collects garbage more often as it nears the memory limit. */}}
+          {{- /* GOMEMLIMIT makes Go collect garbage more often as the process nears the container's memory limit. */}}
           {{- $env = append $env (fromYaml "{name: GOMEMLIMIT, valueFrom: {resourceFieldRef: {resource: limits.memory, divisor: '1'}}}") }}
           {{- end }}
           {{- with $env }}
@@ -126,7 +126,10 @@ spec:
       {{- end }}
       {{- end }}
       {{- if not $covered }}
-      {{- /* The lease keeps a pod on a lost node from working beside its replacement. */}}
+      {{- /*
+      Evict the pod from a failed node after only 30 seconds. This is safe even if the old pod is still running, because
+      the leader election lease prevents it from reconciling at the same time as its replacement.
+      */}}
       {{- $tolerations = append $tolerations (dict "key" $taint "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 30) }}
       {{- end }}
       {{- end }}

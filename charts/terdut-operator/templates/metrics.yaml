@@ -1,5 +1,8 @@
 {{- include "terdut.defaults" . -}}
-{{/* The Service for metrics, and what Prometheus and Grafana read. */}}
+{{/*
+terdut.metrics renders one module's metrics Service and, if they are enabled, its ServiceMonitor, PrometheusRule and
+Grafana dashboard.
+*/}}
 {{- define "terdut.metrics" }}
 {{- if .Values.metrics.enabled }}
 apiVersion: v1

@@ -1,5 +1,5 @@
 {{- include "terdut.defaults" . -}}
-{{/* The NetworkPolicy of the operator. */}}
+{{/* terdut.networkPolicy renders the NetworkPolicy for the operator pods of one module. */}}
 {{- define "terdut.networkPolicy" }}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1

@@ -1,5 +1,5 @@
 {{- include "terdut.defaults" . -}}
-{{/* The PodDisruptionBudget of the operator. */}}
+{{/* terdut.disruptionBudget renders the PodDisruptionBudget for the operator pods of one module. */}}
 {{- define "terdut.disruptionBudget" }}
 {{- if .Values.podDisruptionBudget.enabled }}
 apiVersion: policy/v1

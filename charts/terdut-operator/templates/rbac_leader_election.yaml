@@ -1,5 +1,5 @@
 {{- include "terdut.defaults" . -}}
-{{/* The rights of the operator in its own namespace. */}}
+{{/* terdut.leaderElection renders the Role and RoleBinding for leader election in the operator's own namespace. */}}
 {{- define "terdut.leaderElection" }}
 # The lease of the replica that works, and the Events about it.
 apiVersion: rbac.authorization.k8s.io/v1

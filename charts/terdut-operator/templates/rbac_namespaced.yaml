@@ -1,5 +1,5 @@
 {{- include "terdut.defaults" . -}}
-{{/* The rights of a module in the watched namespaces. */}}
+{{/* terdut.namespacedRoles renders a module's Role and RoleBinding in each of the watchNamespaces. */}}
 {{- define "terdut.namespacedRoles" }}
 {{- range .Values.watchNamespaces }}
 ---

@@ -1,11 +1,17 @@
 {{- include "terdut.defaults" . -}}
-{{/* Each set of modules.steward.rules is one admission policy for Applications. See docs/operate/rules.md. */}}
+{{/*
+Each rule set in modules.steward.rules becomes one ValidatingAdmissionPolicy for Applications.
+See docs/operate/rules.md.
+*/}}
 {{- if .Values.modules.steward.enabled }}
 {{- range $set, $rules := .Values.modules.steward.rules }}
 {{- if $rules }}
 {{- $name := printf "%s-rules-%s" (include "terdut.fullname" $) $set }}
 {{- if $.Values.watchNamespaces }}
-{{- /* Releases in other namespaces may have the same name. */}}
+{{- /*
+The policy is cluster-scoped, and a Helm release in another namespace may have the same name as this one. Append the
+namespace to keep the policy's name unique.
+*/}}
 {{- $name = printf "%s.%s" $name $.Release.Namespace }}
 {{- end }}
 ---

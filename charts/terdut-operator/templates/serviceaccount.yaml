@@ -1,5 +1,5 @@
 {{- include "terdut.defaults" . -}}
-{{/* The ServiceAccount of the operator. */}}
+{{/* terdut.account renders the operator's ServiceAccount for one module. */}}
 {{- define "terdut.account" }}
 {{- if .Values.serviceAccount.create }}
 apiVersion: v1

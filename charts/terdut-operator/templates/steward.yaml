@@ -1,5 +1,5 @@
 {{- include "terdut.defaults" . -}}
-{{/* The flags with the site settings of module steward. */}}
+{{/* terdut.site converts the modules.steward.site values into a YAML list of operator flags. */}}
 {{- define "terdut.site" -}}
 {{- with .Values.modules.steward.site -}}
 {{- $labels := list -}}
@@ -32,7 +32,11 @@
 - --steward-prober-domains={{ join "," .domains }}
 {{- end }}
 {{- end }}
-{{/* The flags for NetworkPolicies. The pull secrets of the operator do not exist in the namespaces of teams. */}}
+{{/*
+terdut.site.network returns the operator flags related to NetworkPolicies: the peers and the wait image. The wait image
+defaults to the operator's image. If imagePullSecrets is set, the wait is disabled by default, because the operator's
+pull secrets do not exist in the teams' namespaces.
+*/}}
 {{- define "terdut.site.network" }}
 {{- $site := .Values.modules.steward.site | default dict }}
 {{- range $role, $peers := $site.peers }}
