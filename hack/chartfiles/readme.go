@@ -60,11 +60,14 @@ func table(values string) (string, error) {
 		depth := len(key[1]) / 2
 		path = append(path[:depth], key[2])
 		name := strings.Join(path, ".")
+		isInsideDocumented := documented >= 0 && depth > documented
+		if !isDocumented && isInsideDocumented {
+			continue
+		}
 		switch {
 		case isDocumented:
 			documented = depth
 			out += fmt.Sprintf("| `%s` | %s | %s |\n", name, defaultOf(defaults, path), text)
-		case documented >= 0 && depth > documented:
 		case strings.TrimSpace(key[3]) != "":
 			return "", fmt.Errorf("values.yaml does not document %s: add a comment that begins with \"# --\"", name)
 		default:

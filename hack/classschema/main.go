@@ -52,16 +52,16 @@ func main() {
 	}
 }
 
-func run(definitionFile, schemaFile string) error {
-	content, err := os.ReadFile(definitionFile)
+func run(crdFile, schemaFile string) error {
+	content, err := os.ReadFile(crdFile)
 	if err != nil {
 		return err
 	}
-	var definition apiextensionsv1.CustomResourceDefinition
-	if err = yaml.Unmarshal(content, &definition); err != nil {
-		return fmt.Errorf("%s: %w", definitionFile, err)
+	var crd apiextensionsv1.CustomResourceDefinition
+	if err = yaml.Unmarshal(content, &crd); err != nil {
+		return fmt.Errorf("%s: %w", crdFile, err)
 	}
-	spec := definition.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
+	spec := crd.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"]
 	// The CRD requires at least one policy. The chart value does not, because the chart generates the policies if they
 	// are missing or empty.
 	spec.Required = slices.DeleteFunc(spec.Required, func(name string) bool { return name == "policies" })

@@ -76,7 +76,7 @@ func schemas(root string) (map[string]*schema, error) {
 		return nil, fmt.Errorf("%s has no definitions in config/crd", root)
 	}
 	for _, file := range files {
-		var definition struct {
+		var crd struct {
 			Metadata struct{ Name string }
 			Spec     struct {
 				Versions []struct {
@@ -86,12 +86,12 @@ func schemas(root string) (map[string]*schema, error) {
 				}
 			}
 		}
-		if err = readYAML(file, &definition); err != nil {
+		if err = readYAML(file, &crd); err != nil {
 			return nil, err
 		}
-		for _, v := range definition.Spec.Versions {
+		for _, v := range crd.Spec.Versions {
 			if v.Served {
-				all[definition.Metadata.Name+"/"+v.Name] = v.Schema.OpenAPIV3Schema
+				all[crd.Metadata.Name+"/"+v.Name] = v.Schema.OpenAPIV3Schema
 			}
 		}
 	}

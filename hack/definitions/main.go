@@ -48,8 +48,8 @@ func run(version, config string) error {
 		return fmt.Errorf("%s/crd has no definitions", config)
 	}
 	for _, file := range files {
-		isOfTerdut := strings.HasPrefix(filepath.Base(file), "terdut")
-		err = errors.Join(err, edit(file, func(text string) string { return finish(text, version, isOfTerdut) }))
+		isTerdutCRD := strings.HasPrefix(filepath.Base(file), "terdut")
+		err = errors.Join(err, edit(file, func(text string) string { return finish(text, version, isTerdutCRD) }))
 	}
 	setTag := func(text string) string { return imageTag.ReplaceAllLiteralString(text, "newTag: "+version) }
 	return errors.Join(err, edit(filepath.Join(config, "manager", "kustomization.yaml"), setTag))
@@ -59,10 +59,10 @@ func run(version, config string) error {
 //   - Quantities and int32 fields are validated more strictly.
 //   - An annotation records the operator version.
 //   - Annotations prevent Argo CD and Flux from pruning the CRD, which would delete all of its custom resources.
-func finish(text, version string, isOfTerdut bool) string {
+func finish(text, version string, isTerdutCRD bool) string {
 	patternEnd := `)?$`
 	// The CRDs of the terdut module have always accepted integer exponents such as 129e6, so they must continue to.
-	if isOfTerdut {
+	if isTerdutCRD {
 		patternEnd = `|[eE][-+]?[0-9]{1,2})?$`
 	}
 	text = exponent.ReplaceAllLiteralString(text, patternEnd)

@@ -43,33 +43,33 @@ func main() {
 	}
 }
 
-func run(definitions, pages string) error {
+func run(crdDir, pages string) error {
 	scheme := runtime.NewScheme()
 	if err := errors.Join(steward.AddToScheme(scheme), tend.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)); err != nil {
 		return err
 	}
-	files, err := filepath.Glob(filepath.Join(definitions, "*_*.yaml"))
+	files, err := filepath.Glob(filepath.Join(crdDir, "*_*.yaml"))
 	if err != nil {
 		return err
 	}
 	if len(files) == 0 {
-		return fmt.Errorf("%s has no definitions", definitions)
+		return fmt.Errorf("%s has no definitions", crdDir)
 	}
 	index := introduction
 	for _, file := range files {
-		definition, readErr := readDefinition(file)
+		crd, readErr := readCRD(file)
 		if readErr != nil {
 			return readErr
 		}
-		kind := schema.GroupVersionKind{Group: definition.Group, Version: definition.Versions[0].Name, Kind: definition.Names.Kind}
+		kind := schema.GroupVersionKind{Group: crd.Group, Version: crd.Versions[0].Name, Kind: crd.Names.Kind}
 		goType, ok := scheme.AllKnownTypes()[kind]
 		if !ok {
 			return fmt.Errorf("%s has no Go type: add its package to the scheme in hack/reference", kind)
 		}
-		if err = write(pages, kind.Kind, notice+page(definition, goType)); err != nil {
+		if err = write(pages, kind.Kind, notice+page(crd, goType)); err != nil {
 			return err
 		}
-		index += fmt.Sprintf("| [%s](%[1]s.md) | `%s` | %s |\n", kind.Kind, kind.GroupVersion(), codes(definition.Names.ShortNames))
+		index += fmt.Sprintf("| [%s](%[1]s.md) | `%s` | %s |\n", kind.Kind, kind.GroupVersion(), codes(crd.Names.ShortNames))
 	}
 	if err = write(pages, "README", notice+index); err != nil {
 		return err
@@ -77,16 +77,16 @@ func run(definitions, pages string) error {
 	return writeHelpPages(pages)
 }
 
-func readDefinition(file string) (*apiextensionsv1.CustomResourceDefinitionSpec, error) {
+func readCRD(file string) (*apiextensionsv1.CustomResourceDefinitionSpec, error) {
 	content, err := os.ReadFile(file)
 	if err != nil {
 		return nil, err
 	}
-	var definition apiextensionsv1.CustomResourceDefinition
-	if err = yaml.Unmarshal(content, &definition); err != nil {
+	var crd apiextensionsv1.CustomResourceDefinition
+	if err = yaml.Unmarshal(content, &crd); err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
-	return &definition.Spec, nil
+	return &crd.Spec, nil
 }
 
 func write(directory, name, text string) error {

@@ -30,16 +30,16 @@ func (w *writer) printf(format string, args ...any) { fmt.Fprintf(&w.Builder, fo
 
 // page returns the Markdown reference page for a CRD. The goType parameter is the Go type of the custom resource. It is
 // used to recognize fields with a standard Kubernetes type, which the page does not expand.
-func page(definition *apiextensionsv1.CustomResourceDefinitionSpec, goType reflect.Type) string {
-	version := &definition.Versions[0]
+func page(crd *apiextensionsv1.CustomResourceDefinitionSpec, goType reflect.Type) string {
+	version := &crd.Versions[0]
 	root := version.Schema.OpenAPIV3Schema
 	scope := "in a namespace"
-	if definition.Scope == apiextensionsv1.ClusterScoped {
+	if crd.Scope == apiextensionsv1.ClusterScoped {
 		scope = "cluster-scoped"
 	}
 	w := &writer{}
-	w.printf("# %s\n\n", definition.Names.Kind)
-	w.printf("`%s/%s`, short name %s, %s.\n", definition.Group, version.Name, codes(definition.Names.ShortNames), scope)
+	w.printf("# %s\n\n", crd.Names.Kind)
+	w.printf("`%s/%s`, short name %s, %s.\n", crd.Group, version.Name, codes(crd.Names.ShortNames), scope)
 	for paragraph := range strings.SplitSeq(root.Description, "\n\n") {
 		w.printf("\n%s\n", text(paragraph))
 	}

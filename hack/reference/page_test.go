@@ -38,14 +38,14 @@ versions:
 
 func TestPage(t *testing.T) {
 	g := NewWithT(t)
-	var definition apiextensionsv1.CustomResourceDefinitionSpec
-	g.Expect(yaml.UnmarshalStrict([]byte(thingDefinition), &definition)).To(Succeed())
+	var crd apiextensionsv1.CustomResourceDefinitionSpec
+	g.Expect(yaml.UnmarshalStrict([]byte(thingDefinition), &crd)).To(Succeed())
 	type thing struct {
 		Spec struct {
 			Env *[]corev1.EnvVar `json:"env,omitempty"`
 		} `json:"spec"`
 	}
-	got := page(&definition, reflect.TypeFor[thing]())
+	got := page(&crd, reflect.TypeFor[thing]())
 	for _, want := range []string{
 		"`example.com/v1`, short name `th`, cluster-scoped.\n\nThing has a Secret \\<name>-key.\n",
 		"| `env` | list of `EnvVar` of Kubernetes | env. |\n",
@@ -63,9 +63,9 @@ func TestPage(t *testing.T) {
 
 func TestPageBeginsWithTheWorkload(t *testing.T) {
 	g := NewWithT(t)
-	definition, err := readDefinition("../../config/crd/platform.steward.sh_applications.yaml")
+	crd, err := readCRD("../../config/crd/platform.steward.sh_applications.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	got := page(definition, reflect.TypeFor[steward.Application]())
+	got := page(crd, reflect.TypeFor[steward.Application]())
 	g.Expect(got).To(ContainSubstring("## spec\n\n| Field | Type | Description |\n|---|---|---|\n| `workload` |"))
 	headings := regexp.MustCompile(`(?m)^##+ .*`).FindAllString(got, -1)
 	g.Expect(headings[:2]).To(Equal([]string{"## spec", "## spec.workload"}))

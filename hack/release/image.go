@@ -37,21 +37,21 @@ var epoch = time.Unix(0, 0).UTC()
 // compiler returns the go command that builds a program as a static binary and writes it to the given path.
 type compiler func(program, architecture, binary string) *exec.Cmd
 
-// reproducible is the compiler for published images. Its binaries contain neither file paths of the build machine nor
-// information about the Git checkout.
-func reproducible(program, architecture, binary string) *exec.Cmd {
+// reproducibleCompiler is the compiler for published images. Its binaries contain neither file paths of the build
+// machine nor information about the Git checkout.
+func reproducibleCompiler(program, architecture, binary string) *exec.Cmd {
 	build := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", binary, "./"+program)
 	build.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS=linux", "GOARCH="+architecture,
 		"GOAMD64=v1", "GOARM64=v8.0", "GOFLAGS=-mod=readonly", "GOWORK=off")
 	return build
 }
 
-// likeTests is the compiler for test images. Its flags differ from those of go test only at the link step, so it reuses
-// the packages that go test has already compiled. It requires gcc, and builds only for the local architecture.
+// testCompiler is the compiler for test images. Its flags differ from those of go test only at the link step, so it
+// reuses the packages that go test has already compiled. It requires gcc, and builds only for the local architecture.
 //
 // The linker prints a warning about statically linking glibc's DNS resolver. The warning is harmless, because Go does
 // not use that resolver in an otherwise empty image.
-func likeTests(program, _, binary string) *exec.Cmd {
+func testCompiler(program, _, binary string) *exec.Cmd {
 	const static = "-ldflags=-s -w -linkmode=external -extldflags=-static"
 	return exec.Command("go", "build", "-buildvcs=false", static, "-o", binary, "./"+program)
 }
@@ -93,7 +93,8 @@ func newImage(p program, binary []byte, version, architecture string) (v1.Image,
 	if err != nil {
 		return nil, err
 	}
-	image, err := mutate.AppendLayers(mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON), base, top)
+	emptyImage := mutate.ConfigMediaType(mutate.MediaType(empty.Image, types.OCIManifestSchema1), types.OCIConfigJSON)
+	image, err := mutate.AppendLayers(emptyImage, base, top)
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ func buildHello(t *testing.T, version string) (image v1.ImageIndex, digest, arch
 	if err != nil {
 		t.Fatal(err)
 	}
-	if image, _, err = build(reproducible, dir, program{dir: "cmd/hello"}, version, "amd64", "arm64"); err != nil {
+	if image, _, err = build(reproducibleCompiler, dir, program{dir: "cmd/hello"}, version, "amd64", "arm64"); err != nil {
 		t.Fatal(err)
 	}
 	hash, err := image.Digest()

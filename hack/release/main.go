@@ -49,9 +49,9 @@ func main() {
 	forTests := flag.Bool("for-tests", false, "link an image for this machine from the packages that go test has compiled; not reproducible")
 	trial := flag.Bool("trial", false, "build the stand-in for terdut-server instead of the operator")
 	flag.Parse()
-	with := reproducible
+	with := reproducibleCompiler
 	if *forTests {
-		with = likeTests
+		with = testCompiler
 		*architectures = runtime.GOARCH
 	}
 	write := run

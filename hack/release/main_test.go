@@ -7,7 +7,7 @@ import (
 )
 
 func TestTrialImageIsNeverPushed(t *testing.T) {
-	err := runTrial(reproducible, "v1", t.TempDir(), "registry.invalid/team", nil)
+	err := runTrial(reproducibleCompiler, "v1", t.TempDir(), "registry.invalid/team", nil)
 	if err == nil || !strings.Contains(err.Error(), "never pushed") {
 		t.Errorf("got %v", err)
 	}

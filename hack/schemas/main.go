@@ -25,13 +25,13 @@ func main() {
 	}
 }
 
-func run(definitions, schemas string) error {
-	files, err := filepath.Glob(filepath.Join(definitions, "*_*.yaml"))
+func run(crdDir, schemas string) error {
+	files, err := filepath.Glob(filepath.Join(crdDir, "*_*.yaml"))
 	if err != nil {
 		return err
 	}
 	if len(files) == 0 {
-		return fmt.Errorf("%s has no definitions", definitions)
+		return fmt.Errorf("%s has no definitions", crdDir)
 	}
 	if err = os.MkdirAll(schemas, 0o755); err != nil {
 		return err
@@ -50,16 +50,16 @@ func writeSchema(file, directory string) error {
 	if err != nil {
 		return err
 	}
-	var definition apiextensionsv1.CustomResourceDefinition
-	if err = yaml.Unmarshal(content, &definition); err != nil {
+	var crd apiextensionsv1.CustomResourceDefinition
+	if err = yaml.Unmarshal(content, &crd); err != nil {
 		return err
 	}
 	var out bytes.Buffer
 	encoder := json.NewEncoder(&out)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
-	if err = encoder.Encode(manifestSchema(&definition.Spec)); err != nil {
+	if err = encoder.Encode(manifestSchema(&crd.Spec)); err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(directory, definition.Spec.Names.Singular+".schema.json"), out.Bytes(), 0o644)
+	return os.WriteFile(filepath.Join(directory, crd.Spec.Names.Singular+".schema.json"), out.Bytes(), 0o644)
 }

@@ -40,16 +40,16 @@ type schema struct {
 
 // manifestSchema returns the JSON schema for a complete manifest of the CRD's kind. Fields that the API server adds,
 // such as the status, are allowed, but are marked so that editors do not suggest them.
-func manifestSchema(definition *apiextensionsv1.CustomResourceDefinitionSpec) *schema {
-	version := definition.Versions[0]
+func manifestSchema(crd *apiextensionsv1.CustomResourceDefinitionSpec) *schema {
+	version := crd.Versions[0]
 	root := convert(version.Schema.OpenAPIV3Schema, "")
 	root.Dialect = "http://json-schema.org/draft-07/schema#"
 	root.Comment = "Generated from api/ by make generate. Do not edit."
-	root.Title = definition.Names.Kind
+	root.Title = crd.Names.Kind
 	root.Required = append([]string{"apiVersion", "kind", "metadata"}, root.Required...)
-	root.Properties["apiVersion"] = &schema{Type: "string", Const: definition.Group + "/" + version.Name}
-	root.Properties["kind"] = &schema{Type: "string", Const: definition.Names.Kind}
-	root.Properties["metadata"] = metadataSchema(definition.Scope)
+	root.Properties["apiVersion"] = &schema{Type: "string", Const: crd.Group + "/" + version.Name}
+	root.Properties["kind"] = &schema{Type: "string", Const: crd.Names.Kind}
+	root.Properties["metadata"] = metadataSchema(crd.Scope)
 	root.Properties["status"] = &schema{DoNotSuggest: true}
 	return root
 }
