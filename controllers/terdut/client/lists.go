@@ -226,14 +226,14 @@ func newLists(api *terdutapi.Client, resync time.Duration, now func() time.Time)
 }
 
 // Share registers a running reconcile that may read the list of teams or the list of service accounts. The caller must
-// call end when the reconcile finishes. While several reconciles are registered, requests for these lists are delayed
-// briefly so that the reconciles can share one response. A single reconcile is never delayed.
+// call the returned function when the reconcile finishes. While several reconciles are registered, requests for these
+// lists are delayed briefly so that the reconciles can share one response. A single reconcile is never delayed.
 func (l *lists) Share() (end func()) {
 	l.sharers.Add(1)
 	return func() { l.sharers.Add(-1) }
 }
 
-// ofTeam returns the cached list for the given team from all, and creates it on first use.
+// ofTeam returns a team's cached list from a map that is indexed by team ID. It creates the list on first use.
 func ofTeam[T any](l *lists, all map[int64]*list[T], team int64, read func(context.Context, int64) ([]T, error)) *list[T] {
 	l.mu.Lock()
 	defer l.mu.Unlock()

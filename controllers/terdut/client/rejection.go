@@ -10,9 +10,9 @@ import (
 )
 
 // Refused reports whether the server rejected a write with a 4xx status, which means that nothing was changed. The
-// following errors do not count, because they are not about the content of the write:
-//   - a 401, which concerns the operator's API key
-//   - a 408 or 429, which concern timing
+// following errors do not count, because they are not caused by the content of the write:
+//   - a 401, which rejects the operator's API key
+//   - a 408 (timeout) or a 429 (rate limit)
 //   - a failure of the GET request that reads the object back
 func Refused(err error) bool {
 	response, responded := errors.AsType[*terdutapi.Error](err)
@@ -54,7 +54,8 @@ func sending(sent specContent, err error) error {
 	return rejection{err, sent}
 }
 
-// sentWith returns the kind of spec data that sending attached to err, or nothingOfSpec if err has no such annotation.
+// sentWith returns the kind of spec data that a rejected request contained. It returns nothingOfSpec unless the error
+// was annotated by the sending function.
 func sentWith(err error) specContent {
 	rejected, _ := errors.AsType[rejection](err)
 	return rejected.sent

@@ -307,8 +307,8 @@ func confirmDeleted[T any](ctx context.Context, l *list[T], route string, err er
 }
 
 // explainTeamRequest converts the error from a request for a team's subresource into a status.Error. After a 404, it
-// checks whether the team itself still exists, and reports a missing team instead. It passes all other errors to
-// diagnose.
+// checks whether the team itself still exists, and reports the missing team if it does not. It passes all other errors
+// to the diagnose method.
 func (s *Server) explainTeamRequest(ctx context.Context, team int64, err error, format string, args ...any) error {
 	if !errors.Is(err, terdutapi.ErrNotFound) {
 		return s.diagnose(ctx, err, format, args...)

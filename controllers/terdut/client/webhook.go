@@ -84,9 +84,9 @@ func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer,
 // TryWebhook tests whether the server accepts a webhook key. It posts a notification that contains no alerts, which
 // does not open an incident.
 //
-// Tenants control both address and key, so the request is never sent to address itself. The address only determines
-// whether the test is possible (see CanTryWebhook). The request always goes to the expected webhook path on the
-// server's own URL. It does not include an API key, and redirects are not followed.
+// Tenants control the address and key arguments, so the request is never sent to the given address. The address only
+// determines whether the test is possible (see CanTryWebhook). The request always goes to the expected webhook path on
+// the server's own URL. It does not include an API key, and redirects are not followed.
 func (conn *connection) TryWebhook(ctx context.Context, address, key string) WebhookAnswer {
 	if !CanTryWebhook(address, key) {
 		return WebhookUnknown

@@ -47,8 +47,8 @@ func convertKeyring(server *v1alpha1.TerdutServer, ring *keyring) {
 	if annotations[v1alpha1.AnnotationServiceAccount] == "true" {
 		ring.owner, ring.account = 0, ring.owner
 	}
-	// Treat the bootstrap key as one that the operator created, so that upgrading the operator does not trigger a
-	// rotation.
+	// Change the source of a bootstrap key to Minted. Keys with the source Bootstrap are rotated immediately, and
+	// upgrading the operator must not trigger a rotation.
 	if ring.source == sourceBootstrap {
 		ring.source = sourceMinted
 	}

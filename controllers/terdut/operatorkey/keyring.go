@@ -226,8 +226,8 @@ func (k *Keeper) refresh(ctx context.Context, server *v1alpha1.TerdutServer, rin
 	return err
 }
 
-// remember parses a Secret into a keyring. If the Secret contains a key, remember also keeps a copy in memory, from
-// which read can recreate the Secret.
+// remember parses a Secret into a keyring. If the Secret contains a key, remember also keeps a copy in memory, so that
+// the Secret can be recreated if it is deleted.
 func (k *Keeper) remember(server *v1alpha1.TerdutServer, secret *corev1.Secret) *keyring {
 	if secrets.Key(secret) != "" {
 		k.copies.Store(keyringName(server), secret)

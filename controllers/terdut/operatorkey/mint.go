@@ -13,13 +13,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// mint creates a new API key for the operator, and verifies that the server accepts it. The request authenticates with
-// the existing key in the with argument. user is the ID of the user who owns that key, or 0 if it is unknown. mint
-// returns nil if the server offers no way to create a key.
+// mint creates a new API key for the operator, and verifies that the server accepts it. It returns nil if the server
+// offers no way to create a key. The "with" parameter is the existing key that authenticates the request. The user
+// parameter is the ID of that key's owner, or 0 if it is unknown.
 //
 // If the server creates a key that the operator cannot use, mint does not try again until the spec or the `reconcile`
-// annotation changes. Every attempt would leave another administrator's key on the server that the operator cannot
-// revoke.
+// annotation changes. Every attempt would leave one more administrator key on the server, and the operator could not
+// revoke those keys.
 func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, with string, user int64) (*apiKey, error) {
 	if earlierErr := earlierUnusableKey(w, server); earlierErr != nil {
 		return nil, earlierErr
@@ -58,11 +58,11 @@ func unusableKey(problem string) error {
 		problem, v1alpha1.AnnotationReconcile)
 }
 
-// earlierUnusableKey returns the unusableKey error from an earlier reconcile if the status still reports it for the
-// current generation. It returns nil otherwise, and also if the `reconcile` annotation requests a retry.
+// earlierUnusableKey returns an error if the status shows that, for the current generation, the server has already
+// created a key that the operator could not use. It returns nil if the `reconcile` annotation requests a retry.
 //
-// A bootstrap response that cannot be parsed sets the Stalled condition with the same reason. The two cases differ in
-// the Bootstrapped condition, which is False for an unusable key and Unknown for that response.
+// The Stalled condition has the same reason for an unusable key as for a bootstrap response that cannot be parsed. The
+// Bootstrapped condition tells them apart: it is False for the key and Unknown for the response.
 func earlierUnusableKey(w *status.Writer, server *v1alpha1.TerdutServer) error {
 	stalled := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionStalled)
 	isUnusable := stalled != nil && stalled.Reason == v1alpha1.ReasonUnexpectedAnswer &&

@@ -22,12 +22,12 @@ import (
 // maxMirrorNamespaces is the maximum length of status.credentials.mirrorNamespaces.
 const maxMirrorNamespaces = 50
 
-// Mirror copies the operator's API key into a Secret in each namespace that wanted returns, and deletes the copies in
-// all other namespaces. After the copies have been updated to the current key, it revokes the old keys whose grace
-// period has ended. Finally, it reports the keys and the copies in the status.
+// Mirror copies the operator's API key into a Secret in each namespace that the "wanted" callback returns, and deletes
+// the copies in all other namespaces. After the copies have been updated to the current key, it revokes the old keys
+// whose grace period has ended. Finally, it reports the keys and the copies in the status.
 //
-// Mirror first calls wanted with live set to false, which allows cached reads. Before it changes anything, it calls
-// wanted again with live set to true.
+// Mirror first invokes the callback with live=false, which allows cached reads. Before it changes a copy or revokes a
+// key, it invokes the callback again with live=true.
 func (k *Keeper) Mirror(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, wanted func(live bool) ([]string, error),
 ) error {
@@ -110,8 +110,8 @@ func (k *Keeper) syncMirrors(
 }
 
 // withdraw handles namespaces that are about to lose their copy of the operator's key. It schedules every key that
-// those namespaces may have read for immediate revocation. If one of the surplus copies contains the current key,
-// withdraw rotates that key first.
+// those namespaces may have read for immediate revocation. If one of their copies contains the current key, withdraw
+// rotates that key first. It does nothing if the Secret with the operator's key is read-only.
 func (k *Keeper) withdraw(
 	ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring, surplus []*corev1.Secret,
 ) error {
@@ -151,8 +151,8 @@ func renderMirror(server *v1alpha1.TerdutServer, ring *keyring, namespace string
 // mirror writes the copy of the operator's key to one namespace. It returns the Secret, or nil if the copy could not be
 // written.
 //
-// A failure that a tenant can cause, such as a name conflict or an immutable Secret, is only reported as an Event. A
-// tenant must not be able to block the reconcile of the TerdutServer or the revocation of a key.
+// A failure that a tenant can cause, such as a name conflict or an immutable Secret, is only reported as an Event.
+// Otherwise a tenant could block the reconcile of the TerdutServer, and keep the operator from revoking its old keys.
 func (k *Keeper) mirror(
 	ctx context.Context, w *status.Writer, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration,
 ) (*corev1.Secret, error) {

@@ -70,10 +70,11 @@ func (k *Keeper) Probe(ctx context.Context, server *v1alpha1.TerdutServer, fresh
 }
 
 // Ensure makes sure that the operator has a working API key, rotates the key if a rotation is due, and returns the
-// Bootstrapped condition. accepted is the result of Probe. If it is false, Ensure tries these ways to get a key, in
-// order:
+// Bootstrapped condition. The accepted parameter is the result of Probe. If it is false, Ensure tries these ways to get
+// a key, in order:
 //   - Use the current or the previous key from the Secret.
-//   - Bootstrap a new server, which returns the key of its first administrator.
+//   - Bootstrap a new server, which returns the key of its first administrator. External servers are never
+//     bootstrapped.
 //   - Create a key with the administrator's key that the spec refers to.
 func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, accepted bool) (metav1.Condition, error) {
 	ring, err := k.read(ctx, w, server)
@@ -222,8 +223,8 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 	})
 }
 
-// cannotBootstrap returns the status error for a server that already has users, and so cannot be bootstrapped, when
-// the operator has no key that the server accepts.
+// cannotBootstrap returns the status error to report when the operator has no key that the server accepts, and cannot
+// get one by bootstrapping because the server already has users.
 func cannotBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time) error {
 	field, _ := adminKeyRef(server)
 	attempt, err := time.Parse(time.RFC3339, ring.attempt)

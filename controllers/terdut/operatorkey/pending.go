@@ -102,7 +102,8 @@ func (k *Keeper) store(ctx context.Context, w *status.Writer, server *v1alpha1.T
 	return nil
 }
 
-// with returns a copy of the keyring in which next is the current key, and the replaced key is the previous key.
+// with returns a copy of the keyring in which the given new key is the current key, and the replaced key is the
+// previous key.
 func (r *keyring) with(next *pendingKey, now time.Time) keyring {
 	out := *r
 	out.retiring = slices.Clone(r.retiring)

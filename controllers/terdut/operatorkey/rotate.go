@@ -106,8 +106,8 @@ func (k *Keeper) revokeRetired(ctx context.Context, w *status.Writer, server *v1
 	return nil
 }
 
-// revoke deletes an API key that the operator created, authenticating with the key in the with argument. It succeeds if
-// the old key no longer exists or its ID is unknown.
+// revoke deletes an API key that the operator created. It succeeds if that key no longer exists or its ID is unknown.
+// The "with" parameter is the key that authenticates the request.
 func (k *Keeper) revoke(ctx context.Context, server *v1alpha1.TerdutServer, with string, old v1alpha1.RetiringKey) error {
 	api, err := k.Servers.With(ctx, server, with)
 	if err != nil {

@@ -96,9 +96,9 @@ func HasPolicyOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdent
 	return recorded.Server == team.Server && recorded.TeamID == team.ID && remote.SameTime(Time(recorded.CreatedAt), Time(team.CreatedAt))
 }
 
-// IsIn reports whether the server-side object of member belongs to the team that the TerdutTeam currently records. An
-// object that is older than the team does not count: it belonged to an earlier team that had the same ID and that the
-// server has lost.
+// IsIn reports whether the server-side object of an escalation rule, a dead man's switch or an alert source belongs to
+// the team that is recorded in the TerdutTeam's status. An object that is older than the team does not count. It
+// belonged to an earlier team with the same ID, which the server has lost.
 func IsIn(member Resource, team *v1alpha1.TerdutTeam) bool {
 	return Of(member) != nil && PlaceOf(member) == PlaceOf(team) && !Of(member).CreatedAt.Before(Of(team).CreatedAt)
 }
@@ -123,8 +123,9 @@ type Recorder struct {
 	Cache client.Reader
 }
 
-// Provisional returns the temporary name under which the resource's object is created on the server. The object is
-// renamed after its ID has been saved in the status.
+// Provisional returns a temporary name, specific to this resource, for an object on the server. Teams and integrations
+// are created under this name, and renamed after their ID has been saved in the status. A dead man's switch uses the
+// name for the stand-in that covers for it while it is being replaced.
 func (r *Recorder) Provisional() string { return provisionalName(r.Resource) }
 
 // IsUnnamed reports whether the server-side object recorded in a resource's status still has the temporary name under

@@ -37,8 +37,8 @@ func APIKeyData(server *v1alpha1.TerdutServer, key string) map[string][]byte {
 	}
 }
 
-// GracePeriod returns how long the old key stays valid after a rotation. It parses the duration in field, and returns
-// otherwise if the field is not set.
+// GracePeriod returns how long the old key stays valid after a rotation. The first argument is the spec field with the
+// duration, and the second is the default to return if that field is not set.
 func GracePeriod(field *v1alpha1.Grace, otherwise time.Duration) time.Duration {
 	if d, err := time.ParseDuration(string(ptr.Deref(field, ""))); err == nil {
 		return d

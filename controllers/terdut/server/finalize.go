@@ -28,9 +28,9 @@ var ChildKinds = []schema.GroupVersionKind{
 	route.Kind, appsv1.SchemeGroupVersion.WithKind("Deployment"), corev1.SchemeGroupVersion.WithKind("Service"),
 }
 
-// finalize cleans up a TerdutServer that is being deleted. It waits until no team needs the server, releases the
-// operator's access to it, and only then deletes the HTTPRoute, Deployment and Service. unstored is non-nil if the
-// operator has a new API key that it could not write to the Secret yet.
+// finalize cleans up a TerdutServer that is being deleted. It waits until no team needs the server, ends the operator's
+// access to it, and only then deletes the HTTPRoute, Deployment and Service. The unstored parameter is the error from a
+// failed attempt to write a new API key to the operator's Secret, if there was one.
 func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, unstored error) error {
 	if !w.HasFinalizer() {
 		return nil
@@ -66,7 +66,8 @@ func (r *Reconciler) noteOrphaning(server client.Object) bool {
 }
 
 // orphanChildren keeps the Deployment, Service and HTTPRoute of a TerdutServer that was deleted with --cascade=orphan.
-// It removes their owner reference to the Namespace, which marks the objects that finalize deletes.
+// The operator gives these objects an additional owner reference to their Namespace, and its finalizer deletes only the
+// objects that have this reference. orphanChildren therefore removes the reference.
 func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.TerdutServer) error {
 	r.noteOrphaning(server)
 	if _, orphaned := r.orphaned.Load(server.UID); !orphaned {
@@ -79,10 +80,10 @@ func (r *Reconciler) orphanChildren(ctx context.Context, server *v1alpha1.Terdut
 	return err
 }
 
-// detach performs the cleanup steps that need a running terdut-server: it waits for the teams, deletes the copies of
-// the operator's key, and releases the key. If forced is true, the teams and keys are left on the server. In a
-// terminating namespace, failures of the steps that handle keys are ignored, because the server's pods are gone or soon
-// will be.
+// detach performs the cleanup steps that need a running terdut-server. It waits until no team needs the server, deletes
+// the copies of the operator's key, and ends the operator's access. If forced is true, the teams and keys are left on
+// the server. If the server's namespace is terminating, failures of the steps that handle keys are ignored, because the
+// server's pods are gone or soon will be.
 func (r *Reconciler) detach(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, forced bool, unstored error) error {
 	terminating, err := lifecycle.IsTerminating(ctx, r.Live, server.Namespace)
 	if err != nil {
@@ -124,8 +125,8 @@ func (r *Reconciler) checkKey(ctx context.Context, server *v1alpha1.TerdutServer
 // cleanupPoll is the retry interval for a cleanup that is blocked by something that the controller does not watch.
 const cleanupPoll = 5 * time.Second
 
-// waitForTeams returns an error as long as a TerdutTeam, or a rule, switch or alert source that is being deleted, still
-// needs the server.
+// waitForTeams returns an error as long as other resources still need the server. These are the TerdutTeams that have a
+// team on it, and the escalation rules, dead man's switches and alert sources whose finalizers have not finished yet.
 func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server *v1alpha1.TerdutServer, terminating bool) error {
 	teams, err := r.blockingTeams(ctx, server, terminating)
 	if err != nil {
@@ -139,8 +140,8 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 				"If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
 			status.Count(len(teams), "TerdutTeam", "TerdutTeams"), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
-	// If the operator cannot read some namespaces, they may still contain teams. Do not wait for those in a terminating
-	// namespace, where the server's pods are deleted regardless.
+	// Namespaces that the operator cannot read may still contain teams, so the deletion waits. It does not wait if the
+	// server's own namespace is terminating, because the server's pods are then deleted regardless.
 	if len(r.Access.Unreadable) > 0 && !terminating {
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
 			"this server may still have TerdutTeams. Its deletion waits, because %s", r.Access.Unreadable.Advice())

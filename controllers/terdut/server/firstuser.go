@@ -71,8 +71,9 @@ func (r *Reconciler) createFirstUser(ctx context.Context, w *status.Writer, serv
 	id, others := findUser(users, first.Username)
 	wasDone := doneMark(secret) != ""
 	switch {
-	// The Secret was completed for a different bootstrap, but the server already has users. Either people created them
-	// before the operator could, or the Secret with the operator's key was restored from a backup.
+	// The Secret has doneAnnotation from a different bootstrap, but the server already has users. Either people created
+	// them before the operator could, or the Secret with the operator's key was restored from a backup. Only update the
+	// annotation.
 	case wasDone && (others || id != 0):
 		return r.markDone(ctx, server, secret)
 	// The operator did not create the existing users, so leave user management to the server's administrators.

@@ -52,8 +52,8 @@ func (r *Reconciler) observePassword(ctx context.Context, w *status.Writer, serv
 }
 
 // outdatedPods returns the running containers that still use an old database password, each formatted as <pod
-// name>/<restart count>. If the password has just changed, that is every running container. Otherwise it is the entries
-// of known that are still running.
+// name>/<restart count>. If the password has just changed, that is every running container. Otherwise it is the
+// containers from the previous result (the "known" parameter) that are still running.
 func (r *Reconciler) outdatedPods(ctx context.Context, server *v1alpha1.TerdutServer, known []string, changed bool) ([]string, error) {
 	if !changed && len(known) == 0 {
 		return nil, nil

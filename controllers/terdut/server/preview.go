@@ -19,8 +19,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/preview"
 )
 
-// Preview computes how the Service, Deployment and HTTPRoute of a TerdutServer would change if desired were applied.
-// stored is the TerdutServer that is currently in the cluster, or nil if it does not exist yet.
+// Preview computes how the Service, Deployment and HTTPRoute of a TerdutServer would change if the desired TerdutServer
+// were applied. The stored parameter is the TerdutServer that is currently in the cluster, or nil if it does not exist
+// yet.
 func Preview(
 	ctx context.Context, cluster *preview.Cluster, defaultGateway string, stored, desired *v1alpha1.TerdutServer,
 ) (changes []preview.Change, err error) {
@@ -134,7 +135,7 @@ func (p previewer) checkNames(ctx context.Context, server *v1alpha1.TerdutServer
 // assumeSecrets substitutes a placeholder for each Secret that the user cannot read or that the previewed manifest
 // changes. The placeholder contains the keys that the server's pods need.
 func (p previewer) assumeSecrets(ctx context.Context, server *v1alpha1.TerdutServer) {
-	// Ignore the error here, because read runs into it again and reports it.
+	// Ignore the error here, because p.read runs into it again and reports it.
 	database, _ := p.database(ctx, server)
 	kind, data := corev1.SchemeGroupVersion.WithKind("Secret"), map[string][]byte{}
 	for _, use := range secretUses(&Inputs{Spec: server.Spec, Database: database}) {
@@ -157,7 +158,7 @@ func (p previewer) assumeDatabase(ctx context.Context, server *v1alpha1.TerdutSe
 	if !p.cluster.Hidden(ctx, kind.GroupVersionKind, key) {
 		return
 	}
-	// Ignore the error here, because read runs into it again and reports it.
+	// Ignore the error here, because p.read runs into it again and reports it.
 	inUse, _ := p.zalandoDatabaseInUse(ctx, server)
 	database := cmp.Or(ref.Database, inUse, "app")
 	user := cmp.Or(ref.User, database)

@@ -230,8 +230,8 @@ func replicas(spec *v1alpha1.TerdutServerSpec) int32 {
 	return *spec.Replicas
 }
 
-// listener splits spec.networking.gatewayListener into its parts. It expects the form
-// <namespace>/<gateway>[/<section>], to which read has already expanded the field.
+// listener splits spec.networking.gatewayListener into its parts. The field must already have been expanded to the form
+// <namespace>/<gateway>[/<section>], as it is in Inputs.Spec.
 func listener(spec *v1alpha1.TerdutServerSpec) (namespace, gateway, section string) {
 	parts := append(strings.SplitN(spec.Networking.GatewayListener, "/", 3), "", "")
 	return parts[0], parts[1], parts[2]

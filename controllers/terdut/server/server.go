@@ -8,7 +8,8 @@
 //
 // Changes to this package must preserve two invariants:
 //   - The Deployment uses the Recreate strategy, so every change to the pod template interrupts paging. Nothing is
-//     applied while a dependency is missing, and a new default must not restart existing pods (see defaults.go).
+//     applied while a required Secret or the database cluster is missing, and a new default must not restart existing
+//     pods (see defaults.go).
 //   - The HTTPRoute is not created until the server has an administrator, because anyone who can reach an empty server
 //     can become its administrator.
 package server
@@ -127,7 +128,7 @@ func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, ser
 		found.Add(err)
 		if server.Status.OperatorCredentialsSecretRef != nil && !errors.Is(err, apply.ErrNotOwned) {
 			// The existing pods keep running even though the spec could not be applied. Connect to them anyway, so that
-			// this error does not delay the revocation of a key.
+			// old API keys of the operator are still revoked on time.
 			r.connect(ctx, w, server, found)
 		}
 		return

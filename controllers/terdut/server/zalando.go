@@ -36,7 +36,7 @@ var servingStates = []string{"Running", "Updating", "UpdateFailed", syncFailed}
 
 // zalandoState returns the state of a Zalando postgresql object, or "" if its status has not been set yet.
 func zalandoState(cluster *unstructured.Unstructured) string {
-	// "" if the field is missing
+	// NestedString returns "" if the field is missing.
 	state, _, _ := unstructured.NestedString(cluster.Object, "status", "PostgresClusterStatus")
 	return state
 }
@@ -134,7 +134,7 @@ func databaseOwners(cluster *unstructured.Unstructured) map[string]string {
 			continue
 		}
 		owners[name] = ""
-		// false if the field is missing
+		// NestedBool returns false if the field is missing.
 		if users, _, _ := unstructured.NestedBool(prepared, name, "defaultUsers"); users {
 			owners[name] = name + "_owner_user"
 		}

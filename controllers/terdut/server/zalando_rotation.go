@@ -111,8 +111,8 @@ func (r *Reconciler) warnOfFailedSync(ctx context.Context, w *status.Writer, ser
 	cluster.SetGroupVersionKind(zalando.GroupVersionKind)
 	err := r.Live.Get(ctx, name, cluster)
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) || apply.NotServed(err) {
-		// Ignore these errors. A server that is configured with a DSN does not need the cluster object, and for
-		// postgresClusterRef, read reports the same error.
+		// Ignore these errors. A server that is configured with a DSN does not need the cluster object. If the server
+		// uses postgresClusterRef, reader.read reports the same error.
 		return nil
 	}
 	if err != nil {
