@@ -22,8 +22,8 @@ import (
 type Catalog struct {
 	// Folders lists the current and previous backup folders of the database and the volume.
 	Folders []Folder `json:"folders"`
-	// Database is the name of the database that the Application uses. It is empty if the Application uses the database
-	// that it manages itself, or no database.
+	// Database is the display name of the database that the Application uses. It is empty if the Application has no
+	// database, or if both its spec and its pods use the database that it manages itself.
 	Database string `json:"database,omitempty"`
 	// Latest contains the spec sections that restore the most recent backed-up data. It omits the database if the
 	// Application now uses another database through a secretRef. Latest is nil if there is nothing to restore.
@@ -215,9 +215,9 @@ func whyNoBackup(app *steward.Application) string {
 	return fmt.Sprintf("Application %s has no backup yet.\n%s", app.Name, strings.Join(reasons, ""))
 }
 
-// otherDatabase returns a note for an Application that uses a database other than the one it manages. The note
-// identifies that database and, if another Application manages it, shows the backup command to run instead. The flags
-// are appended to that command. otherDatabase returns "" if the Application uses its own database.
+// otherDatabase returns a note for an Application whose spec or pods use a database other than the one it manages. The
+// note identifies that database and, if another Application manages it, shows the backup command to run instead. The
+// flags are appended to that command. For any other Application, otherDatabase returns "".
 func otherDatabase(app *steward.Application, usage database.Usage, flags string) string {
 	if usage.Wanted == "" {
 		return ""

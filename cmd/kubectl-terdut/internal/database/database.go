@@ -22,8 +22,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Usage describes the database that an Application uses. It is the zero value if the Application uses the database that
-// it manages itself, or no database at all.
+// Usage describes the database that an Application uses. It is the zero value if the Application has no database, or if
+// both its spec and its pods use the database that it manages itself.
 type Usage struct {
 	// Wanted is the name of the credentials Secret of the database that the spec selects.
 	Wanted string
@@ -78,7 +78,7 @@ func readRetained(ctx context.Context, c client.Reader, app *steward.Application
 // readRunning returns the name of the database Secret in the pod template of the workload's Deployment. It returns ""
 // if there is none or it cannot be determined.
 func readRunning(ctx context.Context, c client.Reader, app *steward.Application) (string, error) {
-	// No credentials are injected into the pods, so spec.database does not determine which database they use.
+	// If no credentials are injected into the pods, spec.database does not determine which database they use.
 	if len(spec.InjectedServices(app)) == 0 {
 		return "", nil
 	}

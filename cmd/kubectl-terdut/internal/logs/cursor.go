@@ -55,7 +55,8 @@ func (c *Cursor) Read(
 		if text == "" && errors.Is(readErr, io.EOF) {
 			return nil
 		}
-		// Discard the partial line. The next connection delivers it in full.
+		// If the connection broke in the middle of a line, discard the partial line. The next connection delivers it in
+		// full.
 		if readErr != nil && !errors.Is(readErr, io.EOF) {
 			return readErr
 		}

@@ -56,8 +56,8 @@ type Command struct {
 // "run", "psql" or "dump".
 //
 // The pod carries the labels of the Application's processes, so NetworkPolicies allow its traffic and the operator does
-// not remove the data that it uses. It omits the label that Services, ReplicaSets, autoscalers and PodDisruptionBudgets
-// select on.
+// not remove data that the pod is using. The pod does not carry the label that Services, ReplicaSets, autoscalers and
+// PodDisruptionBudgets select on.
 func job(app *steward.Application, kind, suffix string, template *corev1.PodTemplateSpec, limit time.Duration) *batchv1.Job {
 	own := map[string]string{steward.LabelProcessOf: app.Name, steward.LabelCommand: kind}
 	podLabels := spec.OwnPods(app)

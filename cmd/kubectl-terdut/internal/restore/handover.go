@@ -17,10 +17,11 @@ const applyManager = "kubectl"
 // handOverSpec transfers ownership of the spec fields from the given field manager to kubectl's field manager, as if
 // the user had applied the manifest with server-side apply. Without this, a later apply would report a conflict for
 // every changed value, and would not remove fields that were deleted from the manifest. The given manager keeps
-// ownership of its annotations, so that a later apply does not remove the annotation that pauses the Application.
+// ownership of its annotations. If the user has paused the Application with the plugin, a later apply therefore does
+// not remove the `paused` annotation.
 //
-// The plugin cannot create the copy with server-side apply in the first place, because that would overwrite an
-// Application that was just created with the same name.
+// The plugin cannot create the restored copy with server-side apply in the first place, because that would overwrite an
+// Application that someone else has just created with the same name.
 func handOverSpec(app *steward.Application, manager string) error {
 	i := slices.IndexFunc(app.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		return entry.Manager == manager && entry.Operation == metav1.ManagedFieldsOperationUpdate && entry.FieldsV1 != nil

@@ -50,7 +50,8 @@ type Restorer struct {
 	Client client.Client
 	// FieldManager is the field manager name that Client uses for its writes.
 	FieldManager string
-	// Console commits the empty transaction that precedes a backup of the original.
+	// Console runs psql in the original database. Before a restore backs up that database, it uses Console to commit an
+	// empty transaction (see archiveMoment).
 	Console Console
 	// Status receives progress messages, warnings and advice.
 	Status *terminal.Output
@@ -111,8 +112,9 @@ func (r Restorer) submit(ctx context.Context, options ...client.CreateOption) er
 }
 
 // retryIfFailed handles a restore that was started without a fresh backup, on the assumption that the target time is
-// already archived. It waits for the first attempt. If that attempt fails, which happens if the original database has
-// been idle since the target time, it calls archiveMoment and asks the operator to try once more.
+// already archived. It waits for the operator's first restore attempt. That attempt fails, for example, if the original
+// database has been idle since the target time. After a failure, retryIfFailed calls archiveMoment and asks the
+// operator to try once more.
 func (r Restorer) retryIfFailed(ctx context.Context) error {
 	if r.needsBackup() || r.source.isFormer {
 		return nil
@@ -136,8 +138,9 @@ func (r Restorer) retryIfFailed(ctx context.Context) error {
 // backing the database up. Both steps are needed. PostgreSQL ends a recovery at the first commit after the target time,
 // and fails if the archive contains no such commit. A backup archives all existing commits, but does not add one.
 //
-// If these steps fail, for example because the database is stopped, the restore is still attempted unless the target
-// time is recent. That attempt may fail, but it cannot restore the data of a different time.
+// Either step can fail, for example because the database is stopped. A failed commit only causes a warning. A failed
+// database backup is an error if the target time is recent, and a warning otherwise. After a warning, the restore is
+// still attempted. It may then fail, but it cannot restore the data of a different time.
 func (r Restorer) archiveMoment(ctx context.Context) error {
 	limited, cancel := context.WithDeadline(ctx, r.Deadline)
 	defer cancel()

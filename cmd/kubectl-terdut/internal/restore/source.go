@@ -106,8 +106,8 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 	chosen := slices.MinFunc(known, func(a, b *steward.Application) int {
 		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
 	})
-	// If no archive covers the time, keep the oldest database, so that the later error message shows its restorable
-	// range.
+	// If no archive covers the time, the oldest database stays selected, so that the later error message shows its
+	// restorable range.
 	if len(possible) == 1 {
 		chosen = possible[0]
 	}
@@ -119,17 +119,17 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 		note: fmt.Sprintf("%s has used more than one database. This is the archive %s of Cluster %s: "+
 			"check that %[1]s used it at that moment.", app.Name, archiveOf(chosen), steward.DatabaseName(chosen.Name)),
 	}
-	// The original's spec no longer contains the settings of its old database. Use the settings of the database that
-	// replaced it.
+	// If the original Application no longer manages its database, its spec no longer contains the settings for that
+	// database. Use the settings of the database that replaced it.
 	if found.isFormer {
 		found.original.Spec.Database = owner.Spec.Database.DeepCopy()
 	}
 	return found, nil
 }
 
-// mayCover reports whether the backups of an Application may cover the given time. They may if the time is not before
-// the earliest restorable time of the current archive. If there is a previous archive, any time after the creation of
-// the Application qualifies too.
+// mayCover reports whether the backups of an Application may cover the given time. That is the case if the time is at
+// or after the earliest restorable time of the current archive. If there is a previous archive, any time after the
+// creation of the Application qualifies too.
 func mayCover(app *steward.Application, at time.Time) bool {
 	if first := earliest(app); !first.IsZero() && !at.Before(first) {
 		return true

@@ -231,8 +231,7 @@ func containerFields(c *corev1ac.ContainerApplyConfiguration) fields {
 	f.set("args", c.Args)
 	f.set("resources", c.Resources)
 	f.set("readOnlyRootFilesystem", ptr.Deref(c.SecurityContext, corev1ac.SecurityContextApplyConfiguration{}).ReadOnlyRootFilesystem)
-	// A TCP probe does not indicate a healthCheck, because the operator adds one by default to a container that has a
-	// port.
+	// Ignore a TCP probe. The operator adds that probe to a container with a port even if the spec sets no healthCheck.
 	if c.ReadinessProbe != nil && c.ReadinessProbe.TCPSocket == nil {
 		f.set("healthCheck", c.ReadinessProbe, c.LivenessProbe)
 	}

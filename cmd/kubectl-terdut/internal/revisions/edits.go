@@ -16,10 +16,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-// ResolveEdits deals with manual edits to the Application's Deployments and CronJobs, and is called after the operator
-// has accepted a rollback. It asks the operator to revert the edits that it preserved during an operator upgrade, and
-// returns a warning for each edit that the rollback does not revert. Errors are returned as warnings too, because the
-// rollback proceeds regardless.
+// ResolveEdits handles manual edits to the Application's Deployments and CronJobs, and is called after the operator has
+// accepted a rollback. The operator leaves edits in place that predate its upgrade from version 0.7 or older, and
+// ResolveEdits asks it to revert them. The result contains a warning for each edit that the rollback does not revert.
+// Errors are returned as warnings too, because the rollback proceeds regardless.
 func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings []string) {
 	if err := r.clearKeptEdits(ctx, c); err != nil {
 		warnings = append(warnings, fmt.Sprintf("edits from before the operator's upgrade may stay until the next release: %v", err))
@@ -36,9 +36,10 @@ func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings
 	return warnings
 }
 
-// clearKeptEdits clears the kept-edits annotation on the workload's Deployment, which makes the operator revert the
-// manual edits that it preserved during an operator upgrade. This is needed if the user repeats a rollback that is
-// already in effect, because the operator would otherwise see no change.
+// clearKeptEdits empties the kept-edits annotation on the workload's Deployment. The annotation lists manual edits that
+// predate an operator upgrade and that the operator leaves in place, so emptying it makes the operator revert them. A
+// new rollback has the same effect. But if the user repeats a rollback that is already in effect, the operator would
+// otherwise see no change.
 func (r *Revisions) clearKeptEdits(ctx context.Context, c client.Client) error {
 	workload := &appsv1.Deployment{}
 	err := c.Get(ctx, live.Key(r.app, r.app.Name), workload)

@@ -22,7 +22,7 @@ type Row struct {
 	// Migration is the result of the revision's migration: Succeeded, Failed, Retried or Tolerated. It is empty if no
 	// migration ran for this revision.
 	Migration string `json:"migration,omitempty"`
-	// Failed is true if the operator has marked the revision as failed.
+	// Failed is true if the rollout of the revision timed out before all of its pods were ready.
 	Failed bool `json:"failed"`
 	// Wanted is true for the revision that the current spec describes.
 	Wanted bool `json:"wanted"`

@@ -26,8 +26,8 @@ const pollInterval = 250 * time.Millisecond
 type Rollback struct {
 	// To is the number of the revision to roll back to.
 	To int64
-	// Switch is a notice that the rollback moves the pods to another database, and that recently written rows stay in
-	// the current one. It is empty if the database does not change.
+	// Switch is a notice that the rollback moves the pods to another database, and that the rows written since the last
+	// cutover stay in the current database. It is empty if the database does not change.
 	Switch string
 	// Warning is set if the pods keep using their current database although the spec selects a different one.
 	Warning string
@@ -162,8 +162,8 @@ func (r *Revisions) annotate(ctx context.Context, c client.Client, value string)
 type Cancellation struct {
 	// Message tells the user whether a rollback was cancelled, and what happens next.
 	Message string
-	// Switch is a notice that cancelling moves the pods to another database, and that recently written rows stay in the
-	// current one. It is empty if the database does not change.
+	// Switch is a notice that cancelling the rollback moves the pods to another database, and that the rows written
+	// since the last cutover stay in the current database. It is empty if the database does not change.
 	Switch string
 }
 

@@ -276,8 +276,9 @@ func (c *Check) notify(ctx context.Context) {
 	}
 }
 
-// notifyWithWrongKey tests that the webhook rejects a wrong key with 401. Every difference is tolerated: on such a
-// server the operator adopts an existing webhook key without verifying it, as it would if it never tested keys.
+// notifyWithWrongKey tests that the webhook rejects a wrong key with 401. The operator relies on that response to
+// verify an existing webhook key before adopting it. Every difference is tolerated, because the operator still works if
+// it cannot verify the key: it then adopts the key unverified.
 func (c *Check) notifyWithWrongKey(ctx context.Context) {
 	if c.webhook == "" {
 		c.result.SkipReason = "the integration has no webhook that works"

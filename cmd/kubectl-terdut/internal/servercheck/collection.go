@@ -108,8 +108,8 @@ func (c *Check) duplicate(ctx context.Context, kind collection, request any) {
 	c.wantError(second.field("Name"), terdutapi.ErrConflict, "a name in use")
 }
 
-// createAndRemove creates a second object next to the existing one, and deletes it again. The operator also has two
-// objects for a short time while it replaces one.
+// createAndRemove creates a second object of a kind next to the existing one, and deletes it again. This mirrors how
+// the operator replaces an object on the server: the old and the new object briefly exist together.
 func (c *Check) createAndRemove(ctx context.Context, kind collection, name string, request any) {
 	first := c.ids[kind.id]
 	c.create(ctx, kind, name, request)

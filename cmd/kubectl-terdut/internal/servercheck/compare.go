@@ -48,7 +48,7 @@ func (c *caller) tolerate(r response, problem string) {
 }
 
 // report adds a difference to the current result, with all keys redacted. It skips the difference if the result already
-// contains one of the same severity for the same operation and field.
+// contains one with the same operation, field and Tolerated value.
 func (c *caller) report(d Difference) {
 	d.Problem = c.redact(d.Problem)
 	if !slices.ContainsFunc(c.result.Differences, func(known Difference) bool {
@@ -88,8 +88,9 @@ func (c *caller) wantSuccess(r response) response {
 	return r
 }
 
-// reportFailure records a failed request as a difference, and points to the likely cause as the place to edit. If the
-// server is unavailable or limits the request rate, no edit is suggested.
+// reportFailure records a failed request as a difference. Depending on the error, the difference suggests editing the
+// request schema, the operation's path or the operator's code. If the server is unavailable or limits the request rate,
+// no edit is suggested.
 func (c *caller) reportFailure(r response) {
 	switch {
 	case errors.Is(r.err, terdutapi.ErrInvalid) && r.request.Schema != nil:
