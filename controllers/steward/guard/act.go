@@ -17,12 +17,16 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ErrUnreadCredentials is the error of a failed read. It ends the reconcile, because the Secret would count as missing.
+// ErrUnreadCredentials means that the Secret with the credentials of a data service could not be read. The caller must
+// end the reconcile, because later steps would treat the Secret as missing.
 var ErrUnreadCredentials = errors.New("read the credentials")
 
-// RewriteRestoredHosts corrects the credentials that were restored from another namespace, and lead to the services
-// there. Neither we nor the operators of databases and queues would write them again. No pod gets them in this
-// reconcile.
+// RewriteRestoredHosts corrects the addresses in the credentials Secrets of data services. A Secret that was restored
+// from another namespace still points to the service in that namespace. Neither this operator nor the database and
+// queue operators would otherwise rewrite an existing Secret.
+//
+// A Secret that needed a correction, or could not be checked, is removed from the snapshot, so that no pods are started
+// with it in this reconcile.
 func RewriteRestoredHosts(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 ) error {
@@ -39,17 +43,20 @@ func RewriteRestoredHosts(
 	return errs
 }
 
-// isLeftOver reports whether a service that the spec has dropped still exists, or an earlier revision still reads its Secret.
+// isLeftOver reports whether a data service that the spec no longer manages may still be in use. This is the case if
+// the service still exists, or if an earlier revision still reads the Secret that was created for the service.
 func isLeftOver(snap *live.Snapshot, service spec.DataService) bool {
 	if snap.Owned(service.Ref) != nil {
 		return true
 	}
 	secret := snap.Versions[kinds.Secret.Named(service.ManagedSecret)]
-	isSecretRef := service.Secret == service.ManagedSecret // then its addresses are the user's choice
+	// If the spec refers to the Secret with secretRef, the user chose the addresses in it, so they are not corrected.
+	isSecretRef := service.Secret == service.ManagedSecret
 	return secret != nil && secret.HasOurLabel && !isSecretRef
 }
 
-// rewriteHostsOnce calls rewriteHosts, unless this version of the Secret is known to be right.
+// rewriteHostsOnce calls rewriteHosts for the credentials Secret of a data service. It skips the call if the same
+// resourceVersion of the Secret was already found to be correct.
 func rewriteHostsOnce(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application, service spec.DataService,
 ) error {
@@ -64,8 +71,9 @@ func rewriteHostsOnce(
 	return err
 }
 
-// rewriteHosts points a restored Secret at this namespace. It returns nil if the Secret is right already, and
-// [status.ErrStale] once it is corrected.
+// rewriteHosts patches a credentials Secret so that its addresses point to the data service in the Application's own
+// namespace. It returns nil if the Secret is already correct. It returns [status.ErrStale] if it has corrected the
+// Secret, or if the Secret changed after it was read.
 func rewriteHosts(
 	ctx context.Context, reader *live.Reader, w *status.Writer, app *v1alpha1.Application,
 	service spec.DataService, source *live.SourceVersion,

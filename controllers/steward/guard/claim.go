@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// UnsharedClaim returns a problem if the spec asks for a shared volume, and the claim is not one. Otherwise it returns nil.
+// UnsharedClaim returns a problem if spec.volume.shared is set but the existing PersistentVolumeClaim is not
+// ReadWriteMany. Otherwise it returns nil.
 func UnsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if app.Spec.Volume == nil || !app.Spec.Volume.Shared {
 		return nil
@@ -25,7 +26,8 @@ func UnsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
 }
 
-// UnboundHint returns advice on a shared claim that is not bound, to append to a message. For other claims it returns "".
+// UnboundHint returns troubleshooting advice if the volume's PersistentVolumeClaim is ReadWriteMany and is not bound.
+// The caller appends the advice to a status message. For any other claim it returns "".
 func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
 	claim := snap.ClaimOrEmpty(spec.Volume(app))
 	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
@@ -35,7 +37,8 @@ func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
 		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
-// VolumeInDeletion returns a problem if the claim of the volume is being deleted, or nil. No new pod can mount it.
+// VolumeInDeletion returns a problem if the volume's PersistentVolumeClaim is being deleted, because new pods cannot
+// mount a terminating claim. Otherwise it returns nil.
 func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	volume := spec.Volume(app)
 	if claim := snap.Claims[volume.Name]; !volume.Managed || claim == nil || claim.DeletionTimestamp == nil {

@@ -11,15 +11,17 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// CannotStart returns why a process must not get new pods, or nil.
+// CannotStart returns the first problem that prevents the operator from starting new pods for a process. It returns nil
+// if the pods may start.
 func CannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
 	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(),
 		workloadConflict(app, snap, p), MissingData(app, snap), SwitchWithoutRestore(app, snap),
 		missingKey(app, snap), CheckUses(app, snap, p.Uses()))
 }
 
-// workloadConflict returns a problem for the other processes while the Deployment of the workload is another owner's,
-// or nil. They would work beside its pods, on other data or as a second scheduler.
+// workloadConflict blocks workers, jobs and the migration while a Deployment with the workload's name belongs to
+// another owner. They would otherwise run alongside that Deployment's pods, and could use different data or act as a
+// second scheduler. It returns nil for the workload itself, and if there is no conflict.
 func workloadConflict(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
 	workload := kinds.Deployment.Named(app.Name)
 	if p.IsWorkload() || !snap.Foreign.Has(workload) {
@@ -28,7 +30,9 @@ func workloadConflict(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pro
 	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s waits until %s belongs to this Application", p.Ref, workload)
 }
 
-// MissingData returns a problem while data is lost, being restored or unfit for the spec, or nil.
+// MissingData returns a problem if the Application's data is not ready for use by pods. The data may be lost, waiting
+// for a restore or being deleted, or the volume may lack the access mode that the spec requires. Otherwise it returns
+// nil.
 func MissingData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if problem := AwaitAnySavedData(app, snap); problem != nil {
 		return problem

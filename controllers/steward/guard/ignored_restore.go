@@ -10,8 +10,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// IgnoresRestore reports whether the spec has a restore, and its database exists with other data. A database whose own
-// restore has not ended does not count, because a retry creates it again.
+// IgnoresRestore reports whether spec.database.restore has no effect, because the database already exists and was not
+// restored from that backup. It returns false while the database is still being restored from any backup, because
+// retrying an unfinished restore recreates the database.
 func IgnoresRestore(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if !spec.Database(app).Managed || app.Spec.Database.Restore == nil || snap.Database == nil {
 		return false
@@ -21,8 +22,9 @@ func IgnoresRestore(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return !isBeingRestored && !ptr.Equal(source, app.Spec.Database.Restore)
 }
 
-// SwitchWithoutRestore returns a problem if the spec would move the service to a database that ignores its restore, or nil.
-// A service that has this database already is not held.
+// SwitchWithoutRestore blocks a cutover, the move of the workload to another database, if the target database would not
+// contain the requested backup. This happens when spec.database.restore is set but the target already exists with other
+// data. It returns nil in all other cases, including when the workload already uses that database.
 func SwitchWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if app.Spec.Workload == nil || !IgnoresRestore(app, snap) {
 		return nil
@@ -43,7 +45,8 @@ func SwitchWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *statu
 		database.Ref, current, app.Namespace, database.Name)
 }
 
-// databaseOfWorkload returns the Secret of the database that the workload has, or had before it was deleted, or "".
+// databaseOfWorkload returns the name of the Secret from which the workload reads its database credentials. If the
+// Deployment was deleted, the name is taken from the recorded revision. It returns "" if no name is found.
 func databaseOfWorkload(snap *live.Snapshot) string {
 	if deployment := snap.Workload.Deployment; deployment != nil {
 		return spec.DatabaseSecretOf(&deployment.Spec.Template.Spec)

@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// GeneratedKeys returns the keys of the spec for which the user has no value.
+// GeneratedKeys returns the entries of spec.workload.generate for which the user has not provided a value. The operator
+// generates these keys.
 func GeneratedKeys(app *v1alpha1.Application, snap *live.Snapshot) (keys []v1alpha1.GeneratedKey) {
 	for _, key := range keysOfSpec(app) {
 		if !userSets(app, snap, key.Name) {
@@ -32,13 +33,15 @@ func keysOfSpec(app *v1alpha1.Application) []v1alpha1.GeneratedKey {
 	return app.Spec.Workload.Generate
 }
 
-// userSets reports whether a variable is in env, in envFrom, or in the Secret of the Application.
+// userSets reports whether the user provides a value for an environment variable, either in env, through envFrom, or in
+// the Secret named after the Application.
 func userSets(app *v1alpha1.Application, snap *live.Snapshot, variable string) bool {
 	_, found := userSource(app, snap, variable)
 	return found
 }
 
-// CannotGenerate returns why a key that does not exist must not be generated, or nil.
+// CannotGenerate returns the problem that prevents the operator from generating a value for a key in
+// spec.workload.generate. It returns nil if generating the value is safe, or if the key's Secret already exists.
 func CannotGenerate(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) *status.Error {
 	if snap.Keys[spec.KeySecret(app, key)] != nil {
 		return nil
@@ -46,7 +49,8 @@ func CannotGenerate(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1
 	return cmp.Or(missingSource(app, snap), changedKey(app, snap), lostKey(app, snap, key))
 }
 
-// missingKey returns why pods lack a generated key, or nil.
+// missingKey returns a problem if the value of a generated key is not available to pods, because its Secret does not
+// exist or lacks the entry. Otherwise it returns nil.
 func missingKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	for _, key := range GeneratedKeys(app, snap) {
 		switch ref := spec.KeySecret(app, key); {
@@ -60,7 +64,8 @@ func missingKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	return nil
 }
 
-// lostKey returns a problem if a key does not exist, and data may be encrypted with it. Otherwise it returns nil.
+// lostKey returns a problem if the Secret of a generated key does not exist, although existing data may be encrypted
+// with that key. Otherwise it returns nil.
 func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) *status.Error {
 	ref := spec.KeySecret(app, key)
 	workload := snap.Workload.Deployment
@@ -69,7 +74,8 @@ func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.Genera
 		snap.ClaimOrEmpty(spec.Volume(app)).Annotations,
 		ptr.Deref(workload, appsv1.Deployment{}).Annotations,
 	)
-	// A backup has no record of keys, so any key that the first pods ask for may have been in use.
+	// A backup does not record which keys were in use. When the first pods start on restored data, any key in the spec
+	// may therefore have been used to encrypt that data.
 	isRestored := DatabaseSource(app, snap) != nil || VolumeSource(app, snap) != nil
 	fromBackup := workload == nil && isRestored || AwaitAnySavedData(app, snap) != nil
 	if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
@@ -81,7 +87,8 @@ func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.Genera
 		key.Name, app.Namespace, ref.Name)
 }
 
-// recordedKeys returns the names of the keys that any of the annotations record as used.
+// recordedKeys returns the names of all keys that are recorded as used in the [v1alpha1.AnnotationKeys] annotation of
+// any of the given annotation maps.
 func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 	names := sets.New[string]()
 	for _, a := range annotations {
@@ -90,8 +97,13 @@ func recordedKeys(annotations ...map[string]string) sets.Set[string] {
 	return names
 }
 
-// NextKeyAnnotations returns the annotations that say which secret values are in use beside an object: the keys that
-// have ever had a value, their sources, and whether the Secret of the Application is filled.
+// NextKeyAnnotations returns the annotations that record which secret values the Application uses. The caller sets them
+// on the workload's Deployment, the database or the volume, and passes that object's current annotations as
+// liveAnnotations. The annotations record:
+//
+//   - the keys in spec.workload.generate that have ever had a value;
+//   - the source that each of these keys is read from;
+//   - whether the Secret named after the Application contains any values.
 func NextKeyAnnotations(app *v1alpha1.Application, snap *live.Snapshot, liveAnnotations map[string]string) map[string]string {
 	record := map[string]string{}
 	names := recordedKeys(liveAnnotations)
@@ -115,8 +127,10 @@ func NextKeyAnnotations(app *v1alpha1.Application, snap *live.Snapshot, liveAnno
 	return record
 }
 
-// isDataOfEarlierRelease reports whether an object is data without a record of sources, beside pods with old defaults.
-// An upgrade changes no data: the Deployment alone has the record until the pods restart.
+// isDataOfEarlierRelease reports whether a database or volume must not receive the annotations about key sources yet.
+// This is the case if the object does not have them and the workload's pods still use the defaults of an operator
+// version before 0.4. Upgrading the operator must not modify a database or volume, so only the Deployment has these
+// annotations until the pods restart.
 func isDataOfEarlierRelease(snap *live.Snapshot, annotations map[string]string) bool {
 	deployment := snap.Workload.Deployment
 	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
@@ -124,8 +138,8 @@ func isDataOfEarlierRelease(snap *live.Snapshot, annotations map[string]string) 
 	return isData && !hasRecord && deployment != nil && !defaults.Of(deployment.Spec.Template.Annotations).RecordsKeySources()
 }
 
-// keyAnnotations returns the current annotations of the objects that get [NextKeyAnnotations]: the workload, and the
-// database and volume if the spec has them.
+// keyAnnotations returns the current annotations of the objects on which [NextKeyAnnotations] are stored. These are the
+// workload's Deployment and, if the spec manages them, the database and the volume.
 func keyAnnotations(app *v1alpha1.Application, snap *live.Snapshot) (records []map[string]string) {
 	if deployment := snap.Workload.Deployment; deployment != nil {
 		records = append(records, deployment.Annotations)

@@ -12,17 +12,19 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// keySource is a key of a Secret or ConfigMap that a variable gets its value from. The zero value stands for a value in
-// env.
+// keySource identifies the entry of a Secret or ConfigMap from which an environment variable is read. The zero value
+// stands for a value that is set directly in env.
 type keySource struct {
 	kinds.Ref
 	key string
 }
 
-// sourceNames are the names of the sources of keys, by variable.
+// sourceNames maps the name of an environment variable to its source, in the format that [keySource.name] returns.
 type sourceNames map[string]string
 
-// name returns how the source of a variable is recorded: env, Secret/shop, or Secret/shop/key if the key has another name.
+// name returns the text that identifies the source of a variable in an annotation. Examples are "env" and
+// "Secret/shop". If the entry in the Secret or ConfigMap is not named like the variable, its name is appended, as in
+// "Secret/shop/key".
 func (s keySource) name(variable string) string {
 	switch {
 	case s.Kind == nil:
@@ -33,6 +35,7 @@ func (s keySource) name(variable string) string {
 	return s.Kind.Kind + "/" + s.Name + "/" + s.key
 }
 
+// parseSources parses an annotation value that consists of comma-separated VARIABLE=source pairs.
 func parseSources(annotation string) sourceNames {
 	names := sourceNames{}
 	for entry := range strings.SplitSeq(annotation, ",") {
@@ -43,7 +46,7 @@ func parseSources(annotation string) sourceNames {
 	return names
 }
 
-// String returns the value of an annotation.
+// String formats the sources as an annotation value: comma-separated VARIABLE=source pairs, sorted by variable.
 func (n sourceNames) String() string {
 	var entries []string
 	for _, variable := range slices.Sorted(maps.Keys(n)) {
@@ -56,7 +59,9 @@ func hasValue(snap *live.Snapshot, s keySource) bool {
 	return s.Kind == nil || snap.Keys[s.Ref].Has(s.key)
 }
 
-// userSource returns where the user sets a variable. As in a container, env wins, and then the last source.
+// userSource returns the source in which the user sets an environment variable. The precedence is the same as in a
+// container: env comes first, then envFrom from the last entry to the first, then the Secret named after the
+// Application.
 func userSource(app *v1alpha1.Application, snap *live.Snapshot, variable string) (source keySource, found bool) {
 	workload := app.Spec.Workload
 	if i := spec.IndexOfVariable(workload.Env, variable); i >= 0 {
@@ -77,7 +82,8 @@ func userSource(app *v1alpha1.Application, snap *live.Snapshot, variable string)
 	return own, hasValue(snap, own)
 }
 
-// sourceOf returns where new pods would get a key from.
+// sourceOf returns the source from which new pods would read a key. This is the user's source if there is one, and
+// otherwise the Secret that the operator generates for the key.
 func sourceOf(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) keySource {
 	if source, found := userSource(app, snap, key.Name); found {
 		return source
@@ -85,22 +91,26 @@ func sourceOf(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.Gener
 	return keySource{spec.KeySecret(app, key), key.Name}
 }
 
-// possibleSources returns the objects that can set any variable.
+// possibleSources returns the Secrets and ConfigMaps that could provide any environment variable, because all of their
+// entries are imported. These are the envFrom sources and the Secret named after the Application.
 func possibleSources(app *v1alpha1.Application) []spec.Use {
 	own := spec.Use{Ref: kinds.Secret.Named(app.Name), Optional: true}
 	return spec.WithoutOwnConfigMaps(app, append(spec.DeclaredUses("", nil, app.Spec.Workload.EnvFrom), own))
 }
 
-// missingSource returns a problem while an object that may bring a key is required and does not exist, or nil.
+// missingSource returns a problem if a required Secret or ConfigMap that could provide the value of a key does not
+// exist. Otherwise it returns nil.
 func missingSource(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	return missingValue(app, snap, possibleSources(app))
 }
 
-// IsUnknown reports whether the keys of a source are hidden from a plan, which gives such a source the key "".
+// IsUnknown reports whether the entries of a Secret or ConfigMap are unknown to "kubectl terdut plan", for example
+// because the user may not read the object. The plan marks an unknown object by adding an entry with an empty name to
+// the snapshot.
 func IsUnknown(snap *live.Snapshot, ref kinds.Ref) bool { return snap.Keys[ref].Has("") }
 
-// previousSource returns the recorded source of a key if it has another one now that is not accepted. Otherwise it
-// returns "".
+// previousSource returns the recorded source of a key if new pods would read the key from a different source. It
+// returns "" if the source is unchanged, or if the user has accepted the new source with the accept-keys annotation.
 func previousSource(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) string {
 	now := sourceOf(app, snap, key).name(key.Name)
 	if parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])[key.Name] == now {
@@ -114,7 +124,8 @@ func previousSource(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1
 	return ""
 }
 
-// changedKey returns a problem if new pods would get a key from another source than earlier ones, or nil.
+// changedKey returns a problem if new pods would read a key from a different source than earlier pods did, and the user
+// has not accepted that change. Otherwise it returns nil.
 func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	keys := keysOfSpec(app)
 	first := slices.IndexFunc(keys, func(key v1alpha1.GeneratedKey) bool { return previousSource(app, snap, key) != "" })
@@ -140,7 +151,9 @@ func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		key.Name, was, now.name(key.Name), acceptCommand(app, snap))
 }
 
-// acceptCommand returns the command that accepts all changed sources, and keeps those that were accepted before.
+// acceptCommand returns the kubectl command with which the user accepts the new sources of all keys whose source has
+// changed. The command overwrites the accept-keys annotation, so it repeats the current sources that were already
+// accepted.
 func acceptCommand(app *v1alpha1.Application, snap *live.Snapshot) string {
 	accepted := parseSources(app.Annotations[v1alpha1.AnnotationAcceptKeys])
 	names := sourceNames{}
@@ -153,7 +166,9 @@ func acceptCommand(app *v1alpha1.Application, snap *live.Snapshot) string {
 	return spec.AnnotateCommand(app, v1alpha1.AnnotationAcceptKeys, names.String())
 }
 
-// nextSources returns the sources of the keys to record on an object. A source that is in doubt keeps its old entry.
+// nextSources returns the key sources to record in an object's annotation. A key keeps its existing entry if its
+// current source has no value, or has changed without the user's acceptance. All entries stay unchanged while a
+// required Secret or ConfigMap is missing.
 func nextSources(app *v1alpha1.Application, snap *live.Snapshot, liveAnnotations map[string]string) sourceNames {
 	names := parseSources(liveAnnotations[v1alpha1.AnnotationKeySources])
 	if len(keysOfSpec(app)) == 0 || missingSource(app, snap) != nil {

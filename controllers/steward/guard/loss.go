@@ -17,8 +17,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// ProtectedData returns the data whose loss must not go unnoticed. Lost data stays in the list until
-// its successor is ready, or its block is removed.
+// ProtectedData returns the next value of status.protected, which the operator uses to detect that a database or volume
+// has disappeared. The list contains the database and the volume if they have been ready once and their deletion policy
+// is Retain. The entry of a lost object stays until its replacement is ready, or until the spec no longer manages that
+// database or volume.
 func ProtectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.ProtectedData {
 	var list []v1alpha1.ProtectedData
 	add := func(s spec.DataService, wasReady bool) {
@@ -37,7 +39,8 @@ func ProtectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.Pr
 	return list
 }
 
-// LostVolume returns a problem if the volume is lost, or nil.
+// LostVolume returns a problem if the volume's PersistentVolumeClaim is listed in status.protected but no longer
+// exists. It returns nil if the user has requested a restore or an empty volume to replace it.
 func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	s := spec.Volume(app)
 	uid := lostUID(app, snap, s, snap.Claims[s.Name] != nil)
@@ -55,12 +58,14 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 			"spec.volume.restore: {repository: %s}. %s. %s", last.PreviousRepository, spec.EarlierFolderAdvice, wayBack)
 	}
 	problem := dataLost(app, s, uid, wayBack)
-	// A claim that the user creates lacks the operator's label, so it is not watched.
+	// The user may recreate the claim manually. That claim would lack the operator's label and would not trigger a
+	// watch event, so the operator polls for it.
 	problem.After = status.PollInterval
 	return problem
 }
 
-// LostDatabase returns a problem if the database is lost and no restore answers that, or nil.
+// LostDatabase returns a problem if the CloudNativePG Cluster is listed in status.protected but no longer exists. It
+// returns nil if the user has requested a restore or an empty database to replace it.
 func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	s := spec.Database(app)
 	last := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
@@ -80,7 +85,8 @@ func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error 
 	}
 }
 
-// DatabaseSource returns the backup that the database is or will be restored from, or nil.
+// DatabaseSource returns the backup from which the database was restored or, if the database does not exist yet, will
+// be restored. It returns nil if there is no such backup.
 func DatabaseSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Restore {
 	switch {
 	case !spec.Database(app).Managed:
@@ -93,15 +99,16 @@ func DatabaseSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Re
 	return app.Spec.Database.Restore
 }
 
-// restoreIsSpent reports whether the restore of the spec has already filled a protected database. Repeating it after a
-// loss would silently rewind the data, so the loss is reported instead. Any other database is restored again.
+// restoreIsSpent reports whether the backup in spec.database.restore has already been restored into a database that is
+// listed in status.protected. If that database is lost, restoring the same backup again would silently discard all
+// later writes, so the operator reports the loss instead. A database that is not listed there is restored again.
 func restoreIsSpent(app *v1alpha1.Application) bool {
 	last := app.Status.Database
 	return last != nil && ptr.Equal(last.Restored, app.Spec.Database.Restore) && isProtected(app, spec.Database(app))
 }
 
-// lostUID returns the UID of protected data that is gone, unless the user has asked for empty data. Otherwise it
-// returns "".
+// lostUID returns the UID of a database or volume that is listed in status.protected but no longer exists. It returns
+// "" if nothing is lost, or if the user has accepted the loss with the start-empty annotation.
 func lostUID(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, exists bool) string {
 	if !s.Managed || exists || snap.Foreign.Has(s.Ref) {
 		return ""
@@ -114,18 +121,20 @@ func lostUID(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService,
 	return ""
 }
 
-// startEmptyUIDs returns the UIDs in the annotation start-empty.
+// startEmptyUIDs returns the UIDs listed in the Application's start-empty annotation. With this annotation, the user
+// allows the operator to create an empty database or volume in place of a missing one.
 func startEmptyUIDs(app *v1alpha1.Application) []string {
 	return strings.Fields(strings.ReplaceAll(app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
 }
 
-// dataLost returns the problem of lost data. wayBack is a sentence on how to get the data back.
+// dataLost builds the DataLost problem for a database or volume. The wayBack parameter is a sentence that tells the
+// user how to recover the data.
 func dataLost(app *v1alpha1.Application, s spec.DataService, uid, wayBack string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
 		s.Ref, s.Block, wayBack, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
 }
 
-// inArchive returns the end of a sentence that names an archive, which may be "".
+// inArchive returns " in ARCHIVE" for use at the end of a sentence. It returns "" if the archive name is empty.
 func inArchive(archive string) string {
 	if archive == "" {
 		return ""
@@ -133,7 +142,8 @@ func inArchive(archive string) string {
 	return " in " + archive
 }
 
-// isProtected reports whether the status remembers data, so that its loss is noticed.
+// isProtected reports whether a data service is listed in status.protected, which means that the operator detects its
+// loss. Only the database and the volume can be listed.
 func isProtected(app *v1alpha1.Application, s spec.DataService) bool {
 	if s.Ref != spec.Database(app).Ref && s.Ref != spec.Volume(app).Ref {
 		return false

@@ -18,32 +18,39 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A tool that restores a namespace drops the status, and with it the record of what data there was. It also skips each
-// object that exists already. So data is not created while there are signs that its saved object is still to come.
+// This file handles a namespace that is being restored by a backup tool. The tool discards the Application's status,
+// which records the data that existed. The tool also skips every object that already exists, so an empty database or
+// volume created by the operator would prevent the saved one from being restored. The operator therefore does not
+// create data while there are signs that a restore is in progress.
 
 const (
-	// savedObjectsInterval is the time between two looks at the remains of a database, which are not watched.
+	// savedObjectsInterval is how often the operator checks again while it waits for a namespace restore. It has to
+	// poll, because the claims and the Secret that a database leaves behind are not watched.
 	savedObjectsInterval = 15 * time.Second
-	// savedSecretsWait is how long a copy of an Application waits for the Secrets that we would create. It does not
-	// wait for ever as for data, because a manifest that was exported from a cluster is such a copy too.
+	// savedSecretsWait is how long the operator waits for a backup tool to restore the Secrets of a restored
+	// Application, before it creates them itself. Unlike the wait for data, this wait is limited, because an
+	// Application created from an exported manifest looks the same as a restored one.
 	savedSecretsWait = 2 * time.Minute
 )
 
-// mayAwaitRestore reports whether an Application is new, or has waited for a saved object of a service ever since.
+// mayAwaitRestore reports whether the operator may still wait for a backup tool to restore a data service. This is the
+// case if the Application is new, or if it has been waiting for that data service since it was created.
 func mayAwaitRestore(app *v1alpha1.Application, s spec.DataService) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
 	return app.Status.Effective == nil || c != nil && c.Reason == v1alpha1.ReasonDataNotRestored
 }
 
-// mayAwaitSecrets reports whether an Application is new, or has waited for saved objects ever since and may still do so.
+// mayAwaitSecrets reports whether the operator may still wait for a backup tool to restore Secrets. The Application
+// must be younger than savedSecretsWait. It must also be new, or have been waiting for restored objects since it was
+// created.
 func mayAwaitSecrets(app *v1alpha1.Application, now time.Time) bool {
 	waits := func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonDataNotRestored }
 	isYoung := now.Sub(app.CreationTimestamp.Time) < savedSecretsWait
 	return isYoung && (app.Status.Effective == nil || slices.ContainsFunc(app.Status.Conditions, waits))
 }
 
-// AwaitSavedSecret returns a problem if one of our Secrets does not exist and its saved object may be still to come, or
-// nil.
+// AwaitSavedSecret returns a problem if a Secret that the operator would create is missing, and a backup tool may still
+// be about to restore it. Otherwise it returns nil.
 func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref) *status.Error {
 	if !snap.Saved.Application || snap.Keys[ref] != nil || snap.Settled || !mayAwaitSecrets(app, snap.Now) {
 		return nil
@@ -56,7 +63,8 @@ func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.
 	return problem
 }
 
-// SkipSavedSecrets sets SkipApply on the Secrets whose saved objects may be still to come.
+// SkipSavedSecrets prevents the operator from creating Secrets that a backup tool may still be about to restore. It
+// sets SkipApply on those children, and returns the same slice.
 func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children []child.Child) []child.Child {
 	for i := range children {
 		if c := &children[i]; c.Kind == kinds.Secret {
@@ -66,7 +74,7 @@ func SkipSavedSecrets(app *v1alpha1.Application, snap *live.Snapshot, children [
 	return children
 }
 
-// dataExists reports whether the object of a data service exists. An object with another owner counts too.
+// dataExists reports whether the Kubernetes object of a data service exists, even if it belongs to another owner.
 func dataExists(snap *live.Snapshot, s spec.DataService) bool {
 	switch {
 	case snap.Foreign.Has(s.Ref):
@@ -79,7 +87,9 @@ func dataExists(snap *live.Snapshot, s spec.DataService) bool {
 	return snap.Claims[s.Name] != nil
 }
 
-// AwaitSavedData returns a problem if data does not exist and its saved object may be still to come, or nil.
+// AwaitSavedData returns a problem if the object of a data service is missing, and a backup tool may still be about to
+// restore it. Otherwise it returns nil. The user can end the wait by adding the Application's UID to the start-empty
+// annotation.
 func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
 	if !s.Managed || dataExists(snap, s) || isProtected(app, s) || slices.Contains(startEmptyUIDs(app), string(app.UID)) {
 		return nil
@@ -87,19 +97,24 @@ func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataS
 	return signOfRestore(app, snap, s)
 }
 
-// signOfRestore returns why the saved object of missing data is expected, or nil.
+// signOfRestore looks for evidence that a backup tool is about to restore a missing data service. It returns a problem
+// that describes the evidence, or nil if there is none.
 func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
 	isVolume := s.Ref == spec.Volume(app).Ref
 	fromArchive := isDatabase && app.Spec.Database.Restore != nil || isVolume && app.Spec.Volume.Restore != nil
-	// A restore that came with the saved spec may be an old one, and would rewind the data.
+	// The restore field of a saved spec may refer to an old backup, and restoring that backup would discard newer data.
+	// The field therefore ends the wait only after the user has edited the spec.
 	answered := fromArchive && app.Generation > 1
 	switch {
 	case isDatabase && len(saved.Claims) > 0:
 		return dataNotRestored(app, s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
 			"To create a new Cluster on these claims, give spec.database the version and storage of their data, and run")
-	case !mayAwaitRestore(app, s): // a restored Secret never gets an owner, and outlives each Cluster
+	// The remaining signs of a restore count only for an Application that is new or still waiting. A restored
+	// credentials Secret never receives an owner reference and outlives every Cluster, so it would be mistaken for a
+	// sign later.
+	case !mayAwaitRestore(app, s):
 		return nil
 	case isDatabase && saved.Credentials && !fromArchive:
 		return dataNotRestored(app, s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
@@ -111,8 +126,9 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 	return dataNotRestored(app, s, "the Application is a copy of one that has run", "To start empty")
 }
 
-// dataNotRestored returns the problem of data that waits for its saved object. sign says why the object is expected, and
-// otherwise introduces the command that ends the wait.
+// dataNotRestored builds the DataNotRestored problem for a data service that waits for a backup tool to restore it. The
+// sign parameter describes the evidence that a restore is in progress. The last parameter is the phrase that precedes
+// the command with which the user can end the wait.
 func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherwise string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created, because %s: restore the saved %s. %s: %s",
@@ -121,7 +137,8 @@ func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherw
 	return problem
 }
 
-// AwaitAnySavedData returns the first problem that [AwaitSavedData] finds in any data of the Application, or nil.
+// AwaitAnySavedData calls [AwaitSavedData] for each of the Application's data services that can store data, and returns
+// the first problem. It returns nil if there is none.
 func AwaitAnySavedData(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if saved := snap.Saved; !saved.Application && !saved.Credentials && len(saved.Claims) == 0 {
 		return nil
@@ -134,10 +151,11 @@ func AwaitAnySavedData(app *v1alpha1.Application, snap *live.Snapshot) *status.E
 	return nil
 }
 
-// serviceAddress matches a Service with its namespace, alone or in a URL.
+// serviceAddress matches a Service's host name that includes a namespace, either on its own or inside a URL.
 var serviceAddress = regexp.MustCompile(`(^|@|//)([a-z0-9-]+)\.[a-z0-9-]+(\.svc\b|:\d)`)
 
-// withNamespace returns the values that name a Service in another namespace, with this namespace instead.
+// withNamespace finds the Secret values that refer to the Service named host in a different namespace. It returns only
+// those values, rewritten to use the given namespace.
 func withNamespace(values live.SourceData, host, namespace string) live.SourceData {
 	corrected := live.SourceData{}
 	for key, value := range values {

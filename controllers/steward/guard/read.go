@@ -19,10 +19,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// clockSkew is how far the clocks of two API servers may differ.
+// clockSkew is the largest difference that is tolerated between the clocks of two API servers.
 const clockSkew = 10 * time.Second
 
-// Read reads the signs that the namespace is being restored, if data or Secrets are about to be created.
+// Read looks for signs that a backup tool is restoring the namespace, and stores them in snap.Saved. It reads from the
+// cluster only if the operator may be about to create a data service or a Secret.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	isMissing := func(data spec.DataService) bool {
 		return data.Managed && snap.Objects[data.Ref] == nil && !isProtected(app, data)
@@ -31,7 +32,8 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	mayWait := slices.ContainsFunc(spec.Persistent(app), mayCome) || mayAwaitSecrets(app, snap.Now)
 	if mayWait && status.HasFinalizer(app, v1alpha1.Domain) {
 		whole := app
-		if len(whole.ManagedFields) == 0 { // the cache drops them
+		// The informer cache strips managedFields, so they are read from the API server.
+		if len(whole.ManagedFields) == 0 {
 			whole = &v1alpha1.Application{}
 			if err := reader.API.Get(ctx, client.ObjectKeyFromObject(app), whole); client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("read the Application: %w", err)
@@ -45,8 +47,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return readRemains(ctx, reader, app, snap)
 }
 
-// cameWithFinalizer reports whether an Application had our finalizer when it was created, as a saved one has. A restore
-// either drops the record of who has set that, or keeps it with its old time.
+// cameWithFinalizer reports whether an Application already had the operator's finalizer when it was created, as an
+// Application restored from a backup does. When the operator adds the finalizer itself, it leaves an entry in
+// managedFields. After a restore, that entry is either missing or older than the Application.
 func cameWithFinalizer(app *v1alpha1.Application) bool {
 	return len(app.ManagedFields) > 0 && !slices.ContainsFunc(app.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {
 		isOld := entry.Time != nil && app.CreationTimestamp.Sub(entry.Time.Time) > clockSkew
@@ -54,10 +57,12 @@ func cameWithFinalizer(app *v1alpha1.Application) bool {
 	})
 }
 
-// readRemains reads the claims and the Secret of a database that has no Cluster.
+// readRemains looks for PersistentVolumeClaims and a credentials Secret that belong to the database although its
+// CloudNativePG Cluster does not exist. It stores the result in snap.Saved.
 func readRemains(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	database := spec.Database(app)
-	// What a deleted Cluster still owns is about to go with it.
+	// Only objects without an owner count. An object that is still owned by a deleted Cluster is about to be garbage
+	// collected.
 	remains := func(o client.Object) bool {
 		isOrphan := len(o.GetOwnerReferences()) == 0 && o.GetDeletionTimestamp() == nil
 		return isOrphan && o.GetLabels()[cnpg.LabelCluster] == database.Name
@@ -74,7 +79,8 @@ func readRemains(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	}
 	secret := live.MetadataOf(kinds.Secret)
 	err = reader.Unlabeled.Get(ctx, live.Key(app, database.ManagedSecret), secret)
-	if err == nil { // that cache has neither labels nor owners
+	// The cache of unlabeled objects stores neither labels nor owner references, so they are read from the API server.
+	if err == nil {
 		err = reader.API.Get(ctx, live.Key(app, database.ManagedSecret), secret)
 	}
 	if client.IgnoreNotFound(err) != nil {

@@ -16,14 +16,21 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// If Git is applied to a new cluster before the restore, the Application starts empty and generates new keys. A backup has no
-// record of its keys, but the name of its folder, an archive or repository, says whose it is and when it was begun.
+// This file detects a restore of data that was encrypted with other keys than the current ones. That happens if the
+// manifests in Git are applied to a new cluster before the data is restored: the Application starts empty and generates
+// new keys. A backup does not record its keys. However, the name of its folder (a database archive or a volume
+// repository) shows which database or volume it belongs to, and when the folder was started.
 
-// folderName finds the data and the time in the name of a folder. Early names have no seconds.
+// folderName splits the name of a backup folder into the name of the database or volume, and a timestamp. In names
+// written by early operator versions, the timestamp has no seconds.
 var folderName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})(\d\d)?\b`)
 
-// WrongKey returns why a database or volume that does not exist must not be restored, or nil. A key is known to be wrong if
-// this Application has generated it, and the backup is of data from before the Application.
+// WrongKey blocks the restore of a database or volume if the backup cannot have been encrypted with a current key. A
+// key is known to be wrong if it was generated after the Application was created, and the backup folder was started
+// before the Application was created.
+//
+// It returns nil if no key is known to be wrong, if the user has accepted the key with the accept-keys annotation, or
+// if the database or volume already exists.
 func WrongKey(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
 	folder := restoredFolder(app, snap, s)
 	if folder == "" || dataExists(snap, s) {
@@ -47,8 +54,8 @@ func WrongKey(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService
 	return nil
 }
 
-// RestoredKeyWarnings returns a warning for each key that may have been generated for other data than the restored
-// database or volume. The warnings end when the restore leaves the spec.
+// RestoredKeyWarnings returns a warning for each generated key that may differ from the key with which a restored
+// database or volume was encrypted. The warnings stop when the user removes the restore field from the spec.
 func RestoredKeyWarnings(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) (warnings []warning.Warning) {
 	folder := restoredFolder(app, snap, s)
 	if folder == "" {
@@ -61,7 +68,8 @@ func RestoredKeyWarnings(app *v1alpha1.Application, snap *live.Snapshot, s spec.
 	return warnings
 }
 
-// restoredFolder returns the folder that a database or volume is or will be restored from, or "" if its block has no restore.
+// restoredFolder returns the name of the archive or repository from which a database or volume was or will be restored.
+// It returns "" if the spec of that database or volume has no restore field.
 func restoredFolder(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) string {
 	switch isDatabase := s.Ref == spec.Database(app).Ref; {
 	case isDatabase && app.Spec.Database.Restore != nil:
@@ -72,8 +80,10 @@ func restoredFolder(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataS
 	return ""
 }
 
-// doubtfulKeys returns the keys that have a generated value, unless the folder was written by this Application, or under its
-// name while the key existed.
+// doubtfulKeys returns the keys with an operator-generated value that may not match the data in a backup folder. It
+// returns none if the Application's status shows that this Application wrote the folder. It also omits a key if the
+// folder is named after this Application's data and was started after the key was generated or the Application was
+// created.
 func doubtfulKeys(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService, folder string) []v1alpha1.GeneratedKey {
 	database := ptr.Deref(app.Status.Database, v1alpha1.DatabaseStatus{})
 	volume := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{})
@@ -88,8 +98,8 @@ func doubtfulKeys(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSer
 	})
 }
 
-// parseFolder returns the data that a folder is named after, and the latest time at which it can have begun. Both are
-// zero for a name without a time.
+// parseFolder parses the name of a backup folder. It returns the part that names the database or volume, and the latest
+// time at which the folder can have been started. Both results are zero if the name contains no timestamp.
 func parseFolder(folder string) (data string, begun time.Time) {
 	match := folderName.FindStringSubmatch(folder)
 	if match == nil {
@@ -102,7 +112,8 @@ func parseFolder(folder string) (data string, begun time.Time) {
 	return match[1], begun.Add(clockSkew)
 }
 
-// generatedAt returns when the operator generated a key. It is zero if the key is missing, or has a value set by a user.
+// generatedAt returns when the operator generated the value of a key. It returns the zero time if the key is missing,
+// or if a user set its value.
 func generatedAt(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.GeneratedKey) time.Time {
 	return ptr.Deref(snap.Versions[spec.KeySecret(app, key)], live.SourceVersion{}).Generated
 }

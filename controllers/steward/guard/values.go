@@ -11,20 +11,24 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// CheckUses returns why pods that read these values must not be started, or nil.
+// CheckUses checks the Secret and ConfigMap values that a pod reads when it starts. It returns a problem if a required
+// value is missing, or if the pod would read a key of spec.workload.generate from a changed source. Otherwise it
+// returns nil.
 func CheckUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
 	if problem := missingValue(app, snap, uses); problem != nil {
 		return problem
 	}
-	// All processes read this Secret. A process that keeps an old template also restarts when a key leaves or enters a
-	// source.
+	// Every process reads the Secret named after the Application, so this condition limits the check to processes. The
+	// check also covers a process that keeps an old pod template, because adding a key to a source or removing it
+	// restarts those pods too.
 	if slices.ContainsFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.Secret.Named(app.Name) }) {
 		return changedKey(app, snap)
 	}
 	return nil
 }
 
-// missingValue returns a problem for the first required value that does not exist, or nil.
+// missingValue returns a problem for the first required Secret or ConfigMap value that does not exist. It returns nil
+// if all of them exist.
 func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) *status.Error {
 	for _, use := range uses {
 		notFound := v1alpha1.ReasonSecretNotFound
@@ -55,8 +59,8 @@ func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Us
 	return nil
 }
 
-// ownSecretIsFilled reports whether the Secret with the name of the Application has keys, or had them before it
-// disappeared.
+// ownSecretIsFilled reports whether the Secret named after the Application contains any values. If the Secret is
+// missing or its content is unknown, it reports whether the Secret contained values before.
 func ownSecretIsFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	keys, exists := snap.Keys[kinds.Secret.Named(app.Name)]
 	if exists && !IsUnknown(snap, kinds.Secret.Named(app.Name)) {
@@ -65,14 +69,16 @@ func ownSecretIsFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return OwnSecretWasFilled(app, snap)
 }
 
-// OwnSecretWasFilled reports whether the workload or the data record that the Application's Secret has had keys.
+// OwnSecretWasFilled reports whether the Secret named after the Application is known to have contained values. This is
+// recorded in an annotation on the workload's Deployment, the database and the volume.
 func OwnSecretWasFilled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return slices.ContainsFunc(keyAnnotations(app, snap), func(record map[string]string) bool {
 		return record[v1alpha1.AnnotationSecretFilled] != ""
 	})
 }
 
-// OwnSecretIsOptional reports whether a kubelet may start a container while the Application's Secret is missing.
+// OwnSecretIsOptional reports whether a pod template marks the Secret named after the Application as optional, so that
+// the kubelet may start a container while that Secret is missing.
 func OwnSecretIsOptional(app *v1alpha1.Application, snap *live.Snapshot, d defaults.Set) bool {
 	return !d.RequiresFilledSecret() || !ownSecretIsFilled(app, snap)
 }

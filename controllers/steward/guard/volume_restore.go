@@ -18,27 +18,33 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// Package volume runs the restore, and records its state on the claim. Pods start once that state is done.
+// These annotations track the restore of a volume from a backup. Package volume runs the restore and records its state
+// on the PersistentVolumeClaim. The Application's pods start only after the state is [RestoreDone].
 
 const (
-	// AnnotationRestore has the repository and the time, on the claim and on the Job.
+	// AnnotationRestore identifies the backup to restore, as a repository name and an optional point in time. It is set
+	// on the PersistentVolumeClaim and on the restore Job.
 	AnnotationRestore = v1alpha1.Domain + "/restore"
-	// AnnotationRestoreState is on the claim.
+	// AnnotationRestoreState records on the PersistentVolumeClaim whether its restore has finished.
 	AnnotationRestoreState = v1alpha1.Domain + "/restore-state"
 )
 
 // The values of [AnnotationRestoreState].
 const (
+	// RestorePending means that the claim was created for a restore that has not finished.
 	RestorePending = "pending"
-	RestoreDone    = "done"
+	// RestoreDone means that the backup has been restored into the claim.
+	RestoreDone = "done"
 )
 
-// AwaitsFiles reports whether a claim was created for a restore that has not ended. Nothing else may mount it.
+// AwaitsFiles reports whether a PersistentVolumeClaim was created for a restore that has not finished. Only the restore
+// Job may mount the claim in that state.
 func AwaitsFiles(claim metav1.Object) bool {
 	return claim.GetAnnotations()[AnnotationRestoreState] == RestorePending
 }
 
-// ParseRestore returns the restore in the annotations of a claim or Job, or nil.
+// ParseRestore parses [AnnotationRestore] from the annotations of a PersistentVolumeClaim or Job. It returns nil if the
+// annotation is not set.
 func ParseRestore(annotations map[string]string) *v1alpha1.VolumeRestore {
 	repository, until, _ := strings.Cut(annotations[AnnotationRestore], " ")
 	if repository == "" {
@@ -47,13 +53,14 @@ func ParseRestore(annotations map[string]string) *v1alpha1.VolumeRestore {
 	return &v1alpha1.VolumeRestore{Repository: repository, Time: until}
 }
 
-// FormatRestore returns the value of [AnnotationRestore].
+// FormatRestore formats a restore request as the value of [AnnotationRestore].
 func FormatRestore(restore *v1alpha1.VolumeRestore) string {
 	return strings.TrimSpace(restore.Repository + " " + restore.Time)
 }
 
-// VolumeSource returns the backup that the claim is or will be filled from, or nil. Until the claim is filled, the spec
-// can correct it.
+// VolumeSource returns the backup from which the volume was or will be restored. It returns nil if there is none. Until
+// the restore has finished, spec.volume.restore takes precedence over the backup recorded on the claim, so that the
+// user can correct a mistake.
 func VolumeSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.VolumeRestore {
 	if app.Spec.Volume == nil {
 		return nil
@@ -66,13 +73,15 @@ func VolumeSource(app *v1alpha1.Application, snap *live.Snapshot) *v1alpha1.Volu
 		return cmp.Or(wanted, ParseRestore(claim.Annotations))
 	case claim != nil:
 		return ParseRestore(claim.Annotations)
-	case snap.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && isProtected(app, s): // it is spent, as for a database
+	// A backup that was already restored into a protected volume is not restored again when that volume is lost,
+	// because this would silently discard later writes. Databases follow the same rule (see restoreIsSpent).
+	case snap.Foreign.Has(s.Ref), ptr.Equal(last.Restored, wanted) && isProtected(app, s):
 		return nil
 	}
 	return wanted
 }
 
-// RestoresVolume reports whether the claim is still to be filled from a backup.
+// RestoresVolume reports whether the volume is to be restored from a backup and that restore has not finished yet.
 func RestoresVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if VolumeSource(app, snap) == nil {
 		return false
@@ -81,7 +90,8 @@ func RestoresVolume(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return claim == nil || AwaitsFiles(claim)
 }
 
-// CurrentRestore returns the restore Job if it was made for the present claim, or nil.
+// CurrentRestore returns the volume's restore Job. It returns nil if there is no Job, or if the Job was not created for
+// the PersistentVolumeClaim that exists now.
 func CurrentRestore(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Job {
 	job := snap.Volume.Restore
 	uid := snap.ClaimOrEmpty(spec.Volume(app)).UID
@@ -91,7 +101,7 @@ func CurrentRestore(app *v1alpha1.Application, snap *live.Snapshot) *batchv1.Job
 	return job
 }
 
-// RestoreAttempts returns the pods of the [CurrentRestore], the oldest first.
+// RestoreAttempts returns the pods of the volume's current restore Job, oldest first. See [CurrentRestore].
 func RestoreAttempts(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Pod {
 	if job := CurrentRestore(app, snap); job != nil {
 		return snap.Volume.PodsWithLabel(batchv1.ControllerUidLabel, string(job.UID))
@@ -99,7 +109,8 @@ func RestoreAttempts(app *v1alpha1.Application, snap *live.Snapshot) []corev1.Po
 	return nil
 }
 
-// VolumeRestoreProblem returns how far the restore of the volume is, or nil if there is none or it has ended.
+// VolumeRestoreProblem returns a problem that describes the progress or the failure of the volume's restore. It returns
+// nil if no restore is requested, or if the restore has finished.
 func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if !RestoresVolume(app, snap) {
 		return nil
@@ -116,7 +127,8 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	isDeleted := job != nil && job.DeletionTimestamp != nil
 	hasFailed := live.JobCondition(job, batchv1.JobFailed) != nil
 	switch {
-	case isCorrected, snap.RetriesJob(app, job): // its failure says nothing about its successor
+	// The Job is about to be replaced, so its failure is not reported: the new Job may succeed.
+	case isCorrected, snap.RetriesJob(app, job):
 		return problem
 	case (isDeleted || !hasFailed) && restoreHasStalled(app, snap):
 		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed,
@@ -152,7 +164,8 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	return problem
 }
 
-// restoreHasStalled reports whether the status has a failure of this restore, and nobody has asked for another attempt.
+// restoreHasStalled reports whether the Application's status already reports a failed volume restore for the current
+// generation, and the user has not requested a retry.
 func restoreHasStalled(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasFailure := func(condition string) bool {
 		c := meta.FindStatusCondition(app.Status.Conditions, condition)

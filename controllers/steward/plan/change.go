@@ -25,7 +25,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// lifecycleAction returns the action for a child that is not simply applied, or "".
+// lifecycleAction returns the action for a child that needs more than a plain apply, such as a Job that runs or an
+// object that is replaced. It returns "" if the action follows from comparing the child's fields.
 func (c comparison) lifecycleAction(old, res *child.Result) preview.Action {
 	switch existing := c.after.snap.Owned(res.Ref); {
 	case res.Kind == kinds.Job && c.migrationRuns(res):
@@ -39,12 +40,15 @@ func (c comparison) lifecycleAction(old, res *child.Result) preview.Action {
 	case existing != nil && retention.IsRetained(existing):
 		return preview.TakenBack
 	case existing != nil && slices.Contains(kinds.Routes, res.Kind) && c.after.facts.Route.EndsProtection(c.after.routeNow()):
-		return preview.Changed // the two specs may be alike, if the route has kept protection that neither has
+		// The route loses a filter or annotation that protects it. Comparing the two specs may not show this, because a
+		// route can keep protection that was already removed from the stored spec.
+		return preview.Changed
 	}
 	return ""
 }
 
-// migrationRuns reports whether the change starts a Job: it is new, was held back, has another ID, or is retried.
+// migrationRuns reports whether applying the desired Application starts a Job. This is the case if the Job is new, was
+// blocked before, has a different migration ID, or is retried.
 func (c comparison) migrationRuns(job *child.Result) bool {
 	id := func(res *child.Result) string {
 		return preview.Object(res.Object).GetAnnotations()[v1alpha1.AnnotationMigration]
@@ -54,7 +58,8 @@ func (c comparison) migrationRuns(job *child.Result) bool {
 	return old == nil || old.Err != nil || id(old) != id(job) || job.Obsolete && (c.after.snap.Retry || isEdited)
 }
 
-// migrationNotes returns what is unusual about a migration that runs.
+// migrationNotes returns the notes to show for a migration that will run. They point out that it retries a failed
+// migration, or that it is part of a revert.
 func (o *outcome) migrationNotes() (notes []string) {
 	if rollout.EditedSinceFailure(o.app, o.snap) {
 		notes = append(notes, "the failed migration gets one more attempt, because settings that it inherits have changed")
@@ -65,7 +70,8 @@ func (o *outcome) migrationNotes() (notes []string) {
 	return notes
 }
 
-// waitsForMigration reports whether a change of a held child takes effect only after the migration.
+// waitsForMigration reports whether a change takes effect only after the migration has succeeded. It is called for
+// children that are rendered differently while the migration is pending.
 func waitsForMigration(change *preview.Change) bool {
 	switch change.Action {
 	case preview.Created, preview.Restarted:
@@ -76,7 +82,8 @@ func waitsForMigration(change *preview.Change) bool {
 	return change.Touches("spec.jobTemplate", "spec.ports")
 }
 
-// startsLate reports whether a stopped process starts only with the new revision, because its own has the old database.
+// startsLate reports whether a stopped process is started only when the new revision rolls out. The process cannot
+// start earlier, because its current revision uses a database that the spec no longer refers to.
 func (c comparison) startsLate(ref kinds.Ref, change *preview.Change) bool {
 	after := c.after
 	staysStopped := func(p spec.Process) bool {
@@ -85,7 +92,8 @@ func (c comparison) startsLate(ref kinds.Ref, change *preview.Change) bool {
 	return change.Action == preview.Started && slices.ContainsFunc(after.choice.RunningProcesses(after.app, after.snap), staysStopped)
 }
 
-// withoutRevision leaves out the annotations that name the revision, unless nothing else changes.
+// withoutRevision removes the revision annotations from a list of changed fields. If they are the only changed fields,
+// it returns the list unchanged.
 func withoutRevision(fields []string) []string {
 	others := slices.DeleteFunc(slices.Clone(fields), func(field string) bool {
 		return strings.HasPrefix(field, "metadata.annotations."+v1alpha1.AnnotationRevision)
@@ -96,12 +104,14 @@ func withoutRevision(fields []string) []string {
 	return others
 }
 
-// isOldProblem reports whether a child goes on waiting for the same thing. A stalled child is always reported.
+// isOldProblem reports whether a child is waiting for the same reason before and after the change. It returns false for
+// a stalled child, because the plan always reports those.
 func isOldProblem(before, after error) bool {
 	return before != nil && after != nil && before.Error() == after.Error() && !status.IsStalled(after)
 }
 
-// risks returns the warnings that only a comparison of two specs can give. They also hold for a child that waits.
+// risks returns the warnings about a child that can be detected only by comparing the stored and the desired spec. The
+// plan shows them even if the child cannot be applied yet.
 func (c comparison) risks(ref kinds.Ref, change *preview.Change) []warning.Warning {
 	switch policy := change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy]; {
 	case c.noCluster:
@@ -118,7 +128,8 @@ func (c comparison) risks(ref kinds.Ref, change *preview.Change) []warning.Warni
 	return nil
 }
 
-// queueGrows reports whether an existing queue, which may be retained or hidden from the user, becomes highly available.
+// queueGrows reports whether the change turns an existing single-instance queue into a highly available one. The
+// existing queue may have been retained after its removal from the spec, or may be unreadable for the user.
 func (c comparison) queueGrows(change *preview.Change) bool {
 	if apply.As[live.Queue](change.Object).Spec.Replicas <= 1 {
 		return false
@@ -127,7 +138,8 @@ func (c comparison) queueGrows(change *preview.Change) bool {
 	return change.Touches("spec.replicas") || existing != nil && existing.Spec.Replicas == 1
 }
 
-// consequences returns what a change means for the data in a child.
+// consequences returns notes that explain how the change to a child affects stored data, for example that a database is
+// upgraded or that a cache loses its keys.
 func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes []string) {
 	if c.noCluster {
 		return nil
@@ -150,8 +162,9 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 	return notes
 }
 
-// releaseNote names the end of a rollback, and the image that a process gets in place of an earlier revision's. The
-// difference between the two specs shows neither. It returns "" for other changes.
+// releaseNote returns a note for a process that currently runs an earlier revision than its stored spec. The note says
+// that the change ends a rollback, or that it replaces the image of the earlier revision. Comparing the two specs shows
+// neither of these effects. It returns "" if neither applies.
 func (c comparison) releaseNote(ref kinds.Ref, change *preview.Change) string {
 	processes := spec.Processes(c.after.app)
 	i := slices.IndexFunc(processes, func(p spec.Process) bool { return p.Ref == ref })
@@ -163,7 +176,8 @@ func (c comparison) releaseNote(ref kinds.Ref, change *preview.Change) string {
 	var parts []string
 	if p.IsWorkload() && c.before.choice.IsRolledBack() {
 		parts = append(parts, "ends the rollback")
-		running = cmp.Or(running, ptr.Deref(c.stored.Status.Revision, v1alpha1.RevisionStatus{}).Image) // the Deployment may be hidden
+		// Fall back to the image in the status, because the user may not be allowed to read the Deployment.
+		running = cmp.Or(running, ptr.Deref(c.stored.Status.Revision, v1alpha1.RevisionStatus{}).Image)
 	}
 	isReleased := c.before.choice.IsRolledBack() || change.Touches("spec.template", "spec.jobTemplate")
 	if isReleased && running != "" && running != p.Workload.Image {
@@ -176,7 +190,8 @@ func hasNoCacheStorage(app *v1alpha1.Application) bool {
 	return app.Spec.Cache == nil || app.Spec.Cache.Storage == ""
 }
 
-// origin says what a new database begins with.
+// origin returns a note that describes the initial data of a new CloudNativePG Cluster: it either starts empty or is
+// restored from a backup.
 func origin(cluster *unstructured.Unstructured) string {
 	restore := apply.As[cnpg.Cluster](cluster).Spec.RestoredFrom()
 	if restore == nil {

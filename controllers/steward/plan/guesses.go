@@ -15,10 +15,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// A team cannot read the settings of the site. Its preview guesses what the status of the Application does not reveal. It is
-// then repeated with the opposite of each guess, and the changes that come out differently are marked.
+// An application team usually cannot read the site settings, which are the operator's configuration for the cluster.
+// The plan therefore guesses every setting that it cannot infer from the Application's status. It then computes the
+// changes again with the opposite of each guess, and marks the changes that come out differently.
 
-// guess is an assumption about the site. It continues the words "assumes that".
+// guess is an assumption about the site settings. Its text is shown to the user after the words "assumes that".
 type guess string
 
 const (
@@ -31,7 +32,8 @@ const (
 	probesNewHosts guess = "the site probes the new hostnames"
 )
 
-// markGuesses records in each change the guesses that it depends on.
+// markGuesses adds to each change the guesses about the site settings that it depends on. A change depends on a guess
+// if it comes out differently when the opposite is assumed.
 func (p *previewer) markGuesses(ctx context.Context, desired *v1alpha1.Application, changes []preview.Change) error {
 	for _, g := range p.guesses(desired) {
 		opposite := *p
@@ -45,7 +47,8 @@ func (p *previewer) markGuesses(ctx context.Context, desired *v1alpha1.Applicati
 	return nil
 }
 
-// guesses returns the assumptions that a spec needs, and that the stored status neither confirms nor refutes.
+// guesses returns the assumptions about the site settings that the plan has to make for the desired spec. It omits
+// those that the status of the stored Application confirms or refutes.
 func (p *previewer) guesses(desired *v1alpha1.Application) (guesses []guess) {
 	if p.siteKnown {
 		return nil
@@ -78,8 +81,9 @@ func (p *previewer) guesses(desired *v1alpha1.Application) (guesses []guess) {
 	return guesses
 }
 
-// assumeRouteAndPeers takes from the status which kind of route the site chooses, and whether it lacks peers. It assumes
-// that the site permits the annotations of a route.
+// assumeRouteAndPeers fills in the route and network settings of the site if they are unknown. It infers from the
+// stored status whether the site uses an Ingress or a Gateway, and whether the site has configured the peers that
+// NetworkPolicies must allow. It assumes that the site permits all annotations in spec.route.
 func (p *previewer) assumeRouteAndPeers(app *v1alpha1.Application, snap *live.Snapshot) {
 	if p.siteKnown {
 		return
@@ -87,7 +91,8 @@ func (p *previewer) assumeRouteAndPeers(app *v1alpha1.Application, snap *live.Sn
 	if route := app.Spec.Route; route != nil {
 		snap.Site.RouteAnnotationKeys = slices.Collect(maps.Keys(route.Annotations))
 		needsIngress := len(route.Annotations) > 0 && !p.hasDefaultRoute(kinds.HTTPRoute)
-		// A listener asks for the default Gateway, about which an Ingress says nothing.
+		// A route that names a listener needs the site's default Gateway. An existing Ingress does not show whether the
+		// site has such a Gateway, so the assumed Gateway is kept.
 		if route.Listener == "" && (needsIngress || p.hasDefaultRoute(kinds.Ingress)) {
 			assumeIngress(snap)
 		}
@@ -97,7 +102,8 @@ func (p *previewer) assumeRouteAndPeers(app *v1alpha1.Application, snap *live.Sn
 	}
 }
 
-// assumeOpposite changes the site so that wrongGuess is wrong. It does nothing without one.
+// assumeOpposite changes the site settings in the snapshot to the opposite of the guess in p.wrongGuess. It does
+// nothing if that field is empty.
 func (p *previewer) assumeOpposite(snap *live.Snapshot) {
 	switch p.wrongGuess {
 	case hasBackupStore:
@@ -120,19 +126,22 @@ func (p *previewer) assumeOpposite(snap *live.Snapshot) {
 	}
 }
 
+// assumeIngress changes the site settings in the snapshot so that routes use an Ingress instead of a Gateway.
 func assumeIngress(snap *live.Snapshot) {
 	snap.Site.Gateway = ""
 	snap.Site.IngressClass = "unknown"
 }
 
-// hasDefaultRoute reports whether the site has given the stored Application a route of a kind.
+// hasDefaultRoute reports whether the stored Application has a route of the given kind because of the site's default.
+// That is, its spec names neither a Gateway nor an ingress class, and its status lists a child of that kind.
 func (p *previewer) hasDefaultRoute(kind *kinds.Kind) bool {
 	route := p.stored.Spec.Route
 	leavesItToSite := route != nil && route.Gateway == nil && route.IngressClass == ""
 	return leavesItToSite && slices.Contains(p.stored.Status.Children, kind.Named(p.stored.Name).String())
 }
 
-// confirmedKeys returns the annotations that the site must permit, because the stored route is ready with them.
+// confirmedKeys returns the route annotation keys that the site is known to permit, because the stored Application uses
+// them and its route is ready.
 func (p *previewer) confirmedKeys() []string {
 	if p.stored.Spec.Route == nil || !spec.IsObservedReady(p.stored, v1alpha1.ConditionRouteReady) {
 		return nil
@@ -140,7 +149,8 @@ func (p *previewer) confirmedKeys() []string {
 	return slices.Collect(maps.Keys(p.stored.Spec.Route.Annotations))
 }
 
-// confirmedPeers returns the peers that the site must have named, because the stored Application is isolated and needs them.
+// confirmedPeers returns the NetworkPolicy peers that the site is known to have configured. These are the peers that
+// the stored Application needs, provided that its NetworkReady condition is true.
 func (p *previewer) confirmedPeers() site.Peers {
 	if !meta.IsStatusConditionTrue(p.stored.Status.Conditions, v1alpha1.ConditionNetworkReady) {
 		return nil

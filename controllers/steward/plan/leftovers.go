@@ -23,7 +23,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/traffic"
 )
 
-// leftovers returns what happens to the children that the desired Application does not have, once it has rolled out.
+// leftovers returns the changes for existing children that the desired Application no longer needs. It describes what
+// has happened to them by the end of the rollout, and marks the changes that wait for the migration.
 func (c comparison) leftovers(ctx context.Context, existing sets.Set[kinds.Ref]) (changes []preview.Change) {
 	steps := c.after.finalSteps(existing)
 	waitsNow := c.after.keptDuringMigration(existing)
@@ -36,8 +37,10 @@ func (c comparison) leftovers(ctx context.Context, existing sets.Set[kinds.Ref])
 	return changes
 }
 
-// staysWithHiddenProcess reports whether a child stays as long as a removed worker or job that the user cannot read.
-// Such a process cannot be rendered from its earlier revision. Its autoscaler goes at once.
+// staysWithHiddenProcess reports whether a child belongs to a removed worker or job that the user may not read, and
+// therefore stays for as long as that process does. This needs a separate check, because the plan cannot render an
+// unreadable process from its earlier revision. It returns false for the process's autoscaler, which is deleted
+// immediately.
 func (c comparison) staysWithHiddenProcess(ctx context.Context, ref kinds.Ref) bool {
 	processes := slices.Concat(
 		c.before.results.Of(v1alpha1.ConditionWorkersReady, kinds.Deployment),
@@ -47,7 +50,8 @@ func (c comparison) staysWithHiddenProcess(ctx context.Context, ref kinds.Ref) b
 	})
 }
 
-// finalSteps returns the steps that prune children after the rollout, and then the steps for the data.
+// finalSteps returns the cleanup steps that the operator takes once the rollout is complete. The steps that prune
+// children come first, followed by the steps that destroy or retain data.
 func (o *outcome) finalSteps(existing sets.Set[kinds.Ref]) []decide.Step {
 	app := o.app
 	facts := o.facts.Leftovers
@@ -57,7 +61,7 @@ func (o *outcome) finalSteps(existing sets.Set[kinds.Ref]) []decide.Step {
 	for i := range children {
 		children[i] = o.results[i].Child
 	}
-	// The data goes first, and then what depends on it.
+	// Decide about the data first, because the children that depend on it are pruned only after it has been destroyed.
 	choice := rollout.Choose(app, end)
 	facts.KeepsFormerRoute = false
 	facts.InUse = nil
@@ -73,7 +77,8 @@ func (o *outcome) finalSteps(existing sets.Set[kinds.Ref]) []decide.Step {
 	return slices.Concat(pruned, data)
 }
 
-// keptDuringMigration returns the children that stay until the migration has succeeded, or nil if none is pending.
+// keptDuringMigration returns the children that are not removed while the migration is pending. It returns nil if no
+// migration is pending.
 func (o *outcome) keptDuringMigration(existing sets.Set[kinds.Ref]) sets.Set[kinds.Ref] {
 	app := o.app
 	if rollout.Choose(app, o.snap).Migrated(app, o.snap) {
@@ -85,7 +90,8 @@ func (o *outcome) keptDuringMigration(existing sets.Set[kinds.Ref]) sets.Set[kin
 	children := application.Render(app, during, choice, o.facts)
 	kept := sets.New[kinds.Ref]()
 	for _, step := range decide.Steps(app, during, choice, o.facts.Leftovers, children) {
-		isRoute := slices.Contains(kinds.Routes, step.Kind) // it waits for its successor only
+		// An old route waits only for its replacement to become ready, not for the migration.
+		isRoute := slices.Contains(kinds.Routes, step.Kind)
 		if step.Verb != decide.Prune && step.Verb != decide.Destroy && step.Verb != decide.Retain && !isRoute {
 			kept.Insert(step.Ref)
 		}
@@ -93,7 +99,8 @@ func (o *outcome) keptDuringMigration(existing sets.Set[kinds.Ref]) sets.Set[kin
 	return kept
 }
 
-// leftover returns the change that a step makes to a child that is not rendered, or nil if people need not know of any.
+// leftover converts the step for a child that is no longer rendered into a change. It returns nil if the step changes
+// nothing, or if the child is an implementation detail that the plan does not show.
 func (c comparison) leftover(step *decide.Step) *preview.Change {
 	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
 	switch {
@@ -123,7 +130,9 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 	return change
 }
 
-// retainedMonitoring returns what comes with a database that is kept, and goes when it is taken back.
+// retainedMonitoring returns the changes to the PodMonitor and PrometheusRule of a retained database, which is a
+// database that the operator keeps after its removal from the spec. Both objects are created when the database is
+// retained, and deleted when it is added to the spec again.
 func (c comparison) retainedMonitoring(others []preview.Change) (changes []preview.Change) {
 	actions := map[preview.Action]preview.Action{preview.Kept: preview.Created, preview.TakenBack: preview.Deleted}
 	i := slices.IndexFunc(others, func(o preview.Change) bool { return o.Kind == kinds.Cluster.Kind && actions[o.Action] != "" })
@@ -140,7 +149,8 @@ func (c comparison) retainedMonitoring(others []preview.Change) (changes []previ
 	return changes
 }
 
-// policiesOfDestroyedData returns the NetworkPolicies that are rendered only until their database or queue is deleted.
+// policiesOfDestroyedData returns the NetworkPolicies of the databases and queues that will be destroyed. The operator
+// renders these policies only until the database or queue has been deleted.
 func (o *outcome) policiesOfDestroyedData() sets.Set[kinds.Ref] {
 	policies := sets.New[kinds.Ref]()
 	facts := o.facts.Leftovers

@@ -18,23 +18,25 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/site"
 )
 
-// Settings are the flags of the operator that a preview depends on.
+// Settings contains the parts of the operator's configuration that affect a preview.
 type Settings struct {
+	// Site contains the site settings, such as the default Gateway and the backup store.
 	Site site.Settings
-	// Namespaces are the watched namespaces. None means all.
+	// Namespaces lists the namespaces that the operator watches. If it is empty, the operator watches all namespaces.
 	Namespaces []string
-	// NoCluster leaves out the notes on what happens to data and requests, which depend on what a cluster already has.
+	// NoCluster is true if the preview is computed without a cluster. It omits the notes about effects on data and
+	// requests, because those effects depend on the objects that already exist.
 	NoCluster bool
 }
 
-// comparison has the outcomes of the stored and of the desired Application.
+// comparison contains the outcomes for the stored Application (before) and for the desired Application (after).
 type comparison struct {
 	*previewer
 	before, after *outcome
 }
 
-// Preview returns what happens to each child when an Application is changed. stored is nil for a new
-// one, and settings is nil if they are not known.
+// Preview returns what the operator would do to each child if the stored Application were replaced by the desired one.
+// Pass nil as stored for a new Application. Pass nil as settings if the operator's configuration is not known.
 func Preview(
 	ctx context.Context, cluster *preview.Cluster, settings *Settings, stored, desired *v1alpha1.Application,
 ) ([]preview.Change, error) {
@@ -56,7 +58,8 @@ func Preview(
 	return changes, err
 }
 
-// changes compares the outcomes of the stored and the desired Application.
+// changes computes the outcomes for the stored and the desired Application, and returns the resulting change for each
+// child.
 func (p *previewer) changes(ctx context.Context, desired *v1alpha1.Application) ([]preview.Change, error) {
 	before, err := p.outcomeOf(ctx, p.stored, false)
 	if err != nil {
@@ -79,7 +82,7 @@ func (p *previewer) changes(ctx context.Context, desired *v1alpha1.Application) 
 	return append(changes, c.retainedMonitoring(changes)...), nil
 }
 
-// rendered returns the change of a child that the desired Application has.
+// rendered returns the change for a child that is rendered for the desired Application.
 func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Change, error) {
 	old := cmp.Or(c.before.results.Find(res.Ref), &child.Result{})
 	change := preview.Compare(c.baseline(ctx, res), preview.Object(res.Object), res.Kind.RestartsOn...)
@@ -91,7 +94,8 @@ func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Ch
 	risks := c.risks(res.Ref, &change)
 	problem := res.Err
 	switch {
-	case change.Action == preview.Stopped, change.Action == preview.Deleted: // neither waits for anything
+	// The operator stops or deletes a child even if a problem prevents it from being applied.
+	case change.Action == preview.Stopped, change.Action == preview.Deleted:
 		problem = nil
 	case change.AfterMigration && c.after.migrationFailed:
 		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "%s", migration.HowToRetry(c.after.app))
@@ -109,7 +113,8 @@ func (c comparison) rendered(ctx context.Context, res *child.Result) (preview.Ch
 	return change, err
 }
 
-// baseline returns a child as it was last applied, or nil if it does not exist.
+// baseline returns the version of a child that was last applied, which the new version is compared with. It returns nil
+// if the child does not exist.
 func (c comparison) baseline(ctx context.Context, res *child.Result) *unstructured.Unstructured {
 	old := c.before.results.Find(res.Ref)
 	switch {
@@ -118,7 +123,8 @@ func (c comparison) baseline(ctx context.Context, res *child.Result) *unstructur
 	case old == nil, res.Lifecycle == child.Once:
 		return preview.Object(res.Object)
 	}
-	// A Deployment that was not applied still has the pods of an earlier spec.
+	// If the stored spec was not applied to a Deployment, the Deployment still has the pod template of an earlier spec.
+	// In that case, compare with the live template.
 	behind := old.Err != nil || c.before.held.Has(res.Ref) || c.stored.Annotations[v1alpha1.Domain+"/paused"] == "true"
 	deployment := c.before.snap.OwnedDeployment(res.Name)
 	if res.Kind == kinds.Deployment && deployment != nil && behind {
@@ -127,14 +133,16 @@ func (c comparison) baseline(ctx context.Context, res *child.Result) *unstructur
 	return preview.Object(old.Object)
 }
 
-// exists reports whether a child exists. A hidden child does if the stored Application has it.
+// exists reports whether a child exists in the cluster. A child that the user may not read is assumed to exist if the
+// stored Application would have created it.
 func (c comparison) exists(ctx context.Context, ref kinds.Ref) bool {
 	old := c.before.results.Find(ref)
 	isVisible := c.before.snap.Objects[ref] != nil || c.after.snap.Objects[ref] != nil
 	return isVisible || old != nil && old.Ours && c.hidden(ctx, ref)
 }
 
-// existing returns the children that exist before anything is pruned, including the hidden ones.
+// existing returns the children that exist before any of them are pruned. It includes children that the user may not
+// read but that the stored Application would have created.
 func (c comparison) existing(ctx context.Context) sets.Set[kinds.Ref] {
 	refs := c.after.end.Existing.Clone()
 	for _, old := range c.before.results {

@@ -26,31 +26,33 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// previewer reads as the operator does, with the rights of a user, and fills in what is hidden from them.
+// previewer reads the cluster in the same way as the operator, but with the user's permissions. It makes assumptions
+// about the objects that the user may not read.
 type previewer struct {
 	reader  *live.Reader
 	cluster *preview.Cluster
-	// stored is the Application before the change. For a new Application, its spec is empty.
+	// stored is the Application before the change. For a new Application, its spec contains only the tier.
 	stored    *v1alpha1.Application
 	siteKnown bool
 	noCluster bool
-	// wrongGuess is the guess whose opposite is assumed, or "".
+	// wrongGuess is the guess about the site settings whose opposite this previewer assumes. It is empty for the
+	// preview that is shown to the user.
 	wrongGuess guess
 }
 
-// outcome is where the reconciles of one version of an Application end.
+// outcome is the state that the operator would reach after it has fully reconciled one version of an Application.
 type outcome struct {
 	app   *v1alpha1.Application
 	snap  *live.Snapshot
 	facts *application.Facts
-	// choice is the revision that runs at first.
+	// choice selects the revision that runs initially, before the migration and the rollout have finished.
 	choice *rollout.Choice
-	// end is the snapshot after all that happens by itself.
+	// end is the snapshot after all steps that need no user action have finished, including the migration.
 	end     *live.Snapshot
 	results child.Results
-	// held are the children that wait for the migration.
+	// held contains the children that reach their final form only after the migration has succeeded.
 	held sets.Set[kinds.Ref]
-	// migrationFailed is true if the migration has failed, and is not run again.
+	// migrationFailed is true if the migration has failed and will not be retried.
 	migrationFailed bool
 }
 
@@ -88,18 +90,20 @@ func (p *previewer) key(ref kinds.Ref) client.ObjectKey {
 	return client.ObjectKey{Namespace: p.stored.Namespace, Name: ref.Name}
 }
 
-// hidden reports whether the user may not read an object.
+// hidden reports whether the user lacks permission to read an object.
 func (p *previewer) hidden(ctx context.Context, ref kinds.Ref) bool {
 	return p.cluster.Hidden(ctx, ref.Kind.GroupVersionKind, p.key(ref))
 }
 
-// outcomeOf reads and renders an Application, and finds out which children could be applied.
+// outcomeOf reads the cluster, renders the children of one version of an Application, and determines which of them
+// could be applied. isDesired is true for the desired version and false for the stored one.
 func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, isDesired bool) (*outcome, error) {
 	snap, facts, err := application.Read(ctx, p.reader, app)
 	if err != nil {
 		return nil, err
 	}
-	facts.Database.Stores = database.Stores{} // a hidden store would count as gone
+	// Ignore which ObjectStores were found, because a store that the user may not read would be treated as deleted.
+	facts.Database.Stores = database.Stores{}
 	p.assumeSite(ctx, snap)
 	p.assumeMigration(ctx, snap)
 	p.assumeCache(ctx, app, snap, &facts.Cache)
@@ -107,7 +111,9 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 	p.assumeRouteAndPeers(app, snap)
 	p.assumeOpposite(snap)
 	facts.Route.AssumeRecord(p.stored.Spec.Route, rollout.Choose(p.stored, snap).Wanted.ID)
-	if isDesired { // an upgrade that the stored spec waits for has changed nothing yet
+	// Only the desired spec is assumed to complete a PostgreSQL upgrade. If the stored spec is still waiting for an
+	// upgrade, that upgrade has not changed the database yet.
+	if isDesired {
 		p.assumeUpgrade(ctx, app, snap, &facts.Database)
 	}
 	isUnknown := func(ref kinds.Ref) bool { return p.cluster.Unknown(ctx, ref.Kind.GroupVersionKind, p.key(ref)) }
@@ -119,7 +125,8 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 		if gone.Has(c.Ref) {
 			continue
 		}
-		// A Backup follows from the state of the archive, not from the spec, and the check of an image leaves nothing behind.
+		// Omit children that are not a lasting result of the spec. Backups are triggered by the state of the existing
+		// backups, and the Job that checks a new PostgreSQL image leaves nothing behind.
 		if c.Kind == kinds.Backup || c.Ref == spec.VolumeBackupJob(app) || c.Ref == database.ImageCheckRef(app) {
 			continue
 		}
@@ -137,7 +144,9 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 	return out, nil
 }
 
-// willExist reports whether a child that was not found will be created, or is hidden and listed in the status.
+// willExist reports whether a child that was not found in the cluster can be assumed to exist. This is true if the
+// operator will create it. A child that cannot be applied is assumed to exist only if the user may not read it and the
+// stored status lists it.
 func (p *previewer) willExist(ctx context.Context, o *outcome, res *child.Result) bool {
 	if res.Err != nil || o.migrationFailed && o.held.Has(res.Ref) {
 		return slices.Contains(p.stored.Status.Children, res.String()) && p.hidden(ctx, res.Ref)
@@ -145,10 +154,11 @@ func (p *previewer) willExist(ctx context.Context, o *outcome, res *child.Result
 	return true
 }
 
-// indexed adds the indexes of the operator's cache to a Cluster.
+// indexed wraps a [preview.Cluster] and emulates the field indexes of the operator's cache.
 type indexed struct{ *preview.Cluster }
 
-// indexes are the indexes that do not depend on the planned objects.
+// indexes maps the names of field indexes to their functions. It omits the index that depends on the other objects in
+// the planned manifest, which [indexed.List] handles itself.
 var indexes = map[string]client.IndexerFunc{
 	live.ByTarget:            live.TargetOf,
 	live.ByController:        live.ControllerOf,
@@ -157,7 +167,7 @@ var indexes = map[string]client.IndexerFunc{
 	route.ByHostname:         route.HostnamesOf,
 }
 
-// List implements client.Reader.
+// List implements client.Reader. It evaluates a field selector by filtering the listed objects.
 func (c indexed) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	selector := (&client.ListOptions{}).ApplyOptions(options).FieldSelector
 	if err := c.Cluster.List(ctx, list, options...); err != nil || selector == nil {
@@ -168,7 +178,9 @@ func (c indexed) List(ctx context.Context, list client.ObjectList, options ...cl
 		if index := indexes[wanted.Field]; index != nil {
 			return slices.Contains(index(o), wanted.Value)
 		}
-		// Objects are applied in any order, so only who uses data both before and after protects it.
+		// The remaining index finds the Applications that use a Secret, which protects shared data from deletion. The
+		// objects of a manifest can be applied in any order. An Application therefore counts only if it uses the Secret
+		// both before and after the manifest is applied.
 		planned := c.Planned(o.GetObjectKind().GroupVersionKind(), client.ObjectKeyFromObject(o))
 		uses := func(app client.Object) bool { return slices.Contains(live.SourcesOf(app), wanted.Value) }
 		return uses(o) && (planned == nil || uses(apply.As[v1alpha1.Application](planned)))

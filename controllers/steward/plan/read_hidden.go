@@ -28,7 +28,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// assumeData assumes that hidden data is as the stored spec and status describe it.
+// assumeData creates stand-ins for the data objects, such as the database and the volume, that the user may not read.
+// Each object is assumed to match the stored spec and status, unless the status reports it as lost.
 func (p *previewer) assumeData(ctx context.Context) {
 	empty := &live.Snapshot{Site: p.reader.Site}
 	for _, c := range application.Render(p.stored, empty, rollout.Choose(p.stored, empty), &application.Facts{}) {
@@ -48,7 +49,8 @@ func (p *previewer) assumeData(ctx context.Context) {
 	}
 }
 
-// assumeSite takes from the status what the user cannot see of the backup store and of the prober.
+// assumeSite infers from the stored Application and its children the site settings that the user cannot see: the backup
+// store, the use of SELinux, and the prober that checks routes from outside.
 func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
 	if !p.siteKnown {
 		store, _ := cnpg.Archive(snap.Database)
@@ -63,7 +65,8 @@ func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
 	}
 }
 
-// assumeMigration takes the result of the last migration from the status, if its Job or its record is hidden.
+// assumeMigration takes the result of the last migration from the stored status. It does so only if the user may not
+// read the migration Job, or one of the other objects that determine whether the migration has run.
 func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
 	records := []kinds.Ref{
 		spec.MigrationJob(p.stored),
@@ -80,7 +83,8 @@ func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
 	}
 }
 
-// assumeCache assumes that a hidden single cache is as the stored spec describes it, so that it does not count as new.
+// assumeCache creates a stand-in for the Deployment of a single-instance cache if the user may not read it. The
+// Deployment is assumed to match the stored spec, so that the plan does not treat the cache as new.
 func (p *previewer) assumeCache(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, facts *cache.Facts) {
 	for _, c := range cache.Render(p.stored, snap, facts) {
 		if c.Kind == kinds.Deployment && c.Ref == spec.Cache(app).Ref && p.hidden(ctx, c.Ref) {
@@ -89,7 +93,8 @@ func (p *previewer) assumeCache(ctx context.Context, app *v1alpha1.Application, 
 	}
 }
 
-// assumeVolumeStore assumes that a hidden store and password exist, unless the status says otherwise.
+// assumeVolumeStore assumes that the ObjectStore and the password Secret for volume backups exist if the user cannot
+// see them. It makes no such assumption if the stored status reports that there is no backup store.
 func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot) {
 	lacksStore := p.hasReason(v1alpha1.ConditionVolumeBackupReady, v1alpha1.ReasonNoBackupStore) ||
 		p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
@@ -110,7 +115,8 @@ func (p *previewer) assumeVolumeStore(ctx context.Context, app *v1alpha1.Applica
 	}
 }
 
-// assumeUpgrade assumes that the image of a major upgrade passes its check.
+// assumeUpgrade assumes that a pending major upgrade of PostgreSQL can proceed, as if the Job that checks the new image
+// had succeeded.
 func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application, snap *live.Snapshot, db *database.Facts) {
 	upgrade := database.PendingUpgrade(app, snap, db)
 	if upgrade == nil {
@@ -123,7 +129,7 @@ func (p *previewer) assumeUpgrade(ctx context.Context, app *v1alpha1.Application
 	}
 }
 
-// hasReason reports whether a condition of the stored Application has a reason.
+// hasReason reports whether the stored Application has the given condition with the given reason.
 func (p *previewer) hasReason(condition, reason string) bool {
 	c := meta.FindStatusCondition(p.stored.Status.Conditions, condition)
 	return c != nil && c.Reason == reason

@@ -6,13 +6,15 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// routeNow returns what the route has before the rollout, for the processes after it.
+// routeNow returns the state of the route immediately after the change is applied. It combines the cluster as it is
+// before the rollout with the processes that will run after the rollout.
 func (o *outcome) routeNow() *route.Decision {
 	choice := rollout.Choose(o.app, o.end)
 	return route.Decide(o.app, o.snap, choice, choice.RunningProcesses(o.app, o.end), &o.facts.Route)
 }
 
-// routeWarnings returns what a change of the route means for its requests: which protection ends, and what waits.
+// routeWarnings returns warnings about how a change to the route affects requests. They describe which protective
+// filters and annotations are removed, and which parts of the change are delayed.
 func (c comparison) routeWarnings() []warning.Warning {
 	after := c.after
 	now := after.routeNow()

@@ -22,9 +22,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// settle renders an Application after all that happens by itself: credentials, keys and Services exist, and the
-// migration has succeeded. end is the snapshot then, and held are the children that wait for the migration. Unknown
-// sources count as complete.
+// settle renders an Application as it will be once all steps that need no user action have finished. It assumes that
+// the generated credentials, keys and Services exist, and that the migration has succeeded. Secrets and ConfigMaps
+// whose content is unknown are assumed to contain all required entries.
+//
+// It returns the snapshot of that final state, the rendered children, and the set of children that have to wait for the
+// migration.
 func settle(
 	app *v1alpha1.Application, snap *live.Snapshot, facts *application.Facts, unknown func(kinds.Ref) bool,
 ) (end *live.Snapshot, children []child.Child, held sets.Set[kinds.Ref]) {
@@ -60,7 +63,9 @@ func settle(
 	return end, children, held
 }
 
-// assumeKeys adds the keys of the sources that are unknown, or that we or another operator will create.
+// assumeKeys adds to the snapshot the Secret and ConfigMap entries that the plan assumes to exist. These are the
+// entries of objects whose content is unknown, and of Secrets that this operator or a data service's operator will
+// create.
 func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *application.Facts, unknown func(kinds.Ref) bool) {
 	uses := append(spec.CacheUses(app), rollout.EarlierUses(app, end)...)
 	for _, p := range spec.Processes(app) {
@@ -80,7 +85,7 @@ func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *applicatio
 	}
 }
 
-// assumeRecords adds the records that the operator will create.
+// assumeRecords adds to the snapshot's revision history the ControllerRevisions that the operator will create.
 func assumeRecords(app *v1alpha1.Application, end *live.Snapshot) {
 	all := slices.Clone(end.Revisions.History)
 	for _, record := range history.Pending(app, end, rollout.Choose(app, end)) {
@@ -91,7 +96,8 @@ func assumeRecords(app *v1alpha1.Application, end *live.Snapshot) {
 	end.Revisions.History = revision.NewHistory(all)
 }
 
-// endedMigration returns the facts after the migration of the spec has ended with a condition.
+// endedMigration returns the migration state that the operator would read if the Job for the spec's migration had ended
+// with the given condition.
 func endedMigration(app *v1alpha1.Application, snap *live.Snapshot, condition batchv1.JobConditionType) live.Migration {
 	if app.Spec.Migration == nil {
 		return live.Migration{}

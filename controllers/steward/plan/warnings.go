@@ -14,8 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// addWarnings gives each warning that the status will have to the first child that causes it. changes are in the order
-// of the children.
+// addWarnings attaches each warning that will appear in the Application's status to the first child that causes it. The
+// changes must be in the same order as c.after.results.
 func (c comparison) addWarnings(changes []preview.Change) {
 	ofMigration := c.before.migrationWarnings()
 	before := sets.New(ofMigration...)
@@ -25,7 +25,9 @@ func (c comparison) addWarnings(changes []preview.Change) {
 	isSetOff := func(w warning.Warning) bool { return w.Pending && c.after.choice.RollbackTo == 0 }
 	isBrought := func(w warning.Warning) bool { return !before.Has(w) || isSetOff(w) }
 	for condition, all := range c.after.results.Warnings() {
-		i := 0 // the hint that counts the others has no child, and follows the last warning
+		// A condition with too many warnings ends with a hint that gives their number. No child causes that hint, so it
+		// is attached to the same child as the previous warning.
+		i := 0
 		for _, w := range shownWarnings(condition, all, isBrought) {
 			causesIt := func(res child.Result) bool { return res.Condition == condition && slices.Contains(res.Warnings, w) }
 			if found := slices.IndexFunc(c.after.results, causesIt); found >= 0 {
@@ -40,16 +42,19 @@ func (c comparison) addWarnings(changes []preview.Change) {
 				change.Warnings = append(change.Warnings, w)
 			case slices.ContainsFunc(c.stored.Status.Conditions, hasIt), slices.Contains(ofMigration, w):
 				change.Standing = append(change.Standing, w)
-				// The risks of a changed route include its standing warnings.
+				// The warnings for a changed route also include those that applied before the change. Remove the
+				// duplicate, so that it is not reported as new.
 				change.Warnings = slices.DeleteFunc(change.Warnings, func(risk warning.Warning) bool { return risk == w })
-			default: // it may come from what the user cannot read
+			// The stored status does not contain this warning. It may have been produced only because the user cannot
+			// read some object, so it is not shown.
+			default:
 			}
 		}
 	}
 }
 
-// shownWarnings returns the warnings that a condition shows, and the most severe warning that the change brings, which
-// standing warnings must not crowd out.
+// shownWarnings returns the warnings that the message of a condition will show, whose number is limited. It adds the
+// most severe warning that the change introduces, so that existing warnings cannot hide it.
 func shownWarnings(condition string, all []warning.Warning, isBrought func(warning.Warning) bool) []warning.Warning {
 	shown := warning.Shown(condition, all)
 	sorted := warning.Sort(all)
@@ -59,8 +64,9 @@ func shownWarnings(condition string, all []warning.Warning, isBrought func(warni
 	return shown
 }
 
-// migrationWarnings returns the warnings about the settings of the migration. Its Job is not rendered once it has succeeded,
-// so they would look new in each release.
+// migrationWarnings returns the warnings about the migration's settings. They are computed separately, because the
+// migration Job is no longer rendered once it has succeeded. Its warnings would otherwise appear to be new in every
+// release.
 func (o *outcome) migrationWarnings() []warning.Warning {
 	if o.app.Spec.Migration == nil {
 		return nil

@@ -19,8 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/parts/cache"
 )
 
-// Exists adds an object to the snapshot or the facts, as if it had been read. It ignores objects that have no field
-// there.
+// Exists adds an object to the fixture's snapshot or facts, as if the operator had read it from the cluster. It ignores
+// objects other than Deployments and the few named children that it knows.
 func (f *Fixture) Exists(object any) {
 	switch o := apply.As[unstructured.Unstructured](object); o.GetKind() + " " + o.GetName() {
 	case "Deployment shop":
@@ -48,10 +48,11 @@ func (f *Fixture) Exists(object any) {
 	}
 }
 
-// Applied lets all rendered children exist, without a status. That includes the children that a reconcile would skip.
+// Applied simulates that all rendered children were applied and have no status yet. This includes the children that a
+// real reconcile would skip.
 func (f *Fixture) Applied() { f.AppliedOnly(f.Render()...) }
 
-// AppliedOnly lets some children exist, without a status.
+// AppliedOnly simulates that the given children were applied and have no status yet.
 func (f *Fixture) AppliedOnly(children ...child.Child) {
 	for _, c := range children {
 		o := apply.As[unstructured.Unstructured](c.Object)
@@ -64,15 +65,16 @@ func (f *Fixture) AppliedOnly(children ...child.Child) {
 	}
 }
 
-// Secret lets a Secret exist with exactly these keys.
+// Secret simulates that a Secret exists with exactly the given keys.
 func (f *Fixture) Secret(name string, keys ...string) {
 	f.Snap.Keys[kinds.Secret.Named(name)] = sets.New(keys...)
 }
 
-// NoSecret removes a Secret.
+// NoSecret simulates that a Secret does not exist.
 func (f *Fixture) NoSecret(name string) { delete(f.Snap.Keys, kinds.Secret.Named(name)) }
 
-// SetPeers replaces the peers of the site. The values have the format of the operator's flag.
+// SetPeers replaces the NetworkPolicy peers in the site settings. The values use the same format as the operator's
+// command-line flag.
 func (f *Fixture) SetPeers(values ...string) {
 	f.Snap.Site.Peers = nil
 	for _, value := range values {
@@ -80,18 +82,19 @@ func (f *Fixture) SetPeers(values ...string) {
 	}
 }
 
-// TakeDefaults asks for the defaults of a release, and removes all other annotations of the Application.
+// TakeDefaults sets the annotation that opts the Application in to the defaults of an operator version. It removes all
+// other annotations from the Application.
 func (f *Fixture) TakeDefaults(release string) {
 	f.App.Annotations = map[string]string{v1alpha1.AnnotationTakeDefaults: release}
 }
 
-// AskToRetry asks for another attempt at what has failed, as kubectl terdut reconcile does.
+// AskToRetry requests a retry of failed operations, as "kubectl terdut reconcile" does.
 func (f *Fixture) AskToRetry() {
 	metav1.SetMetaDataAnnotation(&f.App.ObjectMeta, v1alpha1.AnnotationReconcile, "again")
 	f.Snap.Retry = true
 }
 
-// ClusterReports replaces the status of the Cluster with the given YAML.
+// ClusterReports replaces the status of the CloudNativePG Cluster with the given YAML.
 func (f *Fixture) ClusterReports(status string) {
 	f.Snap.Database.Status = cnpg.ClusterStatus{}
 	f.Expect(yaml.UnmarshalStrict([]byte(status), &f.Snap.Database.Status)).To(gomega.Succeed())

@@ -24,36 +24,45 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/objects"
 )
 
-// Pieces of specs.
+// YAML fragments from which tests build Application specs.
 const (
+	// TwoPorts declares the container ports "http" and "admin".
 	TwoPorts = "ports: [{name: http, containerPort: 80}, {name: admin, containerPort: 81}]"
-	Web      = "workload: {" + TwoPorts + "}\n"
+	// Web declares a workload with [TwoPorts].
+	Web = "workload: {" + TwoPorts + "}\n"
 )
 
-// Names of children, for [Fixture.Child] and [Fixture.Field].
+// Names of rendered children, in the format that [Fixture.Child] and [Fixture.Field] accept.
 const (
 	Workload = "Deployment shop"
 	Cluster  = "Cluster shop-db"
 )
 
-// JSONPaths, for [Fixture.Field].
+// JSONPath expressions for use with [Fixture.Field].
 const (
-	// ContainerPath begins a path into the first container. The caller closes the brace.
+	// ContainerPath is the start of a JSONPath expression that selects a field of the first container. The caller
+	// appends the field and the closing brace.
 	ContainerPath = "{.spec.template.spec.containers[0]"
-	// CriticalAlerts finds the names of the critical alerts in a PrometheusRule.
+	// CriticalAlerts selects the names of the critical alerts in a PrometheusRule.
 	CriticalAlerts = `{.spec.groups[0].rules[?(@.labels.severity=="critical")].alert}`
 )
 
-// Fixture is an Application "shop" in a cluster that has a backup store and all Secrets.
+// Fixture simulates an Application named "shop" in a cluster that has a backup store and all the Secrets that the
+// Application refers to.
 type Fixture struct {
 	*gomega.WithT
-	T     *testing.T
-	App   *v1alpha1.Application
-	Snap  *live.Snapshot
+	// T is the test that uses the fixture.
+	T *testing.T
+	// App is the Application under test.
+	App *v1alpha1.Application
+	// Snap is the simulated cluster state that all parts of the controller share.
+	Snap *live.Snapshot
+	// Facts is the simulated cluster state that only individual parts of the controller read.
 	Facts application.Facts
 }
 
-// New returns a fixture for a spec in YAML. The tier defaults to standard, and no child exists yet.
+// New returns a fixture for an Application spec given as YAML. The tier defaults to standard. None of the Application's
+// children exist yet.
 func New(t *testing.T, manifest string) *Fixture {
 	t.Helper()
 	app := &v1alpha1.Application{ObjectMeta: metav1.ObjectMeta{
@@ -86,7 +95,8 @@ func New(t *testing.T, manifest string) *Fixture {
 	return f
 }
 
-// Given sets fields of the snapshot, the pull secrets and the route from YAML.
+// Given unmarshals YAML into the fixture's simulated cluster state. The YAML can set fields of the snapshot, the facts
+// of package process (such as pull secrets) and, under "route", the facts of package route.
 func (f *Fixture) Given(text string) {
 	into := struct {
 		*live.Snapshot
@@ -96,17 +106,18 @@ func (f *Fixture) Given(text string) {
 	f.Expect(yaml.UnmarshalStrict([]byte(text), &into)).To(gomega.Succeed())
 }
 
-// Edit merges a change into the spec.
+// Edit merges a YAML fragment into the Application's spec.
 func (f *Fixture) Edit(change string) {
 	f.Expect(yaml.UnmarshalStrict([]byte(change), &f.App.Spec)).To(gomega.Succeed())
 }
 
-// Render returns the children of all parts.
+// Render returns all children that the operator would render for the fixture's current state.
 func (f *Fixture) Render() []child.Child {
 	return application.Render(f.App, f.Snap, rollout.Choose(f.App, f.Snap), &f.Facts)
 }
 
-// Child returns a rendered child such as "Service shop", or an empty one.
+// Child returns the rendered child with the given kind and name, such as "Service shop". It returns the zero value if
+// that child is not rendered.
 func (f *Fixture) Child(name string) child.Child {
 	for _, c := range f.Render() {
 		if c.String() == name {
@@ -116,7 +127,7 @@ func (f *Fixture) Child(name string) child.Child {
 	return child.Child{}
 }
 
-// Texts returns the texts of warnings.
+// Texts returns the text of each warning.
 func Texts(warnings []warning.Warning) (texts []string) {
 	for _, w := range warnings {
 		texts = append(texts, w.Text)
@@ -124,14 +135,15 @@ func Texts(warnings []warning.Warning) (texts []string) {
 	return texts
 }
 
-// Field returns what a JSONPath finds in a child, or "" if it is not rendered.
+// Field evaluates a JSONPath expression on a rendered child. It returns "" if the child is not rendered.
 func (f *Fixture) Field(name, path string) string {
 	value, err := objects.JSONPath(*apply.As[map[string]any](f.Child(name).Object), path)
 	f.Expect(err).NotTo(gomega.HaveOccurred())
 	return value
 }
 
-// SkipReason returns the reason for which a rendered child is not applied, or "".
+// SkipReason returns the condition reason that explains why a rendered child is not applied. It returns "" if the child
+// is applied, and fails the test if the child is not rendered.
 func (f *Fixture) SkipReason(name string) string {
 	c := f.Child(name)
 	f.Expect(c.Object).NotTo(gomega.BeNil(), name)
@@ -141,7 +153,7 @@ func (f *Fixture) SkipReason(name string) string {
 	return c.SkipApply.Reason
 }
 
-// YAML returns a value as YAML.
+// YAML marshals a value to YAML, and fails the test on an error.
 func (f *Fixture) YAML(value any) string {
 	text, err := yaml.Marshal(value)
 	f.Expect(err).NotTo(gomega.HaveOccurred())

@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// WithVolume returns a fixture with a bound claim, in a namespace where restic can run. fields are added to spec.volume.
+// WithVolume returns a fixture for an Application with a volume. Its PersistentVolumeClaim is bound, and the namespace
+// has the store and the password that restic needs. The fields parameter is YAML that is added to spec.volume.
 func WithVolume(t *testing.T, fields string) *Fixture {
 	t.Helper()
 	f := New(t, "{workload: {image: 'shop:1'}, volume: {storage: 1Gi, paths: {media: /media}, "+fields+"}}")
@@ -29,8 +30,8 @@ func WithVolume(t *testing.T, fields string) *Fixture {
 	return f
 }
 
-// WithBackupRequest returns a fixture that asks for a backup. Its database serves, and its volume was backed up an hour
-// ago.
+// WithBackupRequest returns a fixture for an Application that has the annotation to request an on-demand backup. Its
+// database is ready, and its volume was last backed up an hour ago.
 func WithBackupRequest(t *testing.T) *Fixture {
 	t.Helper()
 	f := WithVolume(t, "")
@@ -48,7 +49,8 @@ func WithBackupRequest(t *testing.T) *Fixture {
 	return f
 }
 
-// EndedJob returns a rendered Job that has ended now.
+// EndedJob returns the rendered Job with the given name, with a status in which it has completed or failed at the
+// snapshot's current time.
 func (f *Fixture) EndedJob(name string, end batchv1.JobConditionType) *batchv1.Job {
 	job := apply.As[batchv1.Job](f.Child("Job " + name).Object)
 	job.UID = "job"
@@ -61,7 +63,8 @@ func (f *Fixture) EndedJob(name string, end batchv1.JobConditionType) *batchv1.J
 	return job
 }
 
-// ResticExits replaces the pods of the volume with one pod of a Job, in which restic has exited now.
+// ResticExits simulates that restic has just exited with the given code and message in a pod of a Job. That pod
+// replaces all of the volume's backup and restore pods in the snapshot.
 func (f *Fixture) ResticExits(job *batchv1.Job, code int32, message string) {
 	pod := corev1.Pod{ObjectMeta: job.Spec.Template.ObjectMeta}
 	pod.Labels[batchv1.ControllerUidLabel] = string(job.UID)
@@ -72,7 +75,8 @@ func (f *Fixture) ResticExits(job *batchv1.Job, code int32, message string) {
 	f.Snap.Volume.Pods = []corev1.Pod{pod}
 }
 
-// AnswerBackupRequest saves and returns the next status.backup.
+// AnswerBackupRequest computes the next status.backup as a reconcile would, stores it in the Application and returns
+// it.
 func (f *Fixture) AnswerBackupRequest() *v1alpha1.BackupStatus {
 	f.App.Status.Backup = backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, nil)
 	return f.App.Status.Backup
