@@ -6,14 +6,17 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// ProbeName returns the name of the Probe of an Application's route, which is also the job of its metrics.
+// ProbeName returns the name of the Probe that checks an Application's route. It is also the value of the "job" label
+// on the Probe's metrics.
 func ProbeName(app string) string { return app + ".route" }
 
-// addressServed exists for each address that has answered a probe. It renews itself while the address is probed, so that a
-// long outage does not end its own alert, and is forgotten after a day without probes.
+// addressServed is a recorded series that exists for each address that has passed a probe at least once. The recording
+// rule keeps the series alive for as long as the address is probed, so that an alert does not resolve by itself during
+// a long outage. The series expires after a day without probes.
 const addressServed = "application:address_served"
 
-// addressRules returns the rules on what the blackbox exporter sees of a route. Only an address that has served is urgent.
+// addressRules returns the rules based on the blackbox exporter's checks of the Application's route. Urgent alerts fire
+// only for an address that has passed a check before.
 func addressRules(app *v1alpha1.Application) []rule {
 	const (
 		hasServed  = " and on (instance) " + addressServed + "{$self}"
@@ -32,7 +35,8 @@ func addressRules(app *v1alpha1.Application) []rule {
 			"max by (instance) (last_over_time(" + addressServed + "{$self}[1d])) and on (instance) up" + probed,
 	}, {
 		name: "AddressDown", severity: urgent(app), lasting: "5m", needs: "$app",
-		// One success among failures must not restart the clock.
+		// Average over three minutes, so that a single successful probe among failures does not reset the alert's "for"
+		// timer.
 		expr:    "max by (instance) (avg_over_time(probe_success" + probed + "[3m])) < 0.5" + hasServed + unlessIdle,
 		summary: address + " does not answer, or answers with an error",
 		description: "Try the address yourself. If " + describeApplication + " shows no problem, look at the logs of the pods, " +

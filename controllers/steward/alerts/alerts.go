@@ -1,4 +1,9 @@
-// Package alerts has the Prometheus rules of an Application.
+// Package alerts builds the Prometheus recording and alerting rules for an Application. Start reading at [For], which
+// selects the built-in rules from a description of the Application's components ([Parts]).
+//
+// An urgent alert reports a problem that needs immediate action. It has the severity critical if the Application has
+// the critical tier or sets spec.onCall, and the severity warning otherwise. Some failures are visible only to the
+// operator. Their alerts use the expression vector(1), and the rule exists only while the failure lasts.
 package alerts
 
 import (
@@ -13,25 +18,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// Severities. Alertmanager sends the critical ones to the team that is on call.
+// The values of an alert's severity label.
 const (
+	// Critical is the severity of the alerts that Alertmanager sends to the on-call team.
 	Critical = "critical"
 	warning  = "warning"
 )
 
-// File is a rule file of Prometheus, and the spec of a PrometheusRule.
+// File is the content of a Prometheus rule file. The spec of a PrometheusRule has the same format.
 type File struct {
 	Groups []Group `json:"groups"`
 }
 
-// Group is a list of rules that are evaluated in order.
+// Group is a Prometheus rule group. Its rules are evaluated in order.
 type Group struct {
 	Name     string `json:"name"`
 	Interval string `json:"interval"`
 	Rules    []Rule `json:"rules"`
 }
 
-// Rule is a recording or an alerting rule.
+// Rule is a Prometheus recording rule or alerting rule.
 type Rule struct {
 	Record      string            `json:"record,omitempty"`
 	Alert       string            `json:"alert,omitempty"`
@@ -41,65 +47,81 @@ type Rule struct {
 	Annotations map[string]string `json:"annotations,omitempty"`
 }
 
-// Parts says which parts of an Application are watched.
+// Parts describes which components of an Application need alerts, and which failures the operator has observed.
 type Parts struct {
+	// Each of these fields enables the alerts for one component. Requests enables the alerts on the workload's HTTP
+	// metrics, and Backups those on the database's backups.
 	Workload, Requests, Database, Backups, Cache, Queue, Migration bool
 	// Route is true if a Probe checks the route from outside.
 	Route bool
-	// DatabaseApart is false if the spec accepts instances that share a node.
+	// DatabaseApart is true if the database instances should run on different nodes. It is false if the spec allows
+	// them to share a node.
 	DatabaseApart bool
-	// DatabaseIsAwaited is true while a restore fills a database that nothing depends on yet.
+	// DatabaseIsAwaited is true while a database that nothing depends on yet is being restored from a backup.
 	DatabaseIsAwaited bool
-	// FullDisk describes the disks of the database that have stopped an instance, or is "".
+	// FullDisk is a message about the full disks that have stopped a database instance. It is empty if no disk is full.
 	FullDisk string
-	// FailoverGrace is how long the backup after a change of primary may take, or 0 if none is due.
+	// FailoverGrace is how long the backup that follows a change of the database's primary may take before an alert
+	// fires. It is 0 if no such backup is due.
 	FailoverGrace time.Duration
-	// Drill is nil without restore drills.
+	// Drill describes the restore drills, which test the database's backups. It is nil if no drills are run.
 	Drill *Drill
-	// Workers and Jobs have the names of the spec, and Claims those of the objects.
+	// Workers and Jobs list the workers and scheduled jobs by their names in the spec. Claims lists the names of the
+	// PersistentVolumeClaims of the volume and the cache.
 	Workers, Jobs, Claims []string
-	// MayDrain has the names of the Deployments that serve no requests, and start a new pod only after the old pod has ended.
+	// MayDrain lists the Deployments that serve no requests, and that start a new pod only after the old pod has
+	// terminated. Waiting for the old pod does not count as an outage for them.
 	MayDrain []string
-	// Stopped has the names of the processes that run no pods on purpose, even if KEDA raises their replicas.
+	// Stopped lists the processes that are deliberately stopped. They run no pods even if KEDA raises their replica
+	// count.
 	Stopped []string
-	// Deployments describe the workload and the workers.
+	// Deployments describes the sidecars and autoscalers of the workload and the workers.
 	Deployments []Deployment
-	// CacheCapacity is the bytes at which the cache refuses writes, or 0 if it evicts keys.
+	// CacheCapacity is the memory usage in bytes at which the cache rejects writes. It is 0 if the cache evicts keys
+	// instead.
 	CacheCapacity int64
-	// VolumeBackups is nil if the volume has none.
+	// VolumeBackups describes the backups of the volume. It is nil if the volume is not backed up.
 	VolumeBackups *VolumeBackups
-	// TestAlert is when a test alert begins, or zero for none.
+	// TestAlert is the start time of a test alert that a user has requested. It is zero if there is none.
 	TestAlert time.Time
-	// DataLost and BackupStoreLost are what the operator has seen. Their alerts fire as long as they exist.
+	// DataLost and BackupStoreLost are true if the operator has observed that stored data or the backup store is gone.
+	// Their alerts do not depend on metrics, and fire for as long as the field is true.
 	DataLost, BackupStoreLost bool
-	// RolloutFailed, RolledBack and MigrationFailed are such facts too, and so are the names in JobsNotStarted.
+	// RolloutFailed, RolledBack and MigrationFailed are states that the operator has observed. Their alerts do not
+	// depend on metrics, and fire for as long as the field is true.
 	RolloutFailed, RolledBack, MigrationFailed bool
-	JobsNotStarted                             []string
+	// JobsNotStarted lists the scheduled jobs that the operator has observed to be due but unable to start.
+	JobsNotStarted []string
 }
 
-// isStopped reports whether a Deployment, such as "$app-mail", runs no pods on purpose.
+// isStopped reports whether a Deployment is deliberately stopped. The name may contain the $app placeholder, as in
+// "$app-mail".
 func (parts *Parts) isStopped(app *v1alpha1.Application, deployment string) bool {
 	return len(parts.Stopped) > 0 && slices.Contains(parts.Stopped, strings.Replace(deployment, "$app", app.Name, 1))
 }
 
-// rule is the template of a Rule; one without a severity records. In its texts, $app, $db, $cache,
-// $queue and $namespace stand for names, $target and $instances for the labels of metrics of the
-// workload and of the database, and $self for those of recorded ones.
+// rule is a template for a [Rule]. It is a recording rule if severity is empty, and an alerting rule otherwise. Its
+// expression, summary and description may contain these placeholders:
+//
+//   - $app, $db, $cache, $queue and $namespace: the names of the Application, its data services and its namespace.
+//   - $target: the label matchers for the metrics scraped from the workload.
+//   - $instances: the label matchers for the metrics of the database's pods.
+//   - $self: the label matchers for the series that this Application's recording rules produce.
 type rule struct {
 	name, severity string
-	// lasting is how long the expression holds before the alert fires.
+	// lasting is the rule's "for" duration: how long the expression must hold before the alert fires.
 	lasting              string
 	expr                 string
 	summary, description string
-	// needs is the Deployment during whose stop the rule is left out, or "".
+	// needs optionally names a Deployment. The rule is omitted while that Deployment is deliberately stopped.
 	needs string
-	// labels distinguish rules of one name.
+	// labels are additional labels that distinguish rules with the same name.
 	labels map[string]string
 }
 
-// For returns the rules of an Application.
+// For returns the group of built-in recording and alerting rules for an Application.
 func For(app *v1alpha1.Application, effective *v1alpha1.Effective, parts Parts) Group {
-	rules := make([]rule, 0, 32) // enough for most
+	rules := make([]rule, 0, 32) // enough for most Applications
 	if parts.Requests {
 		rules = append(rules, requestRules(app, effective.Availability)...)
 	}
@@ -147,9 +169,12 @@ func dataAlerts(app *v1alpha1.Application, effective *v1alpha1.Effective, parts 
 	return slices.Concat(rules, volumeAlerts(app, parts.Claims), volumeBackupAlerts(parts.VolumeBackups), lossAlerts(app, parts))
 }
 
-// ForRetained returns the rules of a database that has outlived its block or its Application. It may
-// be hibernated, so they are only those on what endangers its data. None is urgent: onCall may be gone.
-// They are not updated once the Application is gone, so they cannot say whether the database is in use.
+// ForRetained returns the alerting rules for a retained database, which the operator keeps after it was removed from
+// the spec or its Application was deleted. The database may be hibernated, so the rules cover only problems that
+// endanger its data.
+//
+// All of the alerts are warnings, because the on-call routing may have been deleted. The rules are no longer updated
+// once the Application is gone, so their descriptions cannot state whether the database is still in use.
 func ForRetained(app *v1alpha1.Application) Group {
 	var rules []rule
 	for _, r := range append(databaseAlerts(app), backupAlerts(app, "")...) {
@@ -163,7 +188,8 @@ func ForRetained(app *v1alpha1.Application) Group {
 	return Group{Name: app.Name, Interval: "1m", Rules: expand(app, rules)}
 }
 
-// expand fills in the names of an Application.
+// expand converts rule templates into Prometheus rules. It replaces the placeholders with the Application's names, and
+// adds the standard labels.
 func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 	database := v1alpha1.DatabaseName(app.Name)
 	names := strings.NewReplacer(
@@ -172,7 +198,8 @@ func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 		"$instances", fmt.Sprintf("namespace=%q,pod=~%q", app.Namespace, database+"-[0-9]+"),
 		"$self", fmt.Sprintf("namespace=%q,application=%q", app.Namespace, app.Name),
 	)
-	var buffer bytes.Buffer // names.Replace would grow a new one for each text
+	// Reuse one buffer, because names.Replace would allocate a new one for each text.
+	var buffer bytes.Buffer
 	fill := func(text string) string {
 		buffer.Reset()
 		_, _ = names.WriteString(&buffer, text) // never fails
@@ -180,7 +207,7 @@ func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 	}
 	rules = slices.Grow(rules, len(templates))
 	for _, t := range templates {
-		// Alertmanager routes by namespace.
+		// Every rule sets the namespace label, because Alertmanager routes alerts by namespace.
 		r := Rule{Expr: fill(t.expr), Labels: map[string]string{"namespace": app.Namespace, "application": app.Name}}
 		maps.Copy(r.Labels, t.labels)
 		if t.severity == "" {
@@ -195,7 +222,8 @@ func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 	return rules
 }
 
-// urgent returns the severity of what users notice at once.
+// urgent returns the severity for problems that need immediate action, such as an outage. It is critical if the
+// Application has the critical tier or sets spec.onCall, and warning otherwise.
 func urgent(app *v1alpha1.Application) string {
 	if app.Spec.Tier == v1alpha1.TierCritical || app.Spec.OnCall != nil {
 		return Critical

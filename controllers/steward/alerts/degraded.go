@@ -8,11 +8,13 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// This file has the alerts on parts that serve with fewer pods than they should have, and on lost nodes.
+// This file contains the alerts for components that still work but have fewer pods than they should, and the alerts for
+// lost nodes.
 
 const describeApplication = "kubectl -n $namespace describe application.platform.steward.sh $app"
 
-// degradedAfter is longer than a drain or a rolling restart takes.
+// degradedAfter is how long a component must be short of pods before an alert fires. It is longer than a node drain or
+// a rolling restart takes.
 const degradedAfter = "15m"
 
 func podsDegraded(deployment string, labels map[string]string) rule {
@@ -36,15 +38,16 @@ func statefulSetDegraded(alert, what, statefulSet string) rule {
 	}
 }
 
-// standbyAlerts returns the alerts of a highly available database. A standby that is being cloned counts as
-// streaming, so a new database pages nobody, however large it is.
+// standbyAlerts returns the alerts on the standby instances of a highly available database. A standby that is still
+// being cloned counts as streaming, so creating a database does not page anyone, however long the cloning takes.
 func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rule {
 	if instances <= 1 {
 		return nil
 	}
 	const streaming = "max(cnpg_pg_replication_streaming_replicas{$instances}" +
 		" and on (pod) cnpg_pg_replication_in_recovery{$instances} == 0)"
-	// The names are looked up for the text alone: as labels, they would restart the alert whenever they change.
+	// This template lists the missing instances in the alert's summary. Their names are not labels of the alert,
+	// because a change of its labels would restart the alert.
 	const missing = `{{ range query ` + "`" + `max by (pod) (label_replace(kube_persistentvolumeclaim_created` + volumes +
 		`, "pod", "$1", "persistentvolumeclaim", "(.+)")) unless on (pod) (cnpg_pg_replication_in_recovery{$instances} == 0` +
 		` or cnpg_pg_replication_is_wal_receiver_up{$instances} == 1)` + "`" + ` | sortByLabel "pod" }} ({{ .Labels.pod }}){{ end }}`
@@ -72,8 +75,9 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 	})
 }
 
-// nodeAlerts returns the alerts on nodes that do not answer. They fire sooner than those on parts that are
-// down, which leave time for a start: Kubernetes replaces the pods of a lost node only after five minutes.
+// nodeAlerts returns the alerts for unresponsive nodes that run pods of the Application. They fire sooner than the
+// general alerts for a component that is down, which allow time for new pods to start. Waiting would not help here,
+// because Kubernetes replaces the pods of a lost node only after five minutes.
 func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	const wayOut = "Jobs and pods with a volume cannot move until the node is back or removed. If it will not return, " +
 		"have the platform team power it off, and then delete the Node " +
@@ -99,7 +103,8 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	if parts.Queue {
 		pods = append(pods, "$queue-server-[0-9]+")
 	}
-	for _, job := range parts.Jobs { // the migration has the pattern of the workload
+	// The migration needs no pattern of its own, because the names of its pods match the workload's pattern.
+	for _, job := range parts.Jobs {
 		pods = append(pods, "$app-"+job+"-[0-9]+-[a-z0-9]{5}")
 	}
 	if len(pods) == 0 {
@@ -129,7 +134,8 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 
 const nodeIsLost = `kube_node_status_condition{condition="Ready",status="true"} == 0`
 
-// onLostNode returns the expression for the pods with the labels whose node is not ready.
+// onLostNode returns a PromQL expression that selects the pods that match the given label matchers and run on a node
+// that is not ready.
 func onLostNode(labels string) string {
 	return `kube_pod_info{namespace="$namespace",` + labels + `} and on (node) ` + nodeIsLost
 }

@@ -7,16 +7,18 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// Deployment is what the workload or a worker has beside its container.
+// Deployment describes the sidecars and the autoscaler of the workload or of a worker.
 type Deployment struct {
-	// Worker is "" for the workload.
-	Worker   string
+	// Worker is the name of the worker in the spec. It is empty for the workload.
+	Worker string
+	// Sidecars lists the names of the sidecar containers.
 	Sidecars []string
-	// Scaling is nil unless our autoscaler is in force.
+	// Scaling is the autoscaling configuration. It is nil unless the operator's own HorizontalPodAutoscaler scales the
+	// Deployment.
 	Scaling *v1alpha1.Scaling
 }
 
-// alerts returns the alerts on its autoscaler and its sidecars.
+// alerts returns the alerts on the Deployment's autoscaler and sidecars.
 func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
 	name := app.Name
 	field := "spec.scaling"
@@ -49,7 +51,8 @@ func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
 	return rules
 }
 
-// podsOf returns a pattern for the names of the pods of a Deployment. Kubernetes cuts what comes before their random suffix.
+// podsOf returns a regular expression that matches the names of a Deployment's pods. It allows for long names, which
+// Kubernetes truncates before it appends the random suffix.
 func podsOf(deployment string) string {
 	const longestPrefix = 58
 	if len(deployment+"-0123456789-") <= longestPrefix {

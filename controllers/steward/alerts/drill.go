@@ -5,16 +5,18 @@ import (
 	"time"
 )
 
-// Drill is what the operator knows of the restore drills of an Application.
+// Drill describes the state of an Application's restore drills. A drill tests the backups by restoring them into a
+// temporary database.
 type Drill struct {
-	// Failed is true from a drill that has failed until one passes.
+	// Failed is true if the most recent completed drill failed.
 	Failed bool
-	// Deadline is when the next drill should have a result, or zero for never.
+	// Deadline is the time by which the next drill should have finished. It is zero if there is no deadline.
 	Deadline time.Time
 }
 
-// drillAlerts returns the alerts on restore drills. The deadline is part of its rule, which so fires without the operator too.
-// Neither is urgent: the database serves.
+// drillAlerts returns the alerts for failed and overdue restore drills. The deadline is written into the rule's
+// expression, so the alert for an overdue drill fires even if the operator is not running. Both alerts are warnings,
+// because the database itself still works.
 func drillAlerts(drill *Drill) (rules []rule) {
 	if drill == nil {
 		return nil

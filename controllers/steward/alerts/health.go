@@ -7,10 +7,11 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// unlessIdle ends an expression that does not apply while the workload is stopped on purpose.
+// unlessIdle is a suffix for a PromQL expression. It suppresses the alert while the workload is scaled to zero.
 const unlessIdle = ` unless on () kube_deployment_spec_replicas{namespace="$namespace",deployment="$app"} == 0`
 
-// deploymentDown returns an alert on a Deployment that should have pods. One that is scaled to zero is idle.
+// deploymentDown returns an alert that fires when a Deployment has no ready pod. It does not fire if the Deployment is
+// scaled to zero.
 func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
 	return rule{
@@ -46,13 +47,15 @@ const (
 	describeCluster = "kubectl -n $namespace describe cluster.postgresql.cnpg.io $db"
 )
 
-// databaseDown returns the alert on a database without a primary. It pages nobody for a database that is only awaited: the
-// metrics that it misses are from an earlier database of the same name.
+// databaseDown returns the alert for a database without a working primary. isAwaited is true while the database is
+// being restored and nothing depends on it yet. The alert is then only a warning, because it can fire only as a result
+// of metrics from an earlier database with the same name.
 func databaseDown(app *v1alpha1.Application, isAwaited bool) rule {
 	down := rule{
 		name: "DatabaseDown", severity: urgent(app), lasting: "5m",
 		expr: wasScraped + " unless max(cnpg_collector_up{$instances} == 1 unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1" +
-			" unless on (pod) cnpg_collector_fencing_on{$instances} == 1)", // a fenced instance keeps its last value of up
+			// Exclude a fenced instance, which keeps reporting its last value of cnpg_collector_up.
+			" unless on (pod) cnpg_collector_fencing_on{$instances} == 1)",
 		summary:     "database $db is down: no primary answers",
 		description: "See " + describeCluster + ".",
 	}
@@ -67,7 +70,8 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 	const growVolume = "PostgreSQL stops when the volume is full. Raise spec.database.storage of Application $namespace/$app. " +
 		"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
 	return []rule{{
-		// Each crash is over before DatabaseDown fires. A former primary restarts once after a switchover.
+		// DatabaseDown misses repeated crashes, because each crash is over before that alert fires. The threshold is
+		// two restarts, because a former primary restarts once after a normal switchover.
 		name: "DatabaseRestarts", severity: warning, lasting: "5m",
 		expr:    `max by (pod) (increase(kube_pod_container_status_restarts_total{$instances,container="postgres"}[1h])) >= 2`,
 		summary: "instance {{ $labels.pod }} of database $db keeps restarting",
@@ -117,11 +121,12 @@ func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 	}}
 }
 
-// backupHours returns the age from which the last backup is too old: the time between two
-// backups of a schedule with five fields, and some more to make one.
+// backupHours returns the age in hours at which the last backup counts as too old. This is the time between two backups
+// of a five-field cron schedule, plus a margin for taking the backup.
 func backupHours(schedule string) int {
 	var minute, hour, day, month, weekday string
-	_, _ = fmt.Sscan(strings.ReplaceAll(schedule, "?", "*"), &minute, &hour, &day, &month, &weekday) // the API server has checked it
+	// The error is ignored, because the API server has already validated the schedule.
+	_, _ = fmt.Sscan(strings.ReplaceAll(schedule, "?", "*"), &minute, &hour, &day, &month, &weekday)
 	switch {
 	case month != "*":
 		return 367 * 24

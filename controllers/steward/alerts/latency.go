@@ -8,24 +8,29 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// What is recorded of the histogram of durations. Buckets are those from the latency objective upwards.
+// The names of the series that are recorded from the request duration histogram. The request counts cover only the
+// buckets whose upper bound is at or above the latency objective.
 const (
-	// podBuckets has the requests of one minute by pod and bucket, as the mean of five.
+	// podBuckets records the requests per minute for each pod and histogram bucket, averaged over five minutes.
 	podBuckets = "application:http_pod_buckets:increase1m"
-	// podSamples has the number of samples in these five minutes.
+	// podSamples records how many samples each pod and histogram bucket had in the last five minutes.
 	podSamples = "application:http_pod_buckets:samples5m"
-	// slowRequests has the slow requests of one minute.
+	// slowRequests records the number of slow requests per minute.
 	slowRequests = "application:http_slow_requests:increase1m"
-	// slowBuckets has the requests of half an hour by bucket. The largest one has all requests.
+	// slowBuckets records the requests of the last half hour for each histogram bucket. The largest bucket counts all
+	// requests.
 	slowBuckets = "application:http_slow_buckets:increase30m"
 )
 
-// latencyRules alerts if more than 1 % of the requests were slow, and at least ten. A request is slow
-// if it is above the first bucket bound that is not below the limit: a quantile would interpolate,
-// and count requests that were in time.
+// latencyRules returns the RequestsAreSlow alert and its recording rules. The alert fires if more than 1% of the
+// requests, and at least ten, were slow in the last half hour. A request counts as slow if it exceeds the first bucket
+// bound at or above the limit. A quantile is not used, because its interpolation would count some requests as slow that
+// were within the limit.
 //
-// Only buckets that have seen the same requests are subtracted: those of one pod that were in each of its scrapes. A rollout
-// can change the bounds, and Prometheus 3 turns le="1" into a new series with le="1.0".
+// The slow requests are the difference between two buckets, which is correct only if both have counted the same
+// requests. The rules therefore subtract only buckets of the same pod that were present in each of its scrapes. Buckets
+// can appear and disappear: a rollout can change the bounds, and Prometheus 3 turns le="1" into a new series with
+// le="1.0".
 func latencyRules(app *v1alpha1.Application, histograms []string, limit time.Duration) []rule {
 	notBelow := fmt.Sprintf("le!~%q", numbersBelow(limit))
 	var increases, samples []string
@@ -52,8 +57,8 @@ func latencyRules(app *v1alpha1.Application, histograms []string, limit time.Dur
 	}
 }
 
-// numbersBelow returns a regular expression for the decimal numbers of seconds below a limit.
-// PromQL cannot compare a label with a number.
+// numbersBelow returns a regular expression that matches the decimal numbers of seconds that are less than limit. It is
+// used on the "le" label of a histogram, because PromQL cannot compare a label value with a number.
 func numbersBelow(limit time.Duration) string {
 	const anyFraction = "([.].*)?"
 	whole, fraction := fmt.Sprint(int64(limit/time.Second)), strings.TrimRight(fmt.Sprintf("%09d", limit%time.Second), "0")

@@ -6,7 +6,8 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// processAlerts returns the alerts on migration, workers and jobs.
+// processAlerts returns the alerts on the workers, the scheduled jobs, the migration and the rollout. A suspended
+// Application gets only the alerts on its workers.
 func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	for _, worker := range parts.Workers {
 		rules = append(rules, workerAlerts(app, parts, worker)...)
@@ -30,8 +31,9 @@ func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	return append(rules, rolloutAlerts(parts)...)
 }
 
-// migrationFailed returns the alert on the migration. Once the operator has seen a failure, it does not depend on the Job,
-// which may be deleted or kept running by an injected container.
+// migrationFailed returns the alert for a failed migration. The alert normally reads the metrics of the migration Job.
+// If the operator has already seen the failure, the alert fires unconditionally, because the Job may have been deleted
+// or may be kept running by an injected container.
 func migrationFailed(seen bool) rule {
 	failed := rule{
 		name: "MigrationFailed", severity: warning,
@@ -45,7 +47,8 @@ func migrationFailed(seen bool) rule {
 	return failed
 }
 
-// rolloutAlerts returns the alerts on a revision that is wanted and does not run. If no pod serves, NoReadyPod is the urgent one.
+// rolloutAlerts returns the alerts for an Application that does not run the revision in its spec, because the rollout
+// failed or was rolled back. Both are warnings. If no pod is ready at all, the urgent NoReadyPod alert fires too.
 func rolloutAlerts(parts Parts) (rules []rule) {
 	const describe = "kubectl -n $namespace describe application.platform.steward.sh $app says why, and what to do next."
 	if parts.RolloutFailed {
@@ -65,16 +68,20 @@ func rolloutAlerts(parts Parts) (rules []rule) {
 	return rules
 }
 
-// mostlyDown is NoReadyPod for pods without a probe. They are ready for a moment after each crash,
-// which must not restart the clock of the alert.
+// mostlyDown returns a variant of the NoReadyPod alert for pods without a readiness probe. Such pods are briefly ready
+// after each crash. The alert uses the median number of ready pods over two minutes, so that these moments do not reset
+// its "for" timer.
 func mostlyDown(app *v1alpha1.Application, deployment string) rule {
 	down, selector := deploymentDown(app, "NoReadyPod", deployment), `{namespace="$namespace",deployment="`+deployment+`"}`
 	down.expr = "max(quantile_over_time(0.5, kube_deployment_status_replicas_ready" + selector + "[2m])) < 1 and max(kube_deployment_spec_replicas" + selector + ") > 0"
 	return down
 }
 
-// unlessDraining returns the end of an expression that holds NoReadyPod back while an old pod finishes its work, or "" if
-// the Deployment may not drain. The deletion timestamp of a pod is the end of its grace period. A pod on a lost node does no work.
+// unlessDraining returns a PromQL suffix that suppresses the NoReadyPod alert while a terminating pod is still
+// finishing its work. It returns "" if the Deployment is not listed in parts.MayDrain.
+//
+// A pod counts as working until its deletion timestamp, which marks the end of its grace period. A pod on a lost node
+// does not count.
 func unlessDraining(parts Parts, deployment string) string {
 	if !slices.Contains(parts.MayDrain, deployment) {
 		return ""
@@ -98,7 +105,8 @@ func workerAlerts(app *v1alpha1.Application, parts Parts, worker string) []rule 
 	}}
 }
 
-// jobFailed returns an alert that fires from a failed run until the next successful one.
+// jobFailed returns the alert for a scheduled job. It fires after a failed run, and resolves after the next successful
+// run.
 func jobFailed(job string) rule {
 	runs := `namespace="$namespace",job_name=~"$app-` + job + `-[0-9]+"`
 	return rule{

@@ -7,12 +7,14 @@ const (
 	queueReady       = "max(kube_statefulset_status_replicas_ready" + queueStatefulSet + ")"
 )
 
-// queueDown returns the alert on a queue without a majority, or without its StatefulSet. The RabbitMQ operator deletes the
-// StatefulSet to grow the disks, and does not create it again if they cannot grow.
+// queueDown returns the alert for a queue that has lost the majority of its instances, or whose StatefulSet is missing.
+// The StatefulSet can be missing because the RabbitMQ operator deletes it to expand the disks, and does not recreate it
+// if the expansion fails.
 func queueDown(app *v1alpha1.Application) rule {
 	const (
 		hasRun = "max(max_over_time(kube_statefulset_status_replicas_ready" + queueStatefulSet + "[7d])) > 0"
-		// The series of the Service ends when kube-state-metrics is down, and when the queue is deleted.
+		// Requiring the queue's Service prevents a false alert about a missing StatefulSet. The Service's series also
+		// disappears when kube-state-metrics is down, or when the queue is deleted.
 		exists = `count(kube_service_info{namespace="$namespace",service="$queue"})`
 	)
 	expr := queueReady + " / max(kube_statefulset_replicas" + queueStatefulSet + ") <= 0.5"
@@ -28,8 +30,8 @@ func queueDown(app *v1alpha1.Application) rule {
 	}
 }
 
-// queueAlerts returns the alerts of a queue. Its pods stay ready while RabbitMQ blocks publishers, so only its own
-// metrics show that.
+// queueAlerts returns the alerts for a RabbitMQ queue. Some of them use RabbitMQ's own metrics, because its pods stay
+// ready while it blocks publishers.
 func queueAlerts(app *v1alpha1.Application) []rule {
 	const (
 		instances = `namespace="$namespace",pod=~"$queue-server-[0-9]+"`
@@ -41,14 +43,16 @@ func queueAlerts(app *v1alpha1.Application) []rule {
 	degraded := statefulSetDegraded("QueueDegraded", "queue $queue", "$queue-server")
 	degraded.description = "The classic queues of the missing instance are unavailable. " + degraded.description
 	return []rule{queueDown(app), degraded, {
-		// An alarm of one instance blocks all. The range keeps a failed scrape from restarting the five minutes.
+		// A resource alarm on one instance blocks publishers on all instances. last_over_time keeps a single failed
+		// scrape from resetting the alert's "for" timer.
 		name: "QueueBlocked", severity: urgent(app), lasting: "5m",
 		expr:    "max(last_over_time(" + alarms + "[2m])) == 1",
 		summary: "queue $queue blocks all publishers: it lacks memory or disk space",
 		description: "Publishers hang until the consumers catch up, so check that the consumers are running. " +
 			"For more memory, raise spec.queue.size of Application $namespace/$app. If QueueDiskNearlyFull fires too, " + growDisk,
 	}, {
-		// RabbitMQ blocks at 2 GB of free space, a fifth of its volume. The thresholds of other volumes would come too late.
+		// RabbitMQ blocks publishers when 2 GB of disk space remain, which is a fifth of its volume. The free space
+		// thresholds of other volumes would fire too late, so this alert compares with RabbitMQ's own limit.
 		name: "QueueDiskNearlyFull", severity: warning, lasting: "5m",
 		expr: "min(rabbitmq_disk_space_available_bytes{" + instances + "}" +
 			" / rabbitmq_disk_space_available_limit_bytes{" + instances + "}) < 1.5",

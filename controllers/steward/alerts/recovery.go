@@ -9,7 +9,9 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// fullDiskAlerts returns the alert on an instance that has stopped for lack of space. It needs no metrics of volumes.
+// fullDiskAlerts returns the alert for a database instance that has stopped because its disk is full. The alert is
+// based on the operator's observation, so it works without volume metrics. The function returns nil if description is
+// empty.
 func fullDiskAlerts(app *v1alpha1.Application, description string) []rule {
 	if description == "" {
 		return nil
@@ -21,8 +23,8 @@ func fullDiskAlerts(app *v1alpha1.Application, description string) []rule {
 	}}
 }
 
-// failoverAlerts returns the alert on a backup that is due after a change of primary. The rule exists only until that backup
-// has succeeded.
+// failoverAlerts returns the alert for a database that has not been backed up within the grace period after a change of
+// its primary. The rule exists only until that backup has succeeded.
 func failoverAlerts(app *v1alpha1.Application, grace time.Duration) []rule {
 	if grace == 0 {
 		return nil
@@ -34,7 +36,7 @@ func failoverAlerts(app *v1alpha1.Application, grace time.Duration) []rule {
 	}}
 }
 
-// verbatim returns a template of Prometheus that prints a text as it is.
+// verbatim quotes a text as a Prometheus template, so that an alert's annotation shows the text unchanged.
 func verbatim(text string) string {
 	return "{{ " + strings.ReplaceAll(strconv.Quote(text), "$", `\x24`) + " }}"
 }

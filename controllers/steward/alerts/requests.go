@@ -12,18 +12,19 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
 )
 
-// Requests and failures are recorded once for each minute, whatever the application calls
-// them. Their sum over a window is the number of requests in it. The dashboard of the chart
-// reads them, too.
+// These recorded series contain the number of requests and of failed requests per minute, regardless of which metric
+// names the application uses. Summing one over a time window gives the total for that window. The dashboard in the Helm
+// chart also reads these series.
 const (
 	requests = "application:http_requests:increase1m"
 	failures = "application:http_failures:increase1m"
 )
 
-// counter is a metric that counts requests, and its label with the HTTP status.
+// counter names a metric that counts HTTP requests, and the label of that metric that contains the status code.
 type counter struct{ name, status string }
 
-// The metrics of common libraries. The first one that a workload has counts. See [spellings] for the dots.
+// The request metrics of common instrumentation libraries. The rules use the first metric in each list that the
+// workload exposes. See [spellings] for names that contain dots.
 var (
 	knownCounters = []counter{
 		{"http.server.request.duration_seconds_count", "http.response.status_code"}, // OpenTelemetry
@@ -41,15 +42,16 @@ var (
 	}
 )
 
-// knownRecordings are the recording rules of every workload that names no counter.
+// knownRecordings are the recording rules for requests and failures that apply if the spec does not name a request
+// counter.
 var knownRecordings = recordings(knownCounters)
 
-// recordings returns the rules that record requests and failures.
+// recordings returns the recording rules that count all requests and the requests that failed with a 5xx status.
 func recordings(counters []counter) []rule {
 	return []rule{{name: requests, expr: increase(counters, anyStatus)}, {name: failures, expr: increase(counters, "5..")}}
 }
 
-// requestRules returns the rules on failed and slow requests.
+// requestRules returns the recording and alerting rules for failed and slow HTTP requests.
 func requestRules(app *v1alpha1.Application, availability string) []rule {
 	block := ptr.Deref(app.Spec.Observability, v1alpha1.Observability{})
 	own := ptr.Deref(block.Metrics, v1alpha1.Metrics{})
@@ -64,7 +66,8 @@ func requestRules(app *v1alpha1.Application, availability string) []rule {
 	if availability != "" {
 		rules = append(rules, availabilityAlerts(app, availability)...)
 	}
-	latency, _ := time.ParseDuration(ptr.Deref(block.Objectives, v1alpha1.Objectives{}).LatencyP99) // 0 without one
+	// 0 if there is no latency objective
+	latency, _ := time.ParseDuration(ptr.Deref(block.Objectives, v1alpha1.Objectives{}).LatencyP99)
 	if latency > 0 {
 		rules = append(rules, latencyRules(app, histograms, latency)...)
 	}
@@ -74,21 +77,23 @@ func requestRules(app *v1alpha1.Application, availability string) []rule {
 	return rules
 }
 
-// spellings returns the names under which Prometheus may have a metric. One with dots keeps them for Prometheus 3, and
-// has underscores for Prometheus 2.
+// spellings returns the names under which Prometheus may store a metric. If the name contains dots, Prometheus 3 keeps
+// them, whereas Prometheus 2 stores the metric with underscores.
 func spellings(name string) []string { return slices.Compact([]string{underscored(name), name}) }
 
 func underscored(name string) string { return strings.ReplaceAll(name, ".", "_") }
 
-// series returns a selector for a metric of the workload. The name is quoted, because it may have dots or be a keyword of PromQL.
+// series returns a PromQL selector for a metric of the workload. The metric name is written as a quoted __name__
+// matcher, because it may contain dots or be a PromQL keyword.
 func series(name string, matchers ...string) string {
 	return fmt.Sprintf("{__name__=%q,%s}", name, strings.Join(append([]string{"$target"}, matchers...), ","))
 }
 
-// anyStatus is the pattern of all statuses.
+// anyStatus is the regular expression that matches every HTTP status code.
 const anyStatus = ".+"
 
-// increase returns how many requests whose status matches a pattern were answered in one minute, as the mean of five.
+// increase returns a PromQL expression for the number of requests per minute whose status code matches a pattern,
+// averaged over five minutes. The expression uses the first of the counters that has matching series.
 func increase(counters []counter, pattern string) string {
 	var each []string
 	for _, c := range counters {
@@ -99,10 +104,12 @@ func increase(counters []counter, pattern string) string {
 	return strings.Join(each, " or ")
 }
 
-// increase returns the increase within five minutes of each series whose status matches a pattern.
+// increase returns a PromQL expression for the five-minute increase of each of the counter's series whose status code
+// matches a pattern.
 func (c counter) increase(pattern string) string {
 	if c.status != underscored(c.status) {
-		// Prometheus 2 cannot parse a matcher for this label. So the series that match get a mark, and those without one are dropped.
+		// The name of the status label contains dots, which Prometheus 2 cannot parse in a matcher. Instead,
+		// label_replace adds a label to the matching series, and "unless" drops the series without that label.
 		marked := fmt.Sprintf(`label_replace(increase(%s[5m]), "matches", "yes", %q, %q)`, series(c.name), c.status, pattern)
 		return marked + " unless on (matches) vector(1)"
 	}
@@ -113,28 +120,31 @@ func (c counter) increase(pattern string) string {
 	return "increase(" + series(c.name, matcher) + "[5m])"
 }
 
-// during returns how many requests or failures there were in a window.
+// during returns a PromQL expression that sums a recorded per-minute series, such as requests or failures, over a time
+// window.
 func during(window, recorded string) string {
 	return fmt.Sprintf("sum_over_time(%s{$self}[%s])", recorded, window)
 }
 
-// share returns the part of the requests that failed in a window.
+// share returns a PromQL expression for the fraction of requests that failed in a time window.
 func share(window string) string {
 	return during(window, failures) + " / " + during(window, requests)
 }
 
-// enough returns that more than a handful of requests failed in a window: the share alone
-// would wake somebody for one failure at night.
+// enough returns a PromQL condition that at least ten requests failed in a time window. Without this condition, a
+// single failure during a quiet night could exceed the error ratio and page someone.
 func enough(window string) string { return during(window, failures) + " >= 10" }
 
-// burns returns that failures use up the error budget of 30 days at a multiple of the rate
-// that would just last, both in a long window and now.
+// burns returns the PromQL condition of a multiwindow burn rate alert. It holds if failures consume the 30-day error
+// budget faster than the given rate, in both the long and the short window. A rate of 1 would use up the budget in
+// exactly 30 days. At least ten requests must have failed in the long window.
 func burns(rate float64, long, short string) string {
 	limit := fmt.Sprintf("%g * (1 - $objective / 100)", rate)
 	return fmt.Sprintf("(%s > %s and %s > %s and %s)", share(long), limit, share(short), limit, enough(long))
 }
 
-// These expressions are long and the same for all Applications, so they are put together once.
+// The expressions of the availability alerts. They are built only once, because they are long and are the same for all
+// Applications.
 var (
 	burnsFast   = burns(14.4, "1h", "5m") + " or " + burns(6, "6h", "30m")
 	burnsSlowly = burns(3, "1d", "2h") + " or " + burns(1, "3d", "6h")
@@ -158,7 +168,8 @@ func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule
 		summary:     "the error rate of $app has been above its objective for a long time",
 		description: "At this rate, it will miss its 30-day objective of " + objective + "% availability. " + look,
 	}, rule{
-		// There is no short window here, which is empty most of the time if requests are rare.
+		// Unlike the burn rate alerts, this alert has no short window. For a service with little traffic, a short
+		// window would be empty most of the time.
 		name: "RequestsFail", severity: warning,
 		expr:        failsDaily,
 		summary:     "over 5% of requests to $app failed in the last day",
@@ -167,7 +178,8 @@ func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule
 	return out
 }
 
-// missingMetricsAlerts returns the alerts for when the others cannot fire. Only metrics that were lost are urgent.
+// missingMetricsAlerts returns the alerts for missing request metrics, without which the availability and latency
+// alerts cannot fire. Losing metrics that existed during the last day is urgent. Not having had any is only a warning.
 func missingMetricsAlerts(app *v1alpha1.Application) []rule {
 	const hadMetrics = "last_over_time(" + requests + "{$self}[1d])"
 	return []rule{{

@@ -9,7 +9,9 @@ import (
 
 func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
 	down, servers := deploymentDown(app, "CacheDown", "$cache"), `pod=~"$cache-[a-z0-9]+-[a-z0-9]{5}",container="cache"`
-	if hasFailover(app) { // a replica without a master is not ready
+	// A highly available cache runs as a StatefulSet. Checking for any ready pod is enough, because a Redis replica is
+	// not ready without a master.
+	if hasFailover(app) {
 		down.expr = noServerIsReady
 		servers = `pod=~"rfr-$cache-[0-9]",container="redis"`
 	}
@@ -24,8 +26,9 @@ func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
 	}}
 }
 
-// cacheHasNoMaster returns the alert on a Service that leads to no server. Its replicas stay ready meanwhile; if they do not,
-// CacheDown fires instead. kube-state-metrics exports Endpoints or EndpointSlices, depending on its version.
+// cacheHasNoMaster returns the alert for a highly available cache whose Service has no ready endpoint although some
+// Redis servers are ready. If no server is ready, CacheDown fires instead. The expression checks both Endpoints and
+// EndpointSlices, because kube-state-metrics exports one or the other depending on its version.
 func cacheHasNoMaster(app *v1alpha1.Application) rule {
 	const (
 		endpoints = `namespace="$namespace",endpoint="$cache"`

@@ -5,7 +5,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/apply"
 )
 
-// ForTeam returns the rules of a team's alerts, which package teamalert has checked. It expands no placeholder in their texts.
+// ForTeam returns the rule group for a team's custom alerts, which package teamalert must already have validated.
+// Unlike in the built-in rules, placeholders such as $app are not expanded.
 func ForTeam(app *v1alpha1.Application, checked []v1alpha1.Alert) Group {
 	group := Group{Name: app.Name + ".alerts", Interval: "1m"}
 	for _, alert := range checked {
@@ -29,5 +30,5 @@ func ForTeam(app *v1alpha1.Application, checked []v1alpha1.Alert) Group {
 	return group
 }
 
-// Pages reports whether the urgent alerts of an Application are critical.
+// Pages reports whether the urgent alerts of an Application have the severity critical, and can therefore page someone.
 func Pages(app *v1alpha1.Application) bool { return urgent(app) == Critical }

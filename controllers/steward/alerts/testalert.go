@@ -8,12 +8,14 @@ import (
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/terdut/v1alpha1"
 )
 
-// TestDuration is how long a test alert fires. It has to outlast the way of its rule into Prometheus: the kubelet takes up
-// to 90 seconds to update the file, and the group is evaluated once a minute.
+// TestDuration is how long a test alert fires. It must be longer than the time that a new rule needs to take effect in
+// Prometheus. The kubelet takes up to 90 seconds to update the rule file, and the rule group is evaluated once a
+// minute.
 const TestDuration = 5 * time.Minute
 
-// testAlerts returns the alert that begins at a time, or none for the zero time. Its end is part of its rule, so it ends
-// without the operator, and an Application that is restored later pages nobody.
+// testAlerts returns a test alert that starts at the given time. It returns nil for the zero time. The end time is part
+// of the rule's expression, so the alert resolves without the operator's help. For the same reason, restoring the
+// Application from a backup later does not page anyone.
 func testAlerts(app *steward.Application, begin time.Time) []rule {
 	if begin.IsZero() {
 		return nil

@@ -5,19 +5,22 @@ import (
 	"time"
 )
 
-// VolumeBackups is what the operator has seen of the backups of a volume.
+// VolumeBackups describes the state of a volume's backups, as observed by the operator.
 type VolumeBackups struct {
-	// Schedule has five fields.
+	// Schedule is the backup schedule, as a five-field cron expression.
 	Schedule string
-	// Since is the time of the last backup, or of the creation of the claim.
-	Since  time.Time
+	// Since is the time from which the age of the backups is measured. It is the time of the last backup or, if there
+	// is none, the creation time of the PersistentVolumeClaim. If the backups were moved to another location after
+	// that, it is the time of the move.
+	Since time.Time
+	// Failed is true if the last backup failed.
 	Failed bool
-	// NeedsRestart is true while backups wait for the workload to take its SELinux level.
+	// NeedsRestart is true while backups cannot run until the workload has been restarted with its SELinux level.
 	NeedsRestart bool
 }
 
-// volumeBackupAlerts returns the alerts on the backups, which may be nil. They leave time for a retry, and for the backup that
-// follows a suspension.
+// volumeBackupAlerts returns the alerts on a volume's backups. It returns nil if backups is nil. The alerts fire after
+// a delay, which leaves time for a retry, and for the first backup after a suspension has ended.
 func volumeBackupAlerts(backups *VolumeBackups) []rule {
 	if backups == nil {
 		return nil

@@ -12,10 +12,12 @@ import (
 	"github.com/prometheus/prometheus/promql/parser"
 )
 
-// oldest is the oldest tested release. One rule that Prometheus cannot load keeps it from loading the rules of all teams.
+// oldest names the oldest Prometheus version that the operator is tested with. Every accepted alert must load in this
+// version, because a single invalid rule prevents Prometheus from loading the rules of all teams.
 const oldest = "Prometheus 2.42"
 
-// operations are the operators and functions of the [oldest] release that Prometheus 3 still has.
+// operations lists the PromQL operators and functions that an alert may use. Each of them exists both in the [oldest]
+// supported Prometheus version and in Prometheus 3.
 var operations = strings.Fields(`
 	+ - * / % ^ == != < <= > >= and or unless atan2
 	avg bottomk count count_values group max min quantile stddev stdvar sum topk
@@ -30,19 +32,23 @@ var operations = strings.Fields(`
 
 var labelName = regexp.MustCompile("^" + label + "$")
 
-// checker checks and rewrites the nodes of one expression.
+// checker is a parser.Visitor that validates the nodes of one PromQL expression and restricts its selectors to a
+// namespace.
 type checker struct {
 	text, namespace string
-	// joinsByNamespace is the result of [joinsByNamespace] for the whole expression.
+	// joinsByNamespace is true if any part of the expression matches or groups by the namespace label. See the function
+	// [joinsByNamespace].
 	joinsByNamespace bool
-	// selectors and labelCopies are what the expression has used of its limits.
+	// selectors and labelCopies are running totals for the expression, which are compared with maxSelectors and
+	// maxLabelCopies.
 	selectors, labelCopies int
-	// patterns are the regular expressions of its matchers and of label_replace.
+	// patterns collects the regular expressions from the expression's label matchers and label_replace calls.
 	patterns []pattern
 }
 
-// confine returns an expression whose selectors read only one namespace, in the syntax of the [oldest] release. On the
-// series of that namespace, it has the same result as the original, apart from the exception in [joinsByNamespace].
+// confine validates a PromQL expression and rewrites it so that every selector reads only the given namespace. The
+// result uses syntax that the [oldest] supported Prometheus version accepts. When evaluated on the series of that
+// namespace, it returns the same result as the original expression. [joinsByNamespace] describes the one exception.
 func confine(text, namespace string) (string, error) {
 	expr, patterns, err := parse(text)
 	if err != nil {
@@ -61,7 +67,8 @@ func confine(text, namespace string) (string, error) {
 	return expr.String(), nil
 }
 
-// checkResult refuses a result with which an alert would always fire, or never.
+// checkResult rejects an expression whose result would make the alert fire always or never. The result must be an
+// instant vector, and must not come from a comparison with the bool modifier.
 func checkResult(expr parser.Expr) error {
 	if expr.Type() != parser.ValueTypeVector {
 		return fmt.Errorf("the result is a %s, and an alert needs an instant vector: write a comparison such as "+
@@ -73,7 +80,7 @@ func checkResult(expr parser.Expr) error {
 	return nil
 }
 
-// Visit implements parser.Visitor.
+// Visit implements parser.Visitor. It checks one node, and adds the node's position to any error.
 func (c *checker) Visit(node parser.Node, path []parser.Node) (parser.Visitor, error) {
 	if node == nil {
 		return c, nil
@@ -84,7 +91,7 @@ func (c *checker) Visit(node parser.Node, path []parser.Node) (parser.Visitor, e
 	return c, nil
 }
 
-// checkNode checks a node without its children. path has its ancestors.
+// checkNode checks one node of the syntax tree, but not its children. The path parameter lists the node's ancestors.
 func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	if len(path) >= maxDepth {
 		return fmt.Errorf("the expression is nested more than %d deep: split it into several alerts", maxDepth)
@@ -103,7 +110,8 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	case *parser.BinaryExpr:
 		return checkBinary(n)
 	case *parser.NumberLiteral:
-		n.Duration = false // prints 1h as 3600
+		// Print a duration that is used as a number in seconds, for example 1h as 3600.
+		n.Duration = false
 		return nil
 	case *parser.ParenExpr, *parser.UnaryExpr, *parser.StringLiteral:
 		return nil
@@ -111,7 +119,8 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	return fmt.Errorf("%s lacks this syntax: write the alert without it", oldest)
 }
 
-// checkLabelFunction checks the arguments of label_replace and label_join, which Prometheus does only when it evaluates them.
+// checkLabelFunction validates the arguments of label_replace and label_join. The parser does not check them, so
+// Prometheus would report a mistake only when it evaluates the rule.
 func (c *checker) checkLabelFunction(call *parser.Call) error {
 	switch args := stringsOf(call.Args...); call.Func.Name {
 	case "label_replace":
@@ -126,7 +135,8 @@ func (c *checker) checkLabelFunction(call *parser.Call) error {
 }
 
 func checkBinary(expr *parser.BinaryExpr) error {
-	// The printer would add a plus sign in each check, so a kept rule would never settle.
+	// Reject "Inf ^ x". The PromQL printer would add another plus sign before Inf each time the expression is checked.
+	// A rule that is kept after an invalid edit is checked in every reconcile, so it would never stop changing.
 	if base, ok := expr.LHS.(*parser.NumberLiteral); ok && expr.Op == parser.POW && math.IsInf(base.Val, 1) {
 		return errors.New("a power of Inf needs parentheses: write (Inf)")
 	}
@@ -150,7 +160,8 @@ func checkLabels(names ...string) error {
 	return nil
 }
 
-// checkGrouping checks the labels after a keyword such as by or on. Three words would need quotes there.
+// checkGrouping validates the label names that follow a keyword such as "by" or "on". It rejects the names inf, nan and
+// without, which PromQL reads as keywords in that position unless they are quoted.
 func checkGrouping(names []string) error {
 	for _, name := range names {
 		if slices.Contains([]string{"inf", "nan", "without"}, strings.ToLower(name)) {
@@ -160,7 +171,8 @@ func checkGrouping(names []string) error {
 	return checkLabels(names...)
 }
 
-// checkLiteral refuses computed durations. The argument for a literal duration is nil.
+// checkLiteral rejects durations that are computed by an expression, such as [5m*2]. The parser leaves the DurationExpr
+// of a literal duration nil.
 func checkLiteral(durations ...*parser.DurationExpr) error {
 	if cmp.Or(durations...) != nil {
 		return fmt.Errorf("%s cannot compute a duration: write it out, such as 10m", oldest)
@@ -168,7 +180,7 @@ func checkLiteral(durations ...*parser.DurationExpr) error {
 	return nil
 }
 
-// stringsOf returns the values of the arguments that are strings.
+// stringsOf returns the values of those arguments that are string literals, in order.
 func stringsOf(args ...parser.Expr) (values []string) {
 	for _, arg := range args {
 		if literal, ok := withoutParentheses(arg).(*parser.StringLiteral); ok {

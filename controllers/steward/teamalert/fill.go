@@ -7,12 +7,15 @@ import (
 	"github.com/prometheus/prometheus/promql/parser"
 )
 
-// namespaceTemplate matches {{ $labels.namespace }}, together with the white space that its trim markers remove.
+// namespaceTemplate matches the template {{ $labels.namespace }}. If the template has trim markers ("{{-" or "-}}"),
+// the match includes the surrounding white space that they remove.
 var namespaceTemplate = regexp.MustCompile(`(\s*\{\{- |\{\{)\s*\$labels\.namespace\s*( -\}\}\s*|\}\})`)
 
-// FillNamespace replaces {{ $labels.namespace }} in the texts of an alert that passed [Check]. Templates see only the
-// labels of the query result, so the template would be empty after sum or absent. An expression that writes the label
-// itself keeps its templates.
+// FillNamespace replaces {{ $labels.namespace }} with the namespace in the summary and the description of an alert that
+// has passed [Check]. Prometheus expands templates with only the labels of the query result. Functions such as sum and
+// absent drop the namespace label, so the template would otherwise be empty.
+//
+// The alert is returned unchanged if its expression sets the namespace label itself.
 func FillNamespace(alert Alert, namespace string) Alert {
 	filled := alert
 	filled.Summary = namespaceTemplate.ReplaceAllLiteralString(alert.Summary, namespace)
@@ -23,7 +26,7 @@ func FillNamespace(alert Alert, namespace string) Alert {
 	return filled
 }
 
-// writesNamespace reports whether an expression assigns the label namespace.
+// writesNamespace reports whether a PromQL expression sets the namespace label, for example with label_replace.
 func writesNamespace(text string) (writes bool) {
 	expr, _, err := parse(text)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/prometheus/prometheus/promql/parser"
 )
 
-// twoSampleFunctions return nothing for a range with fewer than two samples.
+// twoSampleFunctions lists the PromQL functions that return no result if their range contains fewer than two samples.
 var twoSampleFunctions = strings.Fields("delta deriv idelta increase irate predict_linear rate")
 
 var (
@@ -20,27 +20,31 @@ var (
 	clusterMetric = regexp.MustCompile(`^kube_(node|persistentvolume|storageclass)_`)
 	// nodeMetric matches the common metrics of the node exporter.
 	nodeMetric = regexp.MustCompile(`^node_(cpu_seconds|memory_|filesystem_|disk_|network_|load1|load5)`)
-	// exporterMetric matches metrics that describe an Application, but are not scraped from its processes.
+	// exporterMetric matches metrics that describe an Application but are scraped from an exporter, not from the
+	// Application's own pods.
 	exporterMetric = regexp.MustCompile(`^(kube_|kubelet_|cnpg_|container_(cpu|memory|fs|network|spec)_)`)
-	// discoveryLabel matches labels that other scrape configurations copy from a pod, and that programs do not expose.
+	// discoveryLabel matches labels that other scrape configurations copy from a pod's metadata. The operator's
+	// monitors do not add these labels, and programs do not expose them.
 	discoveryLabel = regexp.MustCompile(`^(app_kubernetes_io_\w+|kubernetes_(name|pod_name))$`)
 )
 
-// Target describes how the operator's monitors scrape one process of an Application.
+// Target describes how the operator's ServiceMonitors scrape one process of an Application.
 type Target struct {
-	// Job is the name of the process, and the value of the labels job and service.
+	// Job is the name of the process. It is also the value of the "job" and "service" labels on the scraped series.
 	Job string
-	// Port is the name of the scraped port, and the value of the label endpoint.
-	Port     string
+	// Port is the name of the scraped port. It is also the value of the "endpoint" label on the scraped series.
+	Port string
+	// Interval is the time between two scrapes.
 	Interval time.Duration
-	// NotScraped explains why the process is not scraped, or is empty if it is.
+	// NotScraped explains why the process is not scraped. It is empty if the process is scraped.
 	NotScraped string
 }
 
-// Hint explains why an expression that passed [Check] almost certainly cannot fire, or returns "".
+// Hint explains why an expression that has passed [Check] almost certainly cannot fire, or has an "or" operand that is
+// always empty. It returns "" if it finds no such problem.
 //
-// A namespace also has series from exporters, other Applications and the team's own monitors. A selector is therefore
-// compared with a target only if it selects that target's job.
+// A namespace also contains series from exporters, other Applications and the team's own monitors, about which the
+// operator knows nothing. A selector is therefore compared with a target only if its "job" matcher names that target.
 func Hint(text string, targets []Target) string {
 	expr, _, err := parse(text)
 	if err != nil {
@@ -56,15 +60,17 @@ func Hint(text string, targets []Target) string {
 	}
 }
 
-// gap explains why an expression returns no series. The zero value means that it may return some.
+// gap explains why a PromQL expression returns no series. The zero value means that the expression may return series.
 type gap struct {
 	reason string
-	// isPartial is true if only one operand of "or" is empty.
+	// isPartial is true if only one operand of an "or" is empty, so that the expression as a whole may still return
+	// series.
 	isPartial bool
 }
 
 func (g gap) isTotal() bool { return g.reason != "" && !g.isPartial }
 
+// findGap searches an expression recursively for a reason why it, or an operand of "or" within it, returns no series.
 func findGap(expr parser.Expr, targets []Target) gap {
 	switch n := expr.(type) {
 	case *parser.VectorSelector:
@@ -88,7 +94,7 @@ func findGap(expr parser.Expr, targets []Target) gap {
 }
 
 func findGapInCall(call *parser.Call, targets []Target) gap {
-	// These functions return a result for an empty argument.
+	// absent, absent_over_time and the functions that return a scalar produce a result even if their argument is empty.
 	if isAbsent(call) || call.Type() == parser.ValueTypeScalar {
 		return gap{}
 	}
@@ -130,13 +136,15 @@ func findGapInOperands(expr *parser.BinaryExpr, targets []Target) gap {
 	return right
 }
 
-// whyNoSeries explains why a selector matches no series in the Application's namespace, or returns "".
+// whyNoSeries explains why a selector probably matches no series in the Application's namespace. It returns "" if the
+// selector may match some.
 func whyNoSeries(selector *parser.VectorSelector, targets []Target) string {
 	if target, found := targetOf(selector, targets); found {
 		return whyNotOnTarget(selector, target)
 	}
 	metric := metricOf(selector)
-	// A job that is not ours may belong to one of the team's monitors, which can set any label.
+	// If the selector names a job that the operator does not scrape, the series may come from one of the team's own
+	// monitors. Those can set any label, so most of the checks below do not apply.
 	hasJob := slices.ContainsFunc(selector.LabelMatchers, func(m *labels.Matcher) bool { return m.Name == "job" })
 	if clusterMetric.MatchString(metric) || (nodeMetric.MatchString(metric) && !hasJob) {
 		return "it reads metrics of nodes or of the cluster, which are not in this namespace: " +
@@ -162,7 +170,8 @@ func whyNoSeries(selector *parser.VectorSelector, targets []Target) string {
 	return ""
 }
 
-// whyNotOnTarget explains why a selector for the job of a target matches none of its series, or returns "".
+// whyNotOnTarget explains why a selector that names the job of a scrape target matches none of that target's series. It
+// returns "" if the selector may match some.
 func whyNotOnTarget(selector *parser.VectorSelector, target Target) string {
 	metric := metricOf(selector)
 	if prefix := exporterMetric.FindString(metric); prefix != "" {
@@ -186,16 +195,17 @@ func whyNotOnTarget(selector *parser.VectorSelector, target Target) string {
 	return ""
 }
 
-// isMissingLabel reports whether a metric lacks a label when our monitors scrape it. A program can put app on its own
-// metrics, but not on up, which Prometheus generates.
+// isMissingLabel reports whether a metric is known to lack a label when the operator's monitors scrape it. A program
+// can add an "app" or "application" label to its own metrics, but not to the "up" metric, which Prometheus generates.
 func isMissingLabel(metric, name string) bool {
 	return discoveryLabel.MatchString(name) || (metric == "up" && (name == "app" || name == "application"))
 }
 
-// targetOf returns the target whose job a selector names.
+// targetOf returns the scrape target that a selector names in its "job" matcher. It returns false if there is none.
 func targetOf(selector *parser.VectorSelector, targets []Target) (Target, bool) {
 	for _, m := range selector.LabelMatchers {
-		// The name of a process has no special characters, so a regular expression that equals it matches only it.
+		// A regular expression matcher is treated like an equality matcher. Process names contain no special
+		// characters, so a pattern that equals a process name matches only that name.
 		if m.Name != "job" || (m.Type != labels.MatchEqual && m.Type != labels.MatchRegexp) {
 			continue
 		}
@@ -206,10 +216,12 @@ func targetOf(selector *parser.VectorSelector, targets []Target) (Target, bool) 
 	return Target{}, false
 }
 
-// plainRegexp matches the regular expressions that are cheap to compile: no classes, counts or escapes.
+// plainRegexp matches regular expressions that are cheap to compile, because they contain no character classes,
+// repetition counts or escapes.
 var plainRegexp = regexp.MustCompile(`^[-\w/:.*+?|()^$]*$`)
 
-// excludes reports whether a matcher is known not to match a value.
+// excludes reports whether a label matcher is known to reject a value. It returns false for a regular expression that
+// could be expensive to compile.
 func excludes(m *labels.Matcher, value string) bool {
 	if m.Type == labels.MatchEqual || m.Type == labels.MatchNotEqual {
 		return (m.Value == value) == (m.Type == labels.MatchNotEqual)

@@ -10,15 +10,16 @@ import (
 	"github.com/prometheus/prometheus/promql/parser"
 )
 
-// The limits of one expression. docs/reference/alerts.md lists them.
+// These limits bound the cost of a single PromQL expression. They are documented in docs/reference/alerts.md.
 const (
 	maxDepth     = 25
 	maxSelectors = 20
 	maxRangeDays = 31
 	minStep      = 10 * time.Second
-	// maxSteps permits a week in steps of a minute.
+	// maxSteps is the largest number of steps in a subquery. It is enough for one week at a step of one minute.
 	maxSteps = 11000
-	// maxReadDays limits a range times the steps of the subqueries around it.
+	// maxReadDays limits how many days of samples a range reads in total. The total is the length of the range,
+	// multiplied by the number of steps of the enclosing subqueries.
 	maxReadDays    = 366
 	maxRegexpSize  = 2000
 	maxLabelCopies = 256
@@ -26,11 +27,13 @@ const (
 
 const (
 	day = 24 * time.Hour
-	// defaultStep is the step of a subquery without one: the default evaluation interval of the Prometheus operator.
+	// defaultStep is the step that is assumed for a subquery that does not specify one. It equals the Prometheus
+	// operator's default evaluation interval.
 	defaultStep = 30 * time.Second
 )
 
-// checkRange checks a range, together with the subqueries among its ancestors.
+// checkRange checks the length of a range against the limits, taking the enclosing subqueries into account. The path
+// parameter lists the ancestors of the range in the syntax tree.
 func checkRange(length time.Duration, path []parser.Node) error {
 	outerLength, steps := subqueriesIn(path)
 	switch {
@@ -58,8 +61,9 @@ func checkSubquery(subquery *parser.SubqueryExpr, path []parser.Node) error {
 	return nil
 }
 
-// subqueriesIn returns the sum of the ranges of nested subqueries, and the number of steps of the innermost subquery.
-// Prometheus evaluates it once, over that whole length.
+// subqueriesIn returns the sum of the ranges of the nested subqueries in path, and the number of steps of the innermost
+// one. The steps of nested subqueries do not multiply, because Prometheus evaluates the innermost subquery only once,
+// over the combined range.
 func subqueriesIn(path []parser.Node) (length time.Duration, steps int64) {
 	steps = 1
 	for _, node := range path {
@@ -71,7 +75,8 @@ func subqueriesIn(path []parser.Node) (length time.Duration, steps int64) {
 	return length, steps
 }
 
-// checkOffset refuses the offsets that are printed as 0s or may overflow, which the [oldest] release would not load.
+// checkOffset rejects an offset that is so short that it would be printed as 0s, or so long that it may overflow. The
+// [oldest] supported Prometheus version would fail to load a rule with such an offset.
 func checkOffset(offset time.Duration) error {
 	if offset != 0 && (offset.Abs() < time.Second || offset.Abs() > maxReadDays*day) {
 		return fmt.Errorf("the offset is out of range: use 1s to %dd", maxReadDays)
@@ -79,7 +84,9 @@ func checkOffset(offset time.Duration) error {
 	return nil
 }
 
-// countCopies notes a function that joins some values into a label. Nested calls can make a label grow exponentially.
+// countCopies accounts for a label_replace or label_join call that concatenates the given number of values into one
+// label. It returns an error if the calls in the expression exceed maxLabelCopies. The counts are multiplied, because
+// nested calls can make a label value grow exponentially.
 func (c *checker) countCopies(values int) error {
 	c.labelCopies *= max(values, 1)
 	if c.labelCopies > maxLabelCopies {

@@ -10,19 +10,21 @@ import (
 	"github.com/prometheus/prometheus/util/strutil"
 )
 
-// placeholder stands in for the regular expression of a matcher while the parser runs.
+// placeholder replaces the regular expression of each label matcher during parsing, so that the PromQL parser does not
+// compile the real one.
 const placeholder = `"a"`
 
-// pattern is a regular expression and its byte offset in a PromQL expression.
+// pattern is a regular expression, together with its byte offset in the PromQL expression that contains it.
 type pattern struct {
 	text   string
 	offset int
 }
 
-// parse parses an expression without compiling the regular expressions of its matchers, which can take seconds or
-// exhaust the operator's memory. It returns them unchecked, except for those that match the label namespace.
+// parse parses a PromQL expression without compiling the regular expressions of its label matchers, because compiling
+// them can take seconds or exhaust the operator's memory. It returns these regular expressions for the caller to check,
+// except for those in matchers on the namespace label.
 //
-// The matchers in the result have their original values, but their Matches method must not be used.
+// The matchers in the returned syntax tree have their original values, but their Matches method must not be used.
 func parse(text string) (parser.Expr, []pattern, error) {
 	masked, hidden := maskPatterns(text)
 	expr, err := parser.NewParser(parser.Options{}).ParseExpr(masked)
@@ -42,8 +44,9 @@ func parse(text string) (parser.Expr, []pattern, error) {
 	return expr, patterns, nil
 }
 
-// maskPatterns replaces the regular expression of each matcher with the placeholder, and returns the originals in
-// order. Padding preserves all offsets.
+// maskPatterns replaces the regular expression of each label matcher with the placeholder, and returns the original
+// regular expressions in order. Each placeholder is padded with spaces, so that all positions in the text stay the
+// same.
 func maskPatterns(text string) (masked string, hidden []pattern) {
 	buffer := []byte(text)
 	lexer := parser.Lex(text)
@@ -53,7 +56,8 @@ func maskPatterns(text string) (masked string, hidden []pattern) {
 		if item.Typ == parser.STRING && expectsRegexp {
 			value, err := strutil.Unquote(item.Val)
 			hidden = append(hidden, pattern{text: value, offset: int(item.Pos)})
-			// An invalid string stays in place for the parser to report. An empty one is too short to mask.
+			// An invalid string is left in place, so that the parser reports it. An empty string is also left in place,
+			// because it is shorter than the placeholder.
 			if err == nil && len(item.Val) >= len(placeholder) {
 				copy(buffer[item.Pos:], placeholder+strings.Repeat(" ", len(item.Val)-len(placeholder)))
 			}
@@ -65,9 +69,9 @@ func maskPatterns(text string) (masked string, hidden []pattern) {
 	return string(buffer), hidden
 }
 
-// restorePatterns puts the hidden regular expressions back into a selector, and returns those that need checking.
-// A matcher on namespace is left out: it is either rejected or the literal that confinement adds, which must not count
-// toward a limit.
+// restorePatterns puts the regular expressions that maskPatterns removed back into a selector, and returns those that
+// the caller must check. It omits matchers on the namespace label. Such a matcher is either rejected later or is the
+// one that the operator added itself, which must not count toward a limit.
 func restorePatterns(selector *parser.VectorSelector, hidden []pattern) (restored []pattern) {
 	next, _ := slices.BinarySearchFunc(hidden, int(selector.PosRange.Start), func(p pattern, start int) int {
 		return p.offset - start

@@ -15,18 +15,21 @@ import (
 // maxRegexpHeight is the deepest nesting that Go's regexp package accepts.
 const maxRegexpHeight = 1000
 
-// verdicts caches the result of checkPatterns by the SHA-256 of the expression. An entry takes about 200 bytes, plus a
-// short message if the expression was rejected.
+// verdicts caches the result of checkPatterns, keyed by the SHA-256 hash of the PromQL expression. An entry takes about
+// 200 bytes, plus a short message if the expression was rejected.
 var verdicts = lru.New(16384)
 
-// unportableRegexp matches the syntax that depends on the version of Go with which Prometheus was built.
+// unportableRegexp matches regular expression syntax that Prometheus may or may not accept, depending on the Go version
+// that it was built with.
 var unportableRegexp = regexp.MustCompile(`\(\?<|\\[pPQ]`)
 
-// wideFoldedRange matches a range of thousands of characters whose case is ignored. Even parsing it visits each character.
+// wideFoldedRange detects a case-insensitive regular expression with a character range that may span thousands of
+// characters. Even parsing such a range is slow, because the parser visits every character in it.
 var wideFoldedRange = regexp.MustCompile(`(?s)\(\?[msU]*i.*\[.*-(\\x\{|[^\x00-\x{7ff}])`)
 
-// checkPatternsCached is checkPatterns with a cache for expressions that may ignore case. Only those can be slow to
-// parse: the permitted ranges of one expression can add up to a million characters.
+// checkPatternsCached calls checkPatterns, and caches the result if any of the regular expressions may be
+// case-insensitive. Only those can be slow to parse, because the parser visits every character of their ranges. The
+// ranges permitted in one PromQL expression can add up to a million characters.
 func checkPatternsCached(text string, patterns []pattern) error {
 	if !slices.ContainsFunc(patterns, pattern.mayIgnoreCase) {
 		return checkPatterns(text, patterns)
@@ -43,7 +46,7 @@ func checkPatternsCached(text string, patterns []pattern) error {
 
 func (p pattern) mayIgnoreCase() bool { return strings.Contains(p.text, "(?") }
 
-// checkPatterns checks the syntax and the total size of the regular expressions in an expression.
+// checkPatterns checks the syntax and the total size of the regular expressions in a PromQL expression.
 func checkPatterns(text string, patterns []pattern) error {
 	var size int
 	for _, p := range patterns {
@@ -60,7 +63,7 @@ func checkPatterns(text string, patterns []pattern) error {
 	return nil
 }
 
-// parseRegexp parses a regular expression, and rejects it unless every supported Prometheus can compile it.
+// parseRegexp parses a regular expression, and rejects it unless every supported Prometheus version can compile it.
 func parseRegexp(text string) (*syntax.Regexp, error) {
 	if found := unportableRegexp.FindString(text); found != "" {
 		return nil, fmt.Errorf("%s may refuse %s in a regular expression: write it another way", oldest, found)
@@ -70,10 +73,11 @@ func parseRegexp(text string) (*syntax.Regexp, error) {
 	}
 	parsed, err := syntax.Parse(text, syntax.Perl)
 	if err == nil && heightOf(parsed) == maxRegexpHeight {
-		// Prometheus anchors the expression, which can add one level.
+		// Prometheus wraps the regular expression in anchors, which can add one level of nesting and exceed the limit.
 		_, err = syntax.Parse("^(?:"+text+")$", syntax.Perl)
 	}
-	if problem, ok := errors.AsType[*syntax.Error](err); ok { // its text has the pattern without quotes
+	// Build a new message, because the text of a syntax.Error contains the user's pattern without escaping it.
+	if problem, ok := errors.AsType[*syntax.Error](err); ok {
 		return nil, fmt.Errorf("the regular expression is not valid: %s: %.60q", problem.Code, problem.Expr)
 	}
 	return parsed, err
@@ -87,11 +91,13 @@ func heightOf(re *syntax.Regexp) int {
 	return height + 1
 }
 
-// sizeOf estimates the cost of compiling a regular expression: about its length with all repetitions written out.
+// sizeOf estimates the cost of compiling a regular expression. The estimate is roughly the length that the expression
+// would have with all repetitions written out.
 func sizeOf(re *syntax.Regexp) int {
 	size := max(len(re.Rune), 1)
 	for i := 0; re.Op == syntax.OpCharClass && i < len(re.Rune); i += 2 {
-		size += int(re.Rune[i+1]-re.Rune[i]) / 8000 // Prometheus takes milliseconds to compile a wide class, such as [^/]
+		// A wide character class such as [^/] counts extra, because Prometheus takes milliseconds to compile it.
+		size += int(re.Rune[i+1]-re.Rune[i]) / 8000
 	}
 	for _, sub := range re.Sub {
 		size += sizeOf(sub) * max(re.Min, re.Max, 1)

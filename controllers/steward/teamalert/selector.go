@@ -18,8 +18,9 @@ const (
 	namespaceLabel = "namespace"
 )
 
-// confineSelector checks a selector, and adds a matcher for the namespace unless it already has one. path holds the
-// selector's ancestors.
+// confineSelector validates a selector, and adds a matcher for the Application's namespace unless the selector already
+// has one. It rejects any other matcher on the namespace label. The path parameter lists the selector's ancestors in
+// the syntax tree.
 func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser.Node) error {
 	equality := labels.Matcher{Type: labels.MatchEqual, Name: namespaceLabel, Value: c.namespace}
 	literalRegexp := labels.Matcher{Type: labels.MatchRegexp, Name: namespaceLabel, Value: regexp.QuoteMeta(c.namespace)}
@@ -41,9 +42,10 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 		return err
 	}
 
-	// absent and absent_over_time copy equality matchers into the labels of their result. An additional label would
-	// change what the result matches in "or", "and" and "unless", so these functions get a regular expression,
-	// unless the expression depends on that label.
+	// absent and absent_over_time copy the equality matchers of their argument into the labels of their result. An
+	// added namespace label would change which series that result matches in "or", "and" and "unless". For these
+	// functions, the namespace is therefore matched with a regular expression, which is not copied. The exception is an
+	// expression that matches or groups by the namespace label, and so may need it.
 	own := &equality
 	if isArgumentOfAbsent(path) && !c.joinsByNamespace {
 		own = &literalRegexp
@@ -58,8 +60,9 @@ func (c *checker) confineSelector(selector *parser.VectorSelector, path []parser
 }
 
 // joinsByNamespace reports whether an expression lists the namespace label after "on" or "by". Such an expression may
-// depend on absent returning that label, as it did in version 0.9. Without the label, "absent(a) and on (namespace) b"
-// would never fire, and "sum by (namespace) (a) == 0 or absent(b)" could return two series that collide as alerts.
+// rely on absent returning the namespace label, as it did in operator version 0.9. Without the label, "absent(a) and on
+// (namespace) b" would never fire, and "sum by (namespace) (a) == 0 or absent(b)" could return two series that collide
+// as alerts.
 func joinsByNamespace(expr parser.Expr) (found bool) {
 	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {
 		var names []string
@@ -75,7 +78,7 @@ func joinsByNamespace(expr parser.Expr) (found bool) {
 	return found
 }
 
-// checkMetric checks the metric name of a selector, and counts the selector.
+// checkMetric validates the metric name of a selector, and counts the selector toward maxSelectors.
 func (c *checker) checkMetric(metric string) error {
 	c.selectors++
 	switch {
@@ -89,7 +92,8 @@ func (c *checker) checkMetric(metric string) error {
 	return nil
 }
 
-// metricOf returns the name of the metric that a selector reads, or "" if it can read several.
+// metricOf returns the name of the metric that a selector reads. It returns "" if the selector can match more than one
+// metric name.
 func metricOf(selector *parser.VectorSelector) (metric string) {
 	for _, m := range selector.LabelMatchers {
 		if m.Name == nameLabel && m.Type == labels.MatchEqual {
@@ -100,7 +104,7 @@ func metricOf(selector *parser.VectorSelector) (metric string) {
 }
 
 // isArgumentOfAbsent reports whether the selector with the given ancestors is the argument of absent or
-// absent_over_time. Prometheus ignores parentheses around it.
+// absent_over_time. It looks through parentheses around the selector, as Prometheus does.
 func isArgumentOfAbsent(path []parser.Node) bool {
 	for _, ancestor := range slices.Backward(path) {
 		switch n := ancestor.(type) {
@@ -118,9 +122,10 @@ func isAbsent(call *parser.Call) bool {
 	return call.Func.Name == "absent" || call.Func.Name == "absent_over_time"
 }
 
-// keepMatcherOrder stops the printer from sorting the matchers of a selector that has several for one label, because
-// their order decides whether absent returns that label. It moves the matchers into the name, which is printed
-// verbatim, so the selector is only good for printing afterwards.
+// keepMatcherOrder prevents the PromQL printer from sorting the matchers of a selector that has several matchers for
+// the same label. Their order determines whether absent includes that label in its result. The function moves the
+// matchers into the selector's name, which is printed verbatim, so afterwards the selector can only be used for
+// printing.
 func keepMatcherOrder(selector *parser.VectorSelector) {
 	names := sets.New[string]()
 	var matchers []string

@@ -1,8 +1,16 @@
-// Package teamalert checks an alert that a team has written, confines it to the team's namespace, and detects alerts
-// that cannot fire. It is the only package that imports the parser of Prometheus.
+// Package teamalert validates the custom alerts that a team writes in spec.observability.alerts. It also confines each
+// alert, which means that it rewrites the PromQL expression to read only the series of the team's own namespace. It is
+// the only package that imports the Prometheus parser.
 //
-// An invalid edit keeps the existing rule, which is checked again. Check must therefore accept every rule that this or
-// an earlier version has written.
+// Start reading at [Check]. [FillNamespace] prepares the summary and the description of a valid alert, and [Hint]
+// detects valid alerts that probably cannot fire.
+//
+// All teams share one Prometheus, which leads to the first invariant: an accepted alert must not read another
+// namespace, be expensive to evaluate, or fail to load in the oldest supported Prometheus version.
+//
+// The second invariant is that Check must accept every rule that this or an earlier operator version has written. When
+// a user makes an invalid edit to an alert, the operator keeps the alert's existing rule, but only if that rule passes
+// Check again.
 package teamalert
 
 import (
@@ -12,11 +20,13 @@ import (
 	"strings"
 )
 
-// maxBytes limits the texts of a checked alert. The Prometheus operator has to fit a whole PrometheusRule into a ConfigMap.
+// maxBytes limits the combined size of an alert's expression, summary and description. The limit is needed because the
+// Prometheus operator has to fit a whole PrometheusRule into one ConfigMap.
 const maxBytes = 4000
 
-// reservedNames are the usual heartbeat, and the alerts of package alerts and of the chart. Routes, silences and dead man's
-// switches match them by name.
+// reservedNames are the alert names that a team may not use: the conventional Watchdog heartbeat, and the alerts
+// defined by package alerts and by the Helm chart. Alertmanager routes, silences and dead man's switches match these
+// alerts by name, and would also match a team's alert with the same name.
 var reservedNames = strings.Fields(`
 	Watchdog
 	AddressDown AddressNeverAnswered AddressNotChecked CertificateExpires CertificateExpiresSoon ProberFollowsRedirects
@@ -33,13 +43,14 @@ var reservedNames = strings.Fields(`
 	TerdutOperatorDown TerdutReconcilesFail TerdutResourceNotReady TerdutServerDown TerdutWatchdog TerdutWatchFails
 	AppBudget75 AppBudget90 AppBudget100 AppCostsUnknown AppExpiresSoon`)
 
-// Alert has the texts of an alert that no schema can check.
+// Alert contains the fields of a team's alert that the CRD schema cannot fully validate.
 type Alert struct {
 	Name, Expr, Summary, Description string
 }
 
-// Check returns the expression of an alert with each selector confined to a namespace, or else the first mistake, with its
-// field and position. A returned expression passes a second check unchanged.
+// Check validates an alert and returns its expression, with every selector restricted to the given namespace. If the
+// alert is invalid, the error describes the first mistake, including its field and position. Checking a returned
+// expression again succeeds and does not change it.
 func Check(alert Alert, namespace string) (string, error) {
 	if slices.Contains(reservedNames, alert.Name) {
 		return "", errors.New("name: an alert of the platform has this name: choose another")
@@ -60,8 +71,9 @@ func Check(alert Alert, namespace string) (string, error) {
 	return expr, nil
 }
 
-// ruleSize returns the size that counts toward maxBytes. It leaves out two small additions of ours, so that neither can
-// invalidate a rule: the "~" of a namespace matcher, and the growth of a text in [FillNamespace].
+// ruleSize returns the size of an alert that counts toward maxBytes. It excludes two things that the operator adds
+// itself, so that they cannot push a valid rule over the limit when it is checked again. These are the "~" of a
+// namespace matcher, and the bytes by which [FillNamespace] lengthens the summary and the description.
 func ruleSize(expr string, alert Alert, namespace string) int {
 	size := len(expr) - strings.Count(expr, namespaceLabel+`=~"`)
 	growth := max(len(namespace)-len("{{$labels.namespace}}"), 0)

@@ -15,18 +15,21 @@ const (
 	label  = `[a-zA-Z_][a-zA-Z0-9_]*`
 )
 
-// permittedTemplate matches a text that begins with a template that only prints. Others can query any namespace, or loop.
+// permittedTemplate matches text that begins with one of the allowed Prometheus templates, which only print the alert's
+// value or a label. Other templates are not allowed, because they could query any namespace or run loops.
 var permittedTemplate = regexp.MustCompile(`^\{\{(- )?` + space + `*(` +
 	`\$value(` + space + `*\|` + space + `*` + format + `)?` +
 	`|` + format + space + `+\$value` +
 	`|\$labels\.` + label +
 	`)` + space + `*( -)?\}\}`)
 
-// checkTemplates returns the first mistake in a summary or a description.
+// checkTemplates validates the summary or the description of an alert. It returns an error for the first template or
+// character that is not allowed.
 func checkTemplates(text string) error {
 	for i, r := range text {
 		switch {
-		case unicode.IsControl(r) && !strings.ContainsRune("\t\r\n", r), r == '\ufffe', r == '\uffff': // YAML refuses them
+		// YAML parsers reject these characters.
+		case unicode.IsControl(r) && !strings.ContainsRune("\t\r\n", r), r == '\ufffe', r == '\uffff':
 			return at(text, i, fmt.Errorf("the character %U cannot be shown: remove it", r))
 		case strings.HasPrefix(text[i:], "{{") && !permittedTemplate.MatchString(text[i:]):
 			return at(text, i, errors.New("this template is not permitted: use {{ $value }}, {{ $value | humanize }}, "+
@@ -36,7 +39,7 @@ func checkTemplates(text string) error {
 	return nil
 }
 
-// at adds to a mistake the line and column of an offset in a text.
+// at prefixes an error with the line and column that correspond to a byte offset in text.
 func at(text string, offset int, mistake error) error {
 	lines := strings.Split(text[:min(max(offset, 0), len(text))], "\n")
 	column := utf8.RuneCountInString(lines[len(lines)-1]) + 1

@@ -14,7 +14,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// MonitorRetained gives a retained database alerts of its own, and deletes them when it is taken back.
+// MonitorRetained creates a PodMonitor and a PrometheusRule for a retained database, which is a database that the
+// operator keeps after it was removed from the spec or its Application was deleted. It deletes both objects when an
+// Application manages the database again.
 func MonitorRetained(
 	ctx context.Context, reader *live.Reader, w *status.Writer, applier *apply.Applier,
 	app *v1alpha1.Application, snap *live.Snapshot,
@@ -25,7 +27,8 @@ func MonitorRetained(
 		return nil
 	}
 	isRetained := slices.Contains(app.Status.Retained, ref.String())
-	if isRetained { // a deletion does not call Read
+	// Fill in the monitoring labels here, because Read is not called while the Application is being deleted.
+	if isRetained {
 		if err := keepLabels(ctx, reader, app, snap); err != nil {
 			return err
 		}
@@ -40,7 +43,8 @@ func MonitorRetained(
 		case seen != nil:
 			err = apply.Delete(ctx, w.Client, seen, apply.Background)
 		}
-		// A refusal, as in a namespace that is being deleted, must not hold back a deletion.
+		// Ignore a rejected write, which happens for example in a terminating namespace. The error would otherwise
+		// block the deletion of the Application.
 		if !apierrors.IsForbidden(err) && !apierrors.IsInvalid(err) && !apply.NotServed(err) {
 			errs = errors.Join(errs, err)
 		}

@@ -1,5 +1,9 @@
-// Package monitoring has Prometheus scrape and probe an Application, gives it alerts, and sends the critical alerts to its
-// on-call team.
+// Package monitoring connects an Application to Prometheus and Alertmanager. [Render] returns the monitors that scrape
+// the Application's pods, the Probe that checks its route from outside, and the PrometheusRules with its alerts.
+// [RenderOnCall] returns the objects that send critical alerts to the on-call team.
+//
+// The operator's built-in alerts are defined in package alerts. The custom alerts that a team writes in the spec are
+// validated by package teamalert.
 package monitoring
 
 // +kubebuilder:rbac:groups=monitoring.coreos.com,resources=servicemonitors;podmonitors;probes,verbs=get;list;watch;create;patch;delete

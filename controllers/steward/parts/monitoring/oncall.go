@@ -15,10 +15,11 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// repeatInterval is how often Alertmanager sends a firing alert again. terdut-server expires an alert that is not repeated, and
-// the root route, which would apply otherwise, often has 12 hours.
+// repeatInterval is how often Alertmanager resends a firing alert. terdut-server expires an alert that is not resent.
+// Without this setting, the interval of Alertmanager's root route would apply, which is often 12 hours.
 const repeatInterval = "1h"
 
+// alertmanagerConfigSpec contains the fields of an AlertmanagerConfig spec that the operator sets.
 type alertmanagerConfigSpec struct {
 	Route     alertRoute `json:"route"`
 	Receivers []receiver `json:"receivers"`
@@ -46,12 +47,14 @@ type webhook struct {
 	URLSecret *corev1ac.SecretKeySelectorApplyConfiguration `json:"urlSecret"`
 }
 
-// hasTeam reports whether onCall names a TerdutTeam. Without a team, the site's Alertmanager routes the alerts.
+// hasTeam reports whether spec.onCall names a TerdutTeam. If it does not, routing the alerts is left to the cluster's
+// own Alertmanager configuration.
 func hasTeam(app *steward.Application) bool {
 	return app.Spec.OnCall != nil && app.Spec.OnCall.TeamRef.Name != ""
 }
 
-// RenderOnCall returns an alert source of the team, and the route by which Alertmanager sends critical alerts to it.
+// RenderOnCall returns a TerdutAlertSource for the on-call team, and the AlertmanagerConfig that sends the
+// Application's critical alerts to that source. It returns nil if spec.onCall does not name a team.
 func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
 	if !hasTeam(app) {
 		return nil
@@ -67,7 +70,8 @@ func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
 		alertSource.WithAnnotations(map[string]string{v1alpha1.AnnotationTestAlert: begin.Format(time.RFC3339)})
 	}
 	address := corev1ac.SecretKeySelector().WithName(name + "-terdut-webhook").WithKey("internalURL")
-	// Alertmanager adds the namespace itself only with its default matcher strategy.
+	// Match the namespace explicitly. A namespace matcher is added automatically only if Alertmanager uses the default
+	// matcher strategy.
 	matchers := []matcher{{"application", "=", name}, {"severity", "=", alerts.Critical}, {"namespace", "=", app.Namespace}}
 	return []child.Child{
 		{Ref: kinds.AlertSource.Named(app.Name), Object: alertSource},
@@ -78,11 +82,14 @@ func RenderOnCall(app *steward.Application, snap *live.Snapshot) []child.Child {
 	}
 }
 
-// testAlertStart returns when the test alert begins, or the zero time for none. Only the parsed time reaches a rule.
+// testAlertStart returns the start time of the test alert that a user has requested with an annotation on the
+// Application. It returns the zero time if there is no test alert. The annotation's text is never copied into a
+// Prometheus rule; only the parsed time is used.
 func testAlertStart(app *steward.Application, snap *live.Snapshot) (begin time.Time, warnings []warning.Warning) {
 	const annotation = "the annotation " + steward.AnnotationTestAlert
 	value := app.Annotations[steward.AnnotationTestAlert]
-	// Without onCall, a real outage may be only a warning, so a critical test alert would prove nothing.
+	// There is no test alert without spec.onCall. A real outage may then raise only a warning, so a critical test alert
+	// would not prove that the team gets paged.
 	if value == "" || app.Spec.OnCall == nil {
 		return time.Time{}, nil
 	}

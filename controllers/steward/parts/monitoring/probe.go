@@ -23,6 +23,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
+// probeSpec contains the fields of a Prometheus operator Probe spec that the operator sets.
 type probeSpec struct {
 	JobName  string       `json:"jobName"`
 	Interval string       `json:"interval"`
@@ -44,13 +45,13 @@ type staticTargets struct {
 	Static []string `json:"static"`
 }
 
-// ProbeRef names the Probe of the route.
+// ProbeRef returns the reference to the Probe that checks an Application's route from outside.
 func ProbeRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.Probe.Named(alerts.ProbeName(app.Name))
 }
 
-// renderProbe returns the Probe that checks the route from outside. It does not depend on the route, whose loss it has
-// to detect.
+// renderProbe returns the Probe that checks the Application's route from outside. The Probe does not depend on the
+// HTTPRoute or Ingress, because it must keep running to detect that the route is missing.
 func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, address string) []child.Child {
 	hosts, _ := probedHosts(app, snap)
 	if len(hosts) == 0 {
@@ -58,7 +59,9 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 	}
 	scheme, _, _ := strings.Cut(address, ":")
 	request := healthPath(running)
-	if prefix := spec.RoutePath(app); !isBelow(prefix, request) { // another Application may answer there
+	// If the health check path is outside the route's prefix, another Application may serve it. Probe the prefix itself
+	// in that case.
+	if prefix := spec.RoutePath(app); !isBelow(prefix, request) {
 		request = prefix
 	}
 	var targets []string
@@ -76,7 +79,8 @@ func renderProbe(app *v1alpha1.Application, snap *live.Snapshot, running []spec.
 	})}
 }
 
-// probedHosts returns the hostnames that are checked from outside, and warnings about the others.
+// probedHosts returns the route's hostnames that the blackbox exporter checks from outside, and warnings about
+// hostnames that it cannot check.
 func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts []string, warnings []warning.Warning) {
 	prober := &snap.Site.Prober
 	if app.Spec.Route == nil || prober.Address == "" || spec.Effective(app).Replicas == 0 {
@@ -109,7 +113,8 @@ func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts []string
 	return hosts, warnings
 }
 
-// healthPath returns the path of the first health check that sends an HTTP request to the port of the route, or else "/".
+// healthPath returns the path of the workload's first HTTP health check that targets the port to which the route sends
+// requests. It returns "/" if there is no such health check.
 func healthPath(running []spec.Process) string {
 	workload := running[0]
 	ports := spec.PortsOf(workload)
@@ -125,7 +130,7 @@ func healthPath(running []spec.Process) string {
 	return "/"
 }
 
-// isBelow reports whether a route sends the request of a health check to a prefix.
+// isBelow reports whether the path of a health check request falls under a route's path prefix.
 func isBelow(prefix, request string) bool {
 	if parsed, err := url.Parse(request); err == nil {
 		request = parsed.Path
@@ -133,7 +138,8 @@ func isBelow(prefix, request string) bool {
 	return route.Covers(prefix, path.Clean("/"+request))
 }
 
-// readinessProbes returns the probe of each container in the revision of a process that runs. Some may be nil.
+// readinessProbes returns the readiness probes of a process's containers, taken from the revision that currently runs.
+// The result may contain nil entries.
 func readinessProbes(p spec.Process) (probes []*corev1ac.ProbeApplyConfiguration) {
 	if p.Earlier != nil {
 		pod := p.Earlier.Template().Spec
@@ -151,7 +157,8 @@ func readinessProbes(p spec.Process) (probes []*corev1ac.ProbeApplyConfiguration
 	return probes
 }
 
-// probedURL returns the URL of a path on a host. Like the kubelet, it takes only path and query from the text.
+// probedURL builds the URL for a health check path on a host. Like the kubelet, it uses only the path and the query
+// from the path argument, and ignores any scheme or host in it.
 func probedURL(scheme, host, path string) string {
 	target := url.URL{Scheme: scheme, Host: host, Path: path}
 	if parsed, err := url.Parse(path); err == nil {
@@ -159,6 +166,7 @@ func probedURL(scheme, host, path string) string {
 		target.RawPath = parsed.RawPath
 		target.RawQuery = parsed.Query().Encode()
 	}
-	// The Prometheus operator replaces $(NAME) in the configuration of all teams by a variable, or fails.
+	// Escape "$". The Prometheus operator treats $(NAME) in the configuration that all teams share as an environment
+	// variable, and either substitutes it or fails.
 	return strings.ReplaceAll(target.String(), "$", "%24")
 }

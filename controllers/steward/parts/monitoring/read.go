@@ -17,16 +17,19 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// selectedKinds are the kinds that Prometheus and Alertmanager select by the site's monitoring labels.
+// selectedKinds are the kinds of objects that Prometheus and Alertmanager discover through the monitoring labels in the
+// site settings.
 var selectedKinds = []*kinds.Kind{kinds.PrometheusRule, kinds.ServiceMonitor, kinds.PodMonitor, kinds.Probe, kinds.AlertmanagerConfig}
 
-// Facts are what only this part reads.
+// Facts contains the cluster state that only package monitoring reads.
 type Facts struct {
-	// TeamRules are the existing rules of the team's alerts. They are read only while one of the alerts has a mistake.
+	// TeamRules are the existing Prometheus rules for the team's custom alerts. They are read only while one of the
+	// alerts in the spec is invalid, so that this alert can keep its previous rule.
 	TeamRules []alerts.Rule
 }
 
-// Read fills in the facts. It adds the TerdutAlertSource to the snapshot, and the monitoring labels if the site has none.
+// Read reads the cluster state that this package needs into facts. It also adds the TerdutAlertSource to the snapshot.
+// If the site settings have no monitoring labels, it fills them in from the existing objects.
 func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	if err := keepLabels(ctx, reader, app, snap); err != nil {
 		return err
@@ -37,7 +40,9 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	return reader.LoadChild(ctx, app, snap, kinds.AlertSource.Named(app.Name), hasTeam(app))
 }
 
-// readTeamRules reads the rules that alerts with a mistake keep. That takes a request, because only their metadata is cached.
+// readTeamRules reads the existing rules for the team's custom alerts, so that an invalid alert can keep its previous
+// rule. It reads them only if an alert is invalid. The read costs an API request, because only the metadata of
+// PrometheusRules is cached.
 func readTeamRules(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	hasMistake := func(alert v1alpha1.Alert) bool {
 		_, err := checkAlert(alert, app.Namespace)
@@ -59,7 +64,8 @@ func readTeamRules(ctx context.Context, reader *live.Reader, app *v1alpha1.Appli
 		return fmt.Errorf("read %s: %w", ref, err)
 	}
 	var existing *kinds.Object[alerts.File, struct{}]
-	// A hand edit that cannot be decoded, such as a number as expr, must not hold back a release.
+	// Ignore a PrometheusRule that cannot be decoded after a manual edit, such as one with a number as expr. Returning
+	// an error would block the Application's releases.
 	if isUsable := live.IsChild(app, object) && live.Decode(object, &existing) == nil; isUsable {
 		for _, group := range existing.Spec.Groups {
 			facts.TeamRules = append(facts.TeamRules, group.Rules...)
@@ -68,8 +74,9 @@ func readTeamRules(ctx context.Context, reader *live.Reader, app *v1alpha1.Appli
 	return nil
 }
 
-// keepLabels fills in empty monitoring labels from the existing rules and monitors. Without its labels, Prometheus would
-// drop every alert of the Application.
+// keepLabels copies the monitoring labels from the existing rules and monitors into the snapshot if the site settings
+// have none. Prometheus selects these objects by their labels, so removing the labels would disable every alert of the
+// Application.
 func keepLabels(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	if len(snap.Site.MonitoringLabels) > 0 || reader.SiteUnknown {
 		return nil
@@ -80,7 +87,8 @@ func keepLabels(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 			addSiteLabels(kept, app, object)
 		}
 	}
-	// The objects of a retained database are no children, and a deletion reads no children.
+	// Read some objects directly, because snap.Children does not cover every case. The monitoring objects of a retained
+	// database are not children, and no children are read while the Application is being deleted.
 	for _, ref := range append(RetainedRefs(app), kinds.PrometheusRule.Named(app.Name)) {
 		if !reader.Watches.Has(ref.Kind) {
 			continue
@@ -97,12 +105,15 @@ func keepLabels(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicat
 	return nil
 }
 
-// addSiteLabels adds the labels that we have given an object beyond those of every child.
+// addSiteLabels copies an object's monitoring labels into the kept map. These are the labels that the operator has
+// applied to the object, other than the standard labels of all children.
 func addSiteLabels(kept map[string]string, app *v1alpha1.Application, object client.Object) {
 	common := child.Labels(app)
 	for key, value := range object.GetLabels() {
 		if _, isCommon := common[key]; !isCommon && apply.Owns(object, "metadata", "labels", key) {
-			kept[key] = max(kept[key], value) // the same value in any order
+			// If the objects have different values for a label, take the greatest, so that the result does not depend
+			// on the order of the objects.
+			kept[key] = max(kept[key], value)
 		}
 	}
 }

@@ -27,18 +27,22 @@ type monitorSpec struct {
 	Selector            metav1.LabelSelector `json:"selector"`
 	Endpoints           []Endpoint           `json:"endpoints,omitempty"`
 	PodMetricsEndpoints []Endpoint           `json:"podMetricsEndpoints,omitempty"`
-	// FallbackScrapeProtocol is known to the Prometheus operator from 0.79.1 on.
+	// FallbackScrapeProtocol requires Prometheus operator version 0.79.1 or later.
 	FallbackScrapeProtocol string `json:"fallbackScrapeProtocol,omitempty"`
 }
 
-// Endpoint says where and how often Prometheus scrapes a pod.
+// Endpoint describes where and how often Prometheus scrapes a pod.
 type Endpoint struct {
-	Port     string `json:"port"`
-	Path     string `json:"path,omitempty"`
+	// Port is the name of the port to scrape.
+	Port string `json:"port"`
+	// Path is the HTTP path of the metrics. If it is empty, Prometheus uses /metrics.
+	Path string `json:"path,omitempty"`
+	// Interval is the time between two scrapes. If it is empty, Prometheus uses its global interval.
 	Interval string `json:"interval,omitempty"`
 }
 
-// Render returns the alerts, the monitors, and the probe of the route. url is the address of the route.
+// Render returns the Application's PrometheusRules, ServiceMonitors and PodMonitors, and the Probe for its route. The
+// url parameter is the public address of the route.
 func Render(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, url string, facts *Facts,
 ) []child.Child {
@@ -51,8 +55,8 @@ func Render(
 	)
 }
 
-// objectMeta returns metadata with our labels and the site's monitoring labels. Ours win: caches and selectors need
-// them.
+// objectMeta returns the metadata for a monitoring object, with the site's monitoring labels and the operator's
+// standard labels. The operator's labels take precedence, because its caches and selectors depend on them.
 func objectMeta(app *v1alpha1.Application, snap *live.Snapshot) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Labels: labels.Merge(snap.Site.MonitoringLabels, child.Labels(app))}
 }
@@ -60,7 +64,9 @@ func objectMeta(app *v1alpha1.Application, snap *live.Snapshot) metav1.ObjectMet
 // metricsPort is the name of the port that is scraped by default.
 const metricsPort = "metrics"
 
-// ScrapeEndpoint returns where a process has its metrics, or nil if it is not scraped. A worker needs a port named metrics.
+// ScrapeEndpoint returns the endpoint at which Prometheus scrapes a process. It returns nil if the process is not
+// scraped. The workload is scraped if it has any port, and a worker only if it has a port named "metrics". Nothing is
+// scraped if metrics are disabled in the spec.
 func ScrapeEndpoint(app *v1alpha1.Application, p spec.Process) *Endpoint {
 	var metrics v1alpha1.Metrics
 	if o := app.Spec.Observability; o != nil && o.Metrics != nil {
@@ -87,14 +93,17 @@ func ScrapeEndpoint(app *v1alpha1.Application, p spec.Process) *Endpoint {
 	}
 }
 
-// withoutVariables escapes $(NAME) in a path. The Prometheus operator would replace it in the configuration of all teams, or fail.
-// Any other $ stays, because Prometheus would escape the escape.
+// withoutVariables escapes $(NAME) in a metrics path. The Prometheus operator would treat it as an environment variable
+// in the configuration that all teams share, and either substitute it or fail. Any other "$" is left alone, because
+// Prometheus would escape the resulting "%" a second time.
 func withoutVariables(path string) string { return strings.ReplaceAll(path, "$(", "%24(") }
 
-// renderServiceMonitors returns the monitors of the workload and the workers. They have Prometheus 3 read a response without
-// a proper Content-Type, as Prometheus 2 does. The exporters of a database and a queue always send one.
+// renderServiceMonitors returns the ServiceMonitors for the workload and the workers. They set a fallback scrape
+// protocol, so that Prometheus 3 accepts a response without a valid Content-Type, as Prometheus 2 does. The monitors of
+// a database and a queue do not need this, because their exporters always send a Content-Type.
 //
-// The metrics have the name of their Service as the label job, so the alerts on requests read only those of the workload.
+// Prometheus sets the "job" label of the scraped series to the name of the Service. The alerts on requests select the
+// workload's job, so they do not include requests to workers.
 func renderServiceMonitors(app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process) (children []child.Child) {
 	for _, p := range running {
 		target := ScrapeEndpoint(app, p)
@@ -102,12 +111,15 @@ func renderServiceMonitors(app *v1alpha1.Application, snap *live.Snapshot, runni
 			continue
 		}
 		ref := kinds.ServiceMonitor.Named(app.Name)
-		if !p.IsWorkload() { // a team's own monitor is likely to have the name of the Service
+		// Put a dot in the name of a worker's monitor. The team may have its own monitor, which is likely to be named
+		// after the Service.
+		if !p.IsWorkload() {
 			ref.Name += ".worker" + strings.TrimPrefix(p.Label, app.Name)
 		}
 		metadata := objectMeta(app, snap)
 		basic := monitorSpec{Selector: metav1.LabelSelector{MatchLabels: spec.Selector(p.Label)}, Endpoints: []Endpoint{*target}}
-		basic.Selector.MatchExpressions = []metav1.LabelSelectorRequirement{ // RabbitMQ's operator copies our label to its Services
+		// Exclude the queue's Services, to which the RabbitMQ operator copies the label that this monitor selects.
+		basic.Selector.MatchExpressions = []metav1.LabelSelectorRequirement{
 			{Key: "app.kubernetes.io/component", Operator: metav1.LabelSelectorOpNotIn, Values: []string{"rabbitmq"}},
 		}
 		withProtocol := basic
@@ -119,7 +131,8 @@ func renderServiceMonitors(app *v1alpha1.Application, snap *live.Snapshot, runni
 	return children
 }
 
-// renderQueueMonitor returns the monitor of the queue. A team's own monitor is likely to have the name of the queue, so this has a dot.
+// renderQueueMonitor returns the PodMonitor for the queue. Its name contains a dot to avoid a conflict with a team's
+// own monitor, which is likely to be named after the queue.
 func renderQueueMonitor(app *v1alpha1.Application, snap *live.Snapshot) []child.Child {
 	queue := spec.Queue(app)
 	if !queue.Managed {
@@ -141,7 +154,7 @@ func renderDatabaseMonitor(app *v1alpha1.Application, snap *live.Snapshot) []chi
 	return []child.Child{child.Custom(app, ref, objectMeta(app, snap), instanceMonitor(database.Name), database.Ref)}
 }
 
-// instanceMonitor returns the spec of a PodMonitor for the instances of a Cluster.
+// instanceMonitor returns the spec of a PodMonitor that scrapes the instances of a CloudNativePG Cluster.
 func instanceMonitor(cluster string) monitorSpec {
 	return monitorSpec{
 		Selector:            metav1.LabelSelector{MatchLabels: map[string]string{"cnpg.io/cluster": cluster}},
@@ -149,13 +162,15 @@ func instanceMonitor(cluster string) monitorSpec {
 	}
 }
 
-// RetainedRefs names the monitor and the alerts of a retained database.
+// RetainedRefs returns the references to the PodMonitor and the PrometheusRule of a retained database, which is a
+// database that the operator keeps after it was removed from the spec or its Application was deleted.
 func RetainedRefs(app *v1alpha1.Application) []kinds.Ref {
 	name := spec.Database(app).Name + ".retained"
 	return []kinds.Ref{kinds.PodMonitor.Named(name), kinds.PrometheusRule.Named(name)}
 }
 
-// renderRetained renders one object of [RetainedRefs]. The Cluster with the UID owns it.
+// renderRetained renders the PodMonitor or the PrometheusRule of a retained database, depending on ref. The object is
+// owned by the CloudNativePG Cluster with the given UID, not by the Application.
 func renderRetained(
 	app *v1alpha1.Application, settings site.Settings, cluster types.UID, ref kinds.Ref,
 ) runtime.ApplyConfiguration {

@@ -21,7 +21,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// renderRules returns our PrometheusRule and the team's. Ours has the warnings about the team's alerts if none of them applies.
+// renderRules returns the PrometheusRule with the built-in alerts, and the PrometheusRule with the team's custom
+// alerts. Warnings about the custom alerts are attached to the team's PrometheusRule. If that object is not rendered,
+// they are attached to the built-in one.
 func renderRules(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
 ) []child.Child {
@@ -34,8 +36,9 @@ func renderRules(
 	return children
 }
 
-// renderPartRules returns the alerts on all parts that are ours. It needs no other child, so that one part
-// that is missing leaves the others watched.
+// renderPartRules returns the PrometheusRule with the built-in alerts for the processes and data services that belong
+// to the Application. The rule does not depend on any other child, so one missing component does not disable the alerts
+// for the others.
 func renderPartRules(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) []child.Child {
@@ -54,7 +57,8 @@ func renderPartRules(
 	return []child.Child{rules}
 }
 
-// watchedParts returns the parts that get alerts, and the failures that only the operator knows of.
+// watchedParts collects the input for package alerts. It lists the components of the Application that need alerts, and
+// the failures that the operator has observed but that no metric shows.
 func watchedParts(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
 ) alerts.Parts {
@@ -98,7 +102,8 @@ func watchedParts(
 		case p.Kind == kinds.Deployment:
 			parts.Workers = append(parts.Workers, name)
 			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, name))
-		case process.IsSuspendedJob(app, snap, p): // no run would end an alert
+		// A suspended job has no alerts, because there would be no later successful run to resolve them.
+		case process.IsSuspendedJob(app, snap, p):
 		default:
 			parts.Jobs = append(parts.Jobs, name)
 			if problem := snap.PodsOf(app, p.Ref).Run.Problem; problem != nil && problem.Reason == v1alpha1.ReasonJobNotStarted {
@@ -109,7 +114,8 @@ func watchedParts(
 	return parts
 }
 
-// drainingDeployments returns the names of the Deployments for which the wait for an old pod is no outage.
+// drainingDeployments returns the names of the Deployments that may have no ready pod while an old pod terminates,
+// without this being an outage. These Deployments use the Recreate strategy and do not serve requests.
 func drainingDeployments(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) (names []string) {
 	for _, p := range running {
 		if p.Kind == kinds.Deployment && !servesRequests(p) && process.Recreates(app, snap, choice, p) {
@@ -119,13 +125,15 @@ func drainingDeployments(app *v1alpha1.Application, snap *live.Snapshot, choice 
 	return names
 }
 
-// servesRequests reports whether a process has a port, other than the port at which a worker is only scraped.
+// servesRequests reports whether a process has a port on which it receives requests. A worker's metrics port does not
+// count, unless the route also sends requests to that worker.
 func servesRequests(p spec.Process) bool {
 	isScrapedOnly := func(port v1alpha1.Port) bool { return port.Name == metricsPort && !p.IsWorkload() && p.Path == "" }
 	return slices.ContainsFunc(spec.PortsOf(p), func(port v1alpha1.Port) bool { return !isScrapedOnly(port) })
 }
 
-// isDatabaseAwaited reports whether a restore fills a database that replaces no lost one, and that the workload does not have yet.
+// isDatabaseAwaited reports whether the database is being restored and nothing depends on it yet. That is the case if
+// the new database does not replace a lost one, and the workload does not use it yet.
 func isDatabaseAwaited(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	if guard.DatabaseSource(app, snap) == nil || cnpg.HasStarted(snap.Database) {
 		return false
@@ -135,7 +143,8 @@ func isDatabaseAwaited(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return !isLost && (workload == nil || spec.DatabaseSecretOf(&workload.Spec.Template.Spec) != spec.Database(app).Secret)
 }
 
-// watchedDeployment returns the sidecars and the autoscaler of the workload or of a worker.
+// watchedDeployment describes the sidecars and the autoscaler of a Deployment for package alerts. The worker parameter
+// is the name of the worker, or "" for the workload.
 func watchedDeployment(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process, worker string,
 ) alerts.Deployment {
@@ -146,12 +155,14 @@ func watchedDeployment(
 	return d
 }
 
-// watchedMigration reports whether the migration gets an alert, and whether it has failed.
+// watchedMigration reports whether the migration needs an alerting rule, and whether the operator has seen the
+// migration fail or hang.
 func watchedMigration(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice) (isWatched, hasFailed bool) {
 	if app.Spec.Migration == nil || snap.Foreign.Has(spec.MigrationJob(app)) {
 		return false, false
 	}
 	hasFailed = choice.MigrationHasFailed(app, snap) || snap.Migration.Hangs != ""
-	// The metrics of a revert's Job do not say whether a failure is tolerated.
+	// When reverting to an earlier image, the operator may tolerate a failed migration, which the Job's metrics do not
+	// show. The migration of a revert therefore has an alert only after the operator itself has counted it as failed.
 	return hasFailed || !snap.Migration.IsRevert(), hasFailed
 }

@@ -16,12 +16,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// alertSourceStatus is what is read from the status of a TerdutAlertSource.
+// alertSourceStatus contains the fields that this package reads from the status of a TerdutAlertSource.
 type alertSourceStatus struct {
 	Conditions []metav1.Condition `json:"conditions"`
 }
 
-// Status returns the message of the condition MonitoringReady, or "" if there are no alerts.
+// Status returns the message for the MonitoringReady condition. It returns "" if the Application has no built-in
+// alerts.
 func Status(app *steward.Application, rep *report.Report) (string, error) {
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
 		return rules.String() + " and the monitors exist; Prometheus must select them", nil
@@ -29,7 +30,8 @@ func Status(app *steward.Application, rep *report.Report) (string, error) {
 	return "", nil
 }
 
-// OnCallStatus returns the message or the problem of the condition OnCallReady.
+// OnCallStatus returns the message for the OnCallReady condition, or an error that explains why the condition is not
+// true. It returns "" if spec.onCall is not set.
 func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Report) (string, error) {
 	if app.Spec.OnCall == nil {
 		return "", nil
@@ -47,7 +49,8 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 		return "", cmp.Or(err, report.NotReady(app, ref, "it is new"))
 	}
 	ready := meta.FindStatusCondition(source.Status.Conditions, steward.ConditionReady)
-	if ready != nil && ready.ObservedGeneration < source.Generation { // it may be about another team
+	// Ignore a Ready condition from an older generation, because it may refer to a different team.
+	if ready != nil && ready.ObservedGeneration < source.Generation {
 		ready = nil
 	}
 	if _, err := report.FromCondition(app, snap, ref, ready, ""); err != nil {
@@ -59,7 +62,9 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	}
 	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
 		app.Spec.OnCall.TeamRef.Name, app.Name)
-	if cannotPage != nil { // the team's rule names an unknown user, and the previous policy still pages
+	// A CannotPage condition that is not true is only a warning. It means that the team's escalation rule names an
+	// unknown user, and that the previous escalation policy remains in effect.
+	if cannotPage != nil {
 		rep.Warn(steward.ConditionOnCallReady, warning.Mistake("%s", cannotPage.Message))
 	}
 	return message, nil

@@ -15,13 +15,14 @@ import (
 
 const alertsField = "spec.observability.alerts"
 
-// teamRulesRef names the PrometheusRule with the team's alerts. The Prometheus operator skips a whole object for one rule that it
-// refuses, so our alerts are in another.
+// teamRulesRef returns the reference to the PrometheusRule with the team's custom alerts. They are kept separate from
+// the built-in alerts, because the Prometheus operator skips a whole PrometheusRule if it rejects one rule in it.
 func teamRulesRef(app *v1alpha1.Application) kinds.Ref {
 	return kinds.PrometheusRule.Named(app.Name + ".alerts")
 }
 
-// renderTeamRules returns the PrometheusRule with the team's alerts, if any of them applies, and the warnings about them.
+// renderTeamRules returns the PrometheusRule with the team's custom alerts, and the warnings about those alerts. It
+// returns no PrometheusRule if none of the alerts is in effect.
 func renderTeamRules(
 	app *v1alpha1.Application, snap *live.Snapshot, running []spec.Process, facts *Facts,
 ) ([]child.Child, []warning.Warning) {
@@ -31,7 +32,8 @@ func renderTeamRules(
 	}
 	checked, warnings := checkAlerts(wanted, facts.TeamRules, app.Namespace)
 	isUrgent := func(alert v1alpha1.Alert) bool { return alert.Urgent }
-	// Both are hints, because the manifest of production must also pass --strict=all as a copy elsewhere.
+	// Both warnings have the lowest severity, a hint. A production manifest must still pass --strict=all when it is
+	// deployed as a copy, such as in a sandbox or without spec.onCall.
 	switch {
 	case snap.Network.Sandbox:
 		warnings = append(warnings, warning.Hint("%s has no effect in a sandbox: it takes effect after a promotion", alertsField))
@@ -47,14 +49,16 @@ func renderTeamRules(
 	return []child.Child{child.Custom(app, teamRulesRef(app), objectMeta(app, snap), file)}, warnings
 }
 
-// getsTeamRules reports whether an Application is neither in a sandbox nor suspended. As in its status, replicas: 0 is a
-// suspension if there is no other process.
+// getsTeamRules reports whether the team's custom alerts are in effect. They are not in a sandbox, or while the
+// Application is suspended. As in the Application's status, zero replicas count as a suspension if there are no workers
+// or jobs.
 func getsTeamRules(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasProcesses := spec.Effective(app).Replicas > 0 || len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) > 0
 	return hasProcesses && !app.Spec.Suspended && !snap.Network.Sandbox
 }
 
-// checkAlerts returns the alerts as Prometheus gets them. An alert with a mistake keeps its existing rule, or is left out.
+// checkAlerts validates the team's custom alerts, and returns them in the form that is passed to Prometheus. An invalid
+// alert causes a warning. It is replaced by its existing rule if there is a valid one, and is omitted otherwise.
 func checkAlerts(
 	wanted []v1alpha1.Alert, existing []alerts.Rule, namespace string,
 ) (checked []v1alpha1.Alert, warnings []warning.Warning) {
@@ -74,8 +78,9 @@ func checkAlerts(
 	return checked, warnings
 }
 
-// previousAlert returns an alert with the texts and the duration of its existing rule. The rule is checked too: it may have been
-// edited, or restored from another namespace.
+// previousAlert rebuilds an alert from its existing Prometheus rule, using that rule's expression, duration, summary
+// and description. It returns false if there is no such rule or if the rule is invalid. The rule must be validated
+// again, because it may have been edited manually or restored from another namespace.
 func previousAlert(alert v1alpha1.Alert, existing []alerts.Rule, namespace string) (previous v1alpha1.Alert, found bool) {
 	i := slices.IndexFunc(existing, func(r alerts.Rule) bool { return r.Alert == alert.Name })
 	if i < 0 {
@@ -89,7 +94,8 @@ func previousAlert(alert v1alpha1.Alert, existing []alerts.Rule, namespace strin
 	return previous, err == nil
 }
 
-// checkAlert returns an alert that is confined to a namespace, or its mistake.
+// checkAlert validates one custom alert, and returns it with its expression restricted to the given namespace. It also
+// fills in the namespace in the alert's summary and description.
 func checkAlert(alert v1alpha1.Alert, namespace string) (v1alpha1.Alert, error) {
 	texts := teamalert.Alert{Name: alert.Name, Expr: alert.Expr, Summary: alert.Summary, Description: alert.Description}
 	expr, err := teamalert.Check(texts, namespace)

@@ -10,8 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// silentAlertHints returns a hint for each alert that almost certainly cannot fire. The operator cannot see which series
-// exist, so such an alert stays in force.
+// silentAlertHints returns a hint for each custom alert that almost certainly cannot fire. The alert still takes
+// effect, because the operator cannot see which series exist and its analysis may be wrong.
 func silentAlertHints(checked []v1alpha1.Alert, targets []teamalert.Target) (hints []warning.Warning) {
 	for _, alert := range checked {
 		if hint := teamalert.Hint(alert.Expr, targets); hint != "" {
@@ -21,7 +21,7 @@ func silentAlertHints(checked []v1alpha1.Alert, targets []teamalert.Target) (hin
 	return hints
 }
 
-// scrapeTargets describes how our monitors scrape each process.
+// scrapeTargets describes how the operator's ServiceMonitors scrape each process, or why a process is not scraped.
 func scrapeTargets(app *v1alpha1.Application, running []spec.Process) (targets []teamalert.Target) {
 	for _, p := range running {
 		endpoint := ScrapeEndpoint(app, p)
@@ -29,7 +29,8 @@ func scrapeTargets(app *v1alpha1.Application, running []spec.Process) (targets [
 			targets = append(targets, teamalert.Target{Job: p.Name, NotScraped: whyNotScraped(app, p)})
 			continue
 		}
-		interval, _ := time.ParseDuration(endpoint.Interval) // a constant of the tier
+		// Parsing cannot fail, because the interval is a constant that the tier selects.
+		interval, _ := time.ParseDuration(endpoint.Interval)
 		targets = append(targets, teamalert.Target{Job: p.Name, Port: endpoint.Port, Interval: interval})
 	}
 	return targets

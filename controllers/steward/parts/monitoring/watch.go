@@ -11,8 +11,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/live"
 )
 
-// OwnerOfRetained maps an object of [RetainedRefs] to its Application. The owner reference cannot be used for this,
-// because it names the retained Cluster.
+// OwnerOfRetained maps the PodMonitor or PrometheusRule of a retained database to a reconcile request for its
+// Application. It derives the Application from the object's name, because the owner reference points to the
+// CloudNativePG Cluster.
 func OwnerOfRetained(_ context.Context, o client.Object) []reconcile.Request {
 	if app, found := strings.CutSuffix(o.GetName(), v1alpha1.DatabaseName("")+".retained"); found {
 		return live.RequestsFor(o.GetNamespace(), app)
