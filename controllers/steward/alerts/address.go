@@ -19,9 +19,9 @@ const addressServed = "application:address_served"
 // only for an address that has passed a check before.
 func addressRules(app *v1alpha1.Application) []rule {
 	const (
-		hasServed  = " and on (instance) " + addressServed + "{$self}"
-		address    = "{{ $labels.instance }}"
-		askForCert = "Renew the certificate, or ask the platform team if it belongs to their Gateway. " +
+		hasServed   = " and on (instance) " + addressServed + "{$self}"
+		address     = "{{ $labels.instance }}"
+		renewAdvice = "Renew the certificate, or ask the platform team if it belongs to their Gateway. " +
 			"If cert-manager issues it, the status of the Certificate shows why renewal fails."
 	)
 	probe := ProbeName("$app")
@@ -61,11 +61,11 @@ func addressRules(app *v1alpha1.Application) []rule {
 		name: "CertificateExpires", severity: urgent(app), lasting: "5m", needs: "$app",
 		expr:        expiresWithin(2) + hasServed + unlessIdle,
 		summary:     "the certificate of " + address + " expires within two days",
-		description: askForCert,
+		description: renewAdvice,
 	}, {
 		name: "CertificateExpiresSoon", severity: warning, lasting: "5m",
 		expr:        expiresWithin(10),
 		summary:     "the certificate of " + address + " expires within ten days",
-		description: askForCert,
+		description: renewAdvice,
 	}}
 }

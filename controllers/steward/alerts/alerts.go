@@ -193,7 +193,11 @@ func ForRetained(app *v1alpha1.Application) Group {
 func expand(app *v1alpha1.Application, templates []rule) (rules []Rule) {
 	database := v1alpha1.DatabaseName(app.Name)
 	names := strings.NewReplacer(
-		"$app", app.Name, "$db", database, "$cache", v1alpha1.CacheName(app.Name), "$queue", v1alpha1.QueueName(app.Name), "$namespace", app.Namespace,
+		"$app", app.Name,
+		"$db", database,
+		"$cache", v1alpha1.CacheName(app.Name),
+		"$queue", v1alpha1.QueueName(app.Name),
+		"$namespace", app.Namespace,
 		"$target", fmt.Sprintf("namespace=%q,job=%q", app.Namespace, app.Name),
 		"$instances", fmt.Sprintf("namespace=%q,pod=~%q", app.Namespace, database+"-[0-9]+"),
 		"$self", fmt.Sprintf("namespace=%q,application=%q", app.Namespace, app.Name),

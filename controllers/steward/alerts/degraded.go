@@ -21,7 +21,8 @@ func podsDegraded(deployment string, labels map[string]string) rule {
 	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
 	return rule{
 		name: "PodsDegraded", severity: warning, lasting: degradedAfter, labels: labels,
-		expr:        "0 < max(kube_deployment_status_replicas_ready" + selector + ") < max(kube_deployment_spec_replicas" + selector + ")",
+		expr: "0 < max(kube_deployment_status_replicas_ready" + selector + ")" +
+			" < max(kube_deployment_spec_replicas" + selector + ")",
 		summary:     deployment + " has fewer ready pods than it should",
 		description: describeApplication + " says why.",
 	}
@@ -79,7 +80,7 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 // general alerts for a component that is down, which allow time for new pods to start. Waiting would not help here,
 // because Kubernetes replaces the pods of a lost node only after five minutes.
 func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
-	const wayOut = "Jobs and pods with a volume cannot move until the node is back or removed. If it will not return, " +
+	const advice = "Jobs and pods with a volume cannot move until the node is back or removed. If it will not return, " +
 		"have the platform team power it off, and then delete the Node " +
 		"or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
 	const hasEnded = `kube_pod_status_phase{namespace="$namespace",phase=~"Succeeded|Failed"} == 1`
@@ -114,7 +115,7 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 		name: "NodeLost", severity: warning, lasting: "1m",
 		expr:        "count by (node) (" + onLostNode(`pod=~"`+strings.Join(pods, "|")+`"`) + " unless on (pod) " + hasEnded + ")",
 		summary:     "node {{ $labels.node }}, which runs pods of $app, is not responding",
-		description: wayOut,
+		description: advice,
 	})
 	deployments = slices.DeleteFunc(deployments, func(name string) bool { return parts.isStopped(app, name) })
 	if len(deployments) == 0 {
@@ -128,7 +129,7 @@ func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 			` and on (deployment) kube_deployment_status_replicas_ready{namespace="$namespace"} == 0` +
 			` and on (deployment) kube_deployment_spec_replicas{namespace="$namespace"} > 0`,
 		summary:     "{{ $labels.deployment }} is down, because node {{ $labels.node }} is not responding",
-		description: wayOut,
+		description: advice,
 	})
 }
 

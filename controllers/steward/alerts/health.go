@@ -16,7 +16,8 @@ func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
 	return rule{
 		name: alert, severity: urgent(app), lasting: "5m", needs: deployment,
-		expr:        "max(kube_deployment_status_replicas_ready" + selector + ") == 0 and max(kube_deployment_spec_replicas" + selector + ") > 0",
+		expr: "max(kube_deployment_status_replicas_ready" + selector + ") == 0" +
+			" and max(kube_deployment_spec_replicas" + selector + ") > 0",
 		summary:     deployment + " is down: none of its pods is ready",
 		description: "kubectl -n $namespace describe application.platform.steward.sh $app says why.",
 	}
@@ -53,7 +54,8 @@ const (
 func databaseDown(app *v1alpha1.Application, isAwaited bool) rule {
 	down := rule{
 		name: "DatabaseDown", severity: urgent(app), lasting: "5m",
-		expr: wasScraped + " unless max(cnpg_collector_up{$instances} == 1 unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1" +
+		expr: wasScraped + " unless max(cnpg_collector_up{$instances} == 1" +
+			" unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1" +
 			// Exclude a fenced instance, which keeps reporting its last value of cnpg_collector_up.
 			" unless on (pod) cnpg_collector_fencing_on{$instances} == 1)",
 		summary:     "database $db is down: no primary answers",

@@ -46,10 +46,10 @@ func latencyRules(app *v1alpha1.Application, histograms []string, limit time.Dur
 		{name: podBuckets, expr: strings.Join(increases, " or on (pod) ")},
 		{name: podSamples, expr: strings.Join(samples, " or on (pod) ")},
 		{name: slowRequests, expr: fmt.Sprintf("sum(max by (pod) (%s) - min by (pod) (%[1]s))", complete)},
-		{name: slowBuckets, expr: "sum by (le) (" + during("30m", podBuckets) + ")"},
+		{name: slowBuckets, expr: "sum by (le) (" + sumOver("30m", podBuckets) + ")"},
 		{
 			name: "RequestsAreSlow", severity: urgent(app), lasting: "5m",
-			expr:    fmt.Sprintf("(sum(%s) >= 10) / max(%s{$self}) > 0.01", during("30m", slowRequests), slowBuckets),
+			expr:    fmt.Sprintf("(sum(%s) >= 10) / max(%s{$self}) > 0.01", sumOver("30m", slowRequests), slowBuckets),
 			summary: fmt.Sprintf("over 1%% of requests to $app take longer than %s", limit),
 			description: "This covers the last half hour, in which at least ten requests were slow. " +
 				"Look at the CPU of the pods (kubectl -n $namespace top pods), and at the database and other services that $app calls.",

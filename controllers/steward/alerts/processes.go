@@ -72,8 +72,10 @@ func rolloutAlerts(parts Parts) (rules []rule) {
 // after each crash. The alert uses the median number of ready pods over two minutes, so that these moments do not reset
 // its "for" timer.
 func mostlyDown(app *v1alpha1.Application, deployment string) rule {
-	down, selector := deploymentDown(app, "NoReadyPod", deployment), `{namespace="$namespace",deployment="`+deployment+`"}`
-	down.expr = "max(quantile_over_time(0.5, kube_deployment_status_replicas_ready" + selector + "[2m])) < 1 and max(kube_deployment_spec_replicas" + selector + ") > 0"
+	down := deploymentDown(app, "NoReadyPod", deployment)
+	selector := `{namespace="$namespace",deployment="` + deployment + `"}`
+	down.expr = "max(quantile_over_time(0.5, kube_deployment_status_replicas_ready" + selector + "[2m])) < 1" +
+		" and max(kube_deployment_spec_replicas" + selector + ") > 0"
 	return down
 }
 

@@ -120,27 +120,28 @@ func (c counter) increase(pattern string) string {
 	return "increase(" + series(c.name, matcher) + "[5m])"
 }
 
-// during returns a PromQL expression that sums a recorded per-minute series, such as requests or failures, over a time
+// sumOver returns a PromQL expression that sums a recorded per-minute series, such as requests or failures, over a time
 // window.
-func during(window, recorded string) string {
+func sumOver(window, recorded string) string {
 	return fmt.Sprintf("sum_over_time(%s{$self}[%s])", recorded, window)
 }
 
-// share returns a PromQL expression for the fraction of requests that failed in a time window.
-func share(window string) string {
-	return during(window, failures) + " / " + during(window, requests)
+// failureRatio returns a PromQL expression for the fraction of requests that failed in a time window.
+func failureRatio(window string) string {
+	return sumOver(window, failures) + " / " + sumOver(window, requests)
 }
 
-// enough returns a PromQL condition that at least ten requests failed in a time window. Without this condition, a
-// single failure during a quiet night could exceed the error ratio and page someone.
-func enough(window string) string { return during(window, failures) + " >= 10" }
+// hasEnoughFailures returns a PromQL condition that at least ten requests failed in a time window. Without this
+// condition, a single failure during a quiet night could exceed the error ratio and page someone.
+func hasEnoughFailures(window string) string { return sumOver(window, failures) + " >= 10" }
 
 // burns returns the PromQL condition of a multiwindow burn rate alert. It holds if failures consume the 30-day error
 // budget faster than the given rate, in both the long and the short window. A rate of 1 would use up the budget in
 // exactly 30 days. At least ten requests must have failed in the long window.
 func burns(rate float64, long, short string) string {
 	limit := fmt.Sprintf("%g * (1 - $objective / 100)", rate)
-	return fmt.Sprintf("(%s > %s and %s > %s and %s)", share(long), limit, share(short), limit, enough(long))
+	return fmt.Sprintf("(%s > %s and %s > %s and %s)", failureRatio(long), limit, failureRatio(short), limit,
+		hasEnoughFailures(long))
 }
 
 // The expressions of the availability alerts. They are built only once, because they are long and are the same for all
@@ -148,7 +149,7 @@ func burns(rate float64, long, short string) string {
 var (
 	burnsFast   = burns(14.4, "1h", "5m") + " or " + burns(6, "6h", "30m")
 	burnsSlowly = burns(3, "1d", "2h") + " or " + burns(1, "3d", "6h")
-	failsDaily  = share("1d") + " > 0.05 and " + enough("1d")
+	failsDaily  = failureRatio("1d") + " > 0.05 and " + hasEnoughFailures("1d")
 )
 
 func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule) {

@@ -8,7 +8,8 @@ import (
 )
 
 func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
-	down, servers := deploymentDown(app, "CacheDown", "$cache"), `pod=~"$cache-[a-z0-9]+-[a-z0-9]{5}",container="cache"`
+	down := deploymentDown(app, "CacheDown", "$cache")
+	servers := `pod=~"$cache-[a-z0-9]+-[a-z0-9]{5}",container="cache"`
 	// A highly available cache runs as a StatefulSet. Checking for any ready pod is enough, because a Redis replica is
 	// not ready without a master.
 	if hasFailover(app) {
@@ -20,9 +21,10 @@ func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
 	}
 	return []rule{down, {
 		name: "CacheNearlyFull", severity: urgent(app), lasting: "5m",
-		expr:        fmt.Sprintf(`max(container_memory_rss{namespace="$namespace",%s}) > 0.9 * %d`, servers, capacity),
-		summary:     "cache $cache is more than 90% full",
-		description: "It refuses new keys and jobs when it is full. Check that the workers keep up, or raise spec.cache.size of Application $namespace/$app.",
+		expr:    fmt.Sprintf(`max(container_memory_rss{namespace="$namespace",%s}) > 0.9 * %d`, servers, capacity),
+		summary: "cache $cache is more than 90% full",
+		description: "It refuses new keys and jobs when it is full. Check that the workers keep up, " +
+			"or raise spec.cache.size of Application $namespace/$app.",
 	}}
 }
 
@@ -60,7 +62,8 @@ func volumeAlerts(app *v1alpha1.Application, claims []string) []rule {
 	below := func(percent int, name, severity, lasting string) rule {
 		return rule{
 			name: name, severity: severity, lasting: lasting,
-			expr:        fmt.Sprintf("100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes%s / kubelet_volume_stats_capacity_bytes%[1]s) < %d", selector, percent),
+			expr: fmt.Sprintf("100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes%s"+
+				" / kubelet_volume_stats_capacity_bytes%[1]s) < %d", selector, percent),
 			summary:     fmt.Sprintf("volume {{ $labels.persistentvolumeclaim }} has less than %d%% free space", percent),
 			description: "Raise its storage in Application $namespace/$app.",
 		}

@@ -32,7 +32,8 @@ func RewriteRestoredHosts(
 ) error {
 	var errs error
 	for _, service := range spec.DataServices(app) {
-		if !service.Managed && !isLeftOver(snap, service) || snap.Foreign.Has(service.Ref) {
+		mayBeInUse := service.Managed || isLeftOver(snap, service)
+		if !mayBeInUse || snap.Foreign.Has(service.Ref) {
 			continue
 		}
 		if err := rewriteHostsOnce(ctx, reader, w, app, service); err != nil {
@@ -89,15 +90,16 @@ func rewriteHosts(
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{
 		Namespace: app.Namespace, Name: service.ManagedSecret, ResourceVersion: source.ResourceVersion,
 	}}
-	switch err = apply.Patch(ctx, w.Client, secret, func(o *corev1.Secret) { o.Data = corrected }); {
-	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
-	case err != nil:
+	err = apply.Patch(ctx, w.Client, secret, func(o *corev1.Secret) { o.Data = corrected })
+	if apierrors.IsConflict(err) || apierrors.IsNotFound(err) {
+		return status.ErrStale
+	}
+	if err != nil {
 		return status.Waiting(service.Condition, v1alpha1.ReasonApplyFailed,
 			"Secret %s leads to the %s of another namespace, and cannot be changed: correct the addresses in it",
 			service.ManagedSecret, service.Block).Because(err)
-	default:
-		w.Event(string(apply.Updated), "Updated Secret %s, which led to the %s of another namespace",
-			service.ManagedSecret, service.Block)
 	}
+	w.Event(string(apply.Updated), "Updated Secret %s, which led to the %s of another namespace",
+		service.ManagedSecret, service.Block)
 	return status.ErrStale
 }

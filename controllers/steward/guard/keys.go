@@ -77,8 +77,8 @@ func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.Genera
 	// A backup does not record which keys were in use. When the first pods start on restored data, any key in the spec
 	// may therefore have been used to encrypt that data.
 	isRestored := DatabaseSource(app, snap) != nil || VolumeSource(app, snap) != nil
-	fromBackup := workload == nil && isRestored || AwaitAnySavedData(app, snap) != nil
-	if snap.Keys[ref] != nil || !used.Has(key.Name) && !fromBackup {
+	fromBackup := (workload == nil && isRestored) || AwaitAnySavedData(app, snap) != nil
+	if snap.Keys[ref] != nil || (!used.Has(key.Name) && !fromBackup) {
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonKeyLost,
@@ -115,7 +115,7 @@ func NextKeyAnnotations(app *v1alpha1.Application, snap *live.Snapshot, liveAnno
 	if len(names) > 0 {
 		record[v1alpha1.AnnotationKeys] = strings.Join(sets.List(names), " ")
 	}
-	if isDataOfEarlierRelease(snap, liveAnnotations) {
+	if isLegacyData(snap, liveAnnotations) {
 		return record
 	}
 	if sources := nextSources(app, snap, liveAnnotations); len(sources) > 0 {
@@ -127,11 +127,11 @@ func NextKeyAnnotations(app *v1alpha1.Application, snap *live.Snapshot, liveAnno
 	return record
 }
 
-// isDataOfEarlierRelease reports whether a database or volume must not receive the annotations about key sources yet.
+// isLegacyData reports whether a database or volume must not receive the annotations about key sources yet.
 // This is the case if the object does not have them and the workload's pods still use the defaults of an operator
 // version before 0.4. Upgrading the operator must not modify a database or volume, so only the Deployment has these
 // annotations until the pods restart.
-func isDataOfEarlierRelease(snap *live.Snapshot, annotations map[string]string) bool {
+func isLegacyData(snap *live.Snapshot, annotations map[string]string) bool {
 	deployment := snap.Workload.Deployment
 	isData := annotations[v1alpha1.AnnotationDeletionPolicy] != ""
 	hasRecord := annotations[v1alpha1.AnnotationKeySources] != "" || annotations[v1alpha1.AnnotationSecretFilled] != ""

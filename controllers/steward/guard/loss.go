@@ -25,8 +25,11 @@ func ProtectedData(app *v1alpha1.Application, snap *live.Snapshot) []v1alpha1.Pr
 	var list []v1alpha1.ProtectedData
 	add := func(s spec.DataService, wasReady bool) {
 		before := slices.IndexFunc(app.Status.Protected, func(p v1alpha1.ProtectedData) bool { return p.Kind == s.Kind.Kind })
-		switch data := snap.Owned(s.Ref); {
-		case !s.Managed, data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain:
+		data := snap.Owned(s.Ref)
+		if !s.Managed || (data != nil && s.Policy(data.GetAnnotations()) != v1alpha1.RetentionRetain) {
+			return
+		}
+		switch {
 		case wasReady && data.GetDeletionTimestamp() == nil:
 			list = append(list, v1alpha1.ProtectedData{Kind: s.Kind.Kind, UID: string(data.GetUID())})
 		case before >= 0:
@@ -47,17 +50,17 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if uid == "" || VolumeSource(app, snap) != nil {
 		return nil
 	}
-	wayBack := fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s",
+	advice := fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s",
 		apply.OwnerAnnotation, app.Name)
 	switch last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{}); {
 	case last.LastSuccessfulBackup != nil:
-		wayBack = fmt.Sprintf("To restore its backup of %s, set spec.volume.restore: {repository: %s}. %s",
-			last.LastSuccessfulBackup.UTC().Format(time.RFC3339), last.Repository, wayBack)
+		advice = fmt.Sprintf("To restore its backup of %s, set spec.volume.restore: {repository: %s}. %s",
+			last.LastSuccessfulBackup.UTC().Format(time.RFC3339), last.Repository, advice)
 	case last.PreviousRepository != "":
-		wayBack = fmt.Sprintf("No backup of it was seen. The last repository with a backup is older: "+
-			"spec.volume.restore: {repository: %s}. %s. %s", last.PreviousRepository, spec.EarlierFolderAdvice, wayBack)
+		advice = fmt.Sprintf("No backup of it was seen. The last repository with a backup is older: "+
+			"spec.volume.restore: {repository: %s}. %s. %s", last.PreviousRepository, spec.EarlierFolderAdvice, advice)
 	}
-	problem := dataLost(app, s, uid, wayBack)
+	problem := dataLost(app, s, uid, advice)
 	// The user may recreate the claim manually. That claim would lack the operator's label and would not trigger a
 	// watch event, so the operator polls for it.
 	problem.After = status.PollInterval
@@ -127,11 +130,11 @@ func startEmptyUIDs(app *v1alpha1.Application) []string {
 	return strings.Fields(strings.ReplaceAll(app.Annotations[v1alpha1.AnnotationStartEmpty], ",", " "))
 }
 
-// dataLost builds the DataLost problem for a database or volume. The wayBack parameter is a sentence that tells the
+// dataLost builds the DataLost problem for a database or volume. The advice parameter is a sentence that tells the
 // user how to recover the data.
-func dataLost(app *v1alpha1.Application, s spec.DataService, uid, wayBack string) *status.Error {
+func dataLost(app *v1alpha1.Application, s spec.DataService, uid, advice string) *status.Error {
 	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
-		s.Ref, s.Block, wayBack, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
+		s.Ref, s.Block, advice, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
 }
 
 // inArchive returns " in ARCHIVE" for use at the end of a sentence. It returns "" if the archive name is empty.

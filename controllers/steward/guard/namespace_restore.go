@@ -37,7 +37,7 @@ const (
 // case if the Application is new, or if it has been waiting for that data service since it was created.
 func mayAwaitRestore(app *v1alpha1.Application, s spec.DataService) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, s.Condition)
-	return app.Status.Effective == nil || c != nil && c.Reason == v1alpha1.ReasonDataNotRestored
+	return app.Status.Effective == nil || (c != nil && c.Reason == v1alpha1.ReasonDataNotRestored)
 }
 
 // mayAwaitSecrets reports whether the operator may still wait for a backup tool to restore Secrets. The Application
@@ -103,10 +103,10 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
 	isVolume := s.Ref == spec.Volume(app).Ref
-	fromArchive := isDatabase && app.Spec.Database.Restore != nil || isVolume && app.Spec.Volume.Restore != nil
+	fromArchive := (isDatabase && app.Spec.Database.Restore != nil) || (isVolume && app.Spec.Volume.Restore != nil)
 	// The restore field of a saved spec may refer to an old backup, and restoring that backup would discard newer data.
 	// The field therefore ends the wait only after the user has edited the spec.
-	answered := fromArchive && app.Generation > 1
+	isRestoreConfirmed := fromArchive && app.Generation > 1
 	switch {
 	case isDatabase && len(saved.Claims) > 0:
 		return dataNotRestored(app, s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
@@ -118,7 +118,7 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 		return nil
 	case isDatabase && saved.Credentials && !fromArchive:
 		return dataNotRestored(app, s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
-	case !saved.Application, answered:
+	case !saved.Application, isRestoreConfirmed:
 		return nil
 	case fromArchive:
 		return dataNotRestored(app, s, "the Application is a copy of one that has run", "To use spec."+s.Block+".restore instead")
@@ -127,12 +127,12 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 }
 
 // dataNotRestored builds the DataNotRestored problem for a data service that waits for a backup tool to restore it. The
-// sign parameter describes the evidence that a restore is in progress. The last parameter is the phrase that precedes
-// the command with which the user can end the wait.
-func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, otherwise string) *status.Error {
+// sign parameter describes the evidence that a restore is in progress. The commandIntro parameter is the phrase that
+// precedes the command with which the user can end the wait.
+func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, commandIntro string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
 		"%s is not created, because %s: restore the saved %s. %s: %s",
-		s.Ref, sign, s.Kind.Kind, otherwise, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, string(app.UID)))
+		s.Ref, sign, s.Kind.Kind, commandIntro, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, string(app.UID)))
 	problem.After = savedObjectsInterval
 	return problem
 }

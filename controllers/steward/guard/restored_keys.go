@@ -94,7 +94,8 @@ func doubtfulKeys(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSer
 	hasOurName := strings.HasSuffix(data, spec.FolderName(app.Namespace, s.Name)) || data == spec.FolderName04(app.Namespace, s.Name)
 	return slices.DeleteFunc(GeneratedKeys(app, snap), func(key v1alpha1.GeneratedKey) bool {
 		generated := generatedAt(app, snap, key)
-		return generated.IsZero() || hasOurName && (begun.After(generated) || begun.After(app.CreationTimestamp.Time))
+		matchesData := hasOurName && (begun.After(generated) || begun.After(app.CreationTimestamp.Time))
+		return generated.IsZero() || matchesData
 	})
 }
 

@@ -45,6 +45,7 @@ func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Us
 			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
 				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
 		case use.Optional, exists && use.Key == "", keys.Has(use.Key):
+			continue
 		case use.Generated:
 			return status.Waiting("", notFound,
 				"the pods start when the credentials of the %s are in Secret %q, which its operator creates",

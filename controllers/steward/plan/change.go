@@ -55,7 +55,8 @@ func (c comparison) migrationRuns(job *child.Result) bool {
 	}
 	old := c.before.results.Find(job.Ref)
 	isEdited := job.Ref == spec.MigrationJob(c.after.app) && rollout.EditedSinceFailure(c.after.app, c.after.snap)
-	return old == nil || old.Err != nil || id(old) != id(job) || job.Obsolete && (c.after.snap.Retry || isEdited)
+	isRetried := job.Obsolete && (c.after.snap.Retry || isEdited)
+	return old == nil || old.Err != nil || id(old) != id(job) || isRetried
 }
 
 // migrationNotes returns the notes to show for a migration that will run. They point out that it retries a failed
@@ -113,8 +114,10 @@ func isOldProblem(before, after error) bool {
 // risks returns the warnings about a child that can be detected only by comparing the stored and the desired spec. The
 // plan shows them even if the child cannot be applied yet.
 func (c comparison) risks(ref kinds.Ref, change *preview.Change) []warning.Warning {
+	if c.noCluster {
+		return nil
+	}
 	switch policy := change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy]; {
-	case c.noCluster:
 	case change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) && policy == string(v1alpha1.RetentionDelete):
 		return []warning.Warning{warning.Data("its data will be destroyed with its block or the Application")}
 	case slices.Contains(kinds.Routes, ref.Kind) && change.Action != preview.Unchanged:
@@ -135,7 +138,7 @@ func (c comparison) queueGrows(change *preview.Change) bool {
 		return false
 	}
 	existing := c.before.snap.Queue
-	return change.Touches("spec.replicas") || existing != nil && existing.Spec.Replicas == 1
+	return change.Touches("spec.replicas") || (existing != nil && existing.Spec.Replicas == 1)
 }
 
 // consequences returns notes that explain how the change to a child affects stored data, for example that a database is

@@ -71,14 +71,13 @@ func (p *previewer) guesses(desired *v1alpha1.Application) (guesses []guess) {
 			guesses = append(guesses, permitsKeys)
 		}
 	}
-	switch {
-	case desired.Spec.Network == nil:
-	case p.hasReason(v1alpha1.ConditionNetworkReady, v1alpha1.ReasonPeersUnknown):
-		guesses = append(guesses, lacksPeers)
-	default:
-		guesses = append(guesses, namesPeers)
+	if desired.Spec.Network == nil {
+		return guesses
 	}
-	return guesses
+	if p.hasReason(v1alpha1.ConditionNetworkReady, v1alpha1.ReasonPeersUnknown) {
+		return append(guesses, lacksPeers)
+	}
+	return append(guesses, namesPeers)
 }
 
 // assumeRouteAndPeers fills in the route and network settings of the site if they are unknown. It infers from the

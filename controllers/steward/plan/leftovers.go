@@ -27,10 +27,11 @@ import (
 // has happened to them by the end of the rollout, and marks the changes that wait for the migration.
 func (c comparison) leftovers(ctx context.Context, existing sets.Set[kinds.Ref]) (changes []preview.Change) {
 	steps := c.after.finalSteps(existing)
-	waitsNow := c.after.keptDuringMigration(existing)
+	keptForMigration := c.after.keptDuringMigration(existing)
 	for _, step := range steps {
 		if change := c.leftover(&step); change != nil {
-			change.AfterMigration = waitsNow.Has(step.Ref) || waitsNow != nil && c.staysWithHiddenProcess(ctx, step.Ref)
+			change.AfterMigration = keptForMigration.Has(step.Ref) ||
+				(keptForMigration != nil && c.staysWithHiddenProcess(ctx, step.Ref))
 			changes = append(changes, *change)
 		}
 	}
@@ -117,6 +118,7 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 	case step.Ref == spec.VolumeBackupJob(c.after.app):
 		return nil
 	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheckRef(c.after.app):
+		return change
 	case step.Verb == decide.Destroy:
 		change.Destroys = true
 	case step.Verb == decide.Retain && !retention.IsRetained(c.after.facts.Leftovers.Data[step.Ref]):

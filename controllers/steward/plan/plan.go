@@ -138,7 +138,7 @@ func (c comparison) baseline(ctx context.Context, res *child.Result) *unstructur
 func (c comparison) exists(ctx context.Context, ref kinds.Ref) bool {
 	old := c.before.results.Find(ref)
 	isVisible := c.before.snap.Objects[ref] != nil || c.after.snap.Objects[ref] != nil
-	return isVisible || old != nil && old.Ours && c.hidden(ctx, ref)
+	return isVisible || (old != nil && old.Ours && c.hidden(ctx, ref))
 }
 
 // existing returns the children that exist before any of them are pruned. It includes children that the user may not

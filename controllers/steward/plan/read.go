@@ -148,7 +148,7 @@ func (p *previewer) outcomeOf(ctx context.Context, app *v1alpha1.Application, is
 // operator will create it. A child that cannot be applied is assumed to exist only if the user may not read it and the
 // stored status lists it.
 func (p *previewer) willExist(ctx context.Context, o *outcome, res *child.Result) bool {
-	if res.Err != nil || o.migrationFailed && o.held.Has(res.Ref) {
+	if res.Err != nil || (o.migrationFailed && o.held.Has(res.Ref)) {
 		return slices.Contains(p.stored.Status.Children, res.String()) && p.hidden(ctx, res.Ref)
 	}
 	return true

@@ -57,7 +57,7 @@ func (p *previewer) assumeSite(ctx context.Context, snap *live.Snapshot) {
 		snap.Site.BackupStore = cmp.Or(store, "unknown")
 		snap.Site.SELinux = volume.UsesSELinux(p.stored, snap)
 	}
-	if !p.siteKnown || p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore)) {
+	if !p.siteKnown || (p.reader.Site.BackupStore != "" && p.hidden(ctx, kinds.ObjectStore.Named(p.reader.Site.BackupStore))) {
 		snap.BackupStoreExists = !p.hasReason(v1alpha1.ConditionBackupReady, v1alpha1.ReasonNoBackupStore)
 	}
 	if !p.siteKnown && slices.Contains(p.stored.Status.Children, monitoring.ProbeRef(p.stored).String()) {
@@ -74,8 +74,11 @@ func (p *previewer) assumeMigration(ctx context.Context, snap *live.Snapshot) {
 		spec.Database(p.stored).Ref,
 		spec.Volume(p.stored).Ref,
 	}
+	isHidden := func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }
+	if p.stored.Spec.Migration == nil || !slices.ContainsFunc(records, isHidden) {
+		return
+	}
 	switch {
-	case p.stored.Spec.Migration == nil, !slices.ContainsFunc(records, func(ref kinds.Ref) bool { return p.hidden(ctx, ref) }):
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonReady):
 		snap.Migration = endedMigration(p.stored, snap, batchv1.JobComplete)
 	case p.hasReason(v1alpha1.ConditionMigrationReady, v1alpha1.ReasonMigrationFailed):

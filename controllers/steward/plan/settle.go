@@ -74,7 +74,7 @@ func assumeKeys(app *v1alpha1.Application, end *live.Snapshot, facts *applicatio
 	existing := end.Keys
 	end.Keys = maps.Clone(existing)
 	for _, use := range uses {
-		if unknown(use.Ref) || use.Generated && existing[use.Ref] == nil {
+		if unknown(use.Ref) || (use.Generated && existing[use.Ref] == nil) {
 			end.Keys[use.Ref] = end.Keys[use.Ref].Union(sets.New(use.Key))
 		}
 	}

@@ -22,32 +22,31 @@ func (c comparison) addWarnings(changes []preview.Change) {
 	for _, all := range c.before.results.Warnings() {
 		before.Insert(all...)
 	}
-	isSetOff := func(w warning.Warning) bool { return w.Pending && c.after.choice.RollbackTo == 0 }
-	isBrought := func(w warning.Warning) bool { return !before.Has(w) || isSetOff(w) }
+	isTriggered := func(w warning.Warning) bool { return w.Pending && c.after.choice.RollbackTo == 0 }
+	isIntroduced := func(w warning.Warning) bool { return !before.Has(w) || isTriggered(w) }
 	for condition, all := range c.after.results.Warnings() {
 		// A condition with too many warnings ends with a hint that gives their number. No child causes that hint, so it
 		// is attached to the same child as the previous warning.
 		i := 0
-		for _, w := range shownWarnings(condition, all, isBrought) {
+		for _, w := range shownWarnings(condition, all, isIntroduced) {
 			causesIt := func(res child.Result) bool { return res.Condition == condition && slices.Contains(res.Warnings, w) }
 			if found := slices.IndexFunc(c.after.results, causesIt); found >= 0 {
 				i = found
 			}
 			change := &changes[i]
 			hasIt := func(stored metav1.Condition) bool { return strings.Contains(stored.Message, w.Text) }
+			// A warning that matches no case is not shown. It is not new, yet the stored status does not contain it, so
+			// it may have been produced only because the user cannot read some object.
 			switch {
 			case !before.Has(w):
 				change.Warn(w)
-			case isSetOff(w):
+			case isTriggered(w):
 				change.Warnings = append(change.Warnings, w)
 			case slices.ContainsFunc(c.stored.Status.Conditions, hasIt), slices.Contains(ofMigration, w):
 				change.Standing = append(change.Standing, w)
 				// The warnings for a changed route also include those that applied before the change. Remove the
 				// duplicate, so that it is not reported as new.
 				change.Warnings = slices.DeleteFunc(change.Warnings, func(risk warning.Warning) bool { return risk == w })
-			// The stored status does not contain this warning. It may have been produced only because the user cannot
-			// read some object, so it is not shown.
-			default:
 			}
 		}
 	}
@@ -55,10 +54,10 @@ func (c comparison) addWarnings(changes []preview.Change) {
 
 // shownWarnings returns the warnings that the message of a condition will show, whose number is limited. It adds the
 // most severe warning that the change introduces, so that existing warnings cannot hide it.
-func shownWarnings(condition string, all []warning.Warning, isBrought func(warning.Warning) bool) []warning.Warning {
+func shownWarnings(condition string, all []warning.Warning, isIntroduced func(warning.Warning) bool) []warning.Warning {
 	shown := warning.Shown(condition, all)
 	sorted := warning.Sort(all)
-	if i := slices.IndexFunc(sorted, isBrought); i >= 0 && !slices.Contains(shown, sorted[i]) {
+	if i := slices.IndexFunc(sorted, isIntroduced); i >= 0 && !slices.Contains(shown, sorted[i]) {
 		shown = append(shown, sorted[i])
 	}
 	return shown

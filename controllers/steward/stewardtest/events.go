@@ -84,8 +84,8 @@ func (f *Fixture) SetPeers(values ...string) {
 
 // TakeDefaults sets the annotation that opts the Application in to the defaults of an operator version. It removes all
 // other annotations from the Application.
-func (f *Fixture) TakeDefaults(release string) {
-	f.App.Annotations = map[string]string{v1alpha1.AnnotationTakeDefaults: release}
+func (f *Fixture) TakeDefaults(version string) {
+	f.App.Annotations = map[string]string{v1alpha1.AnnotationTakeDefaults: version}
 }
 
 // AskToRetry requests a retry of failed operations, as "kubectl terdut reconcile" does.

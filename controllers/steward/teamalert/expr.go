@@ -55,7 +55,7 @@ func confine(text, namespace string) (string, error) {
 		return "", err
 	}
 	if err = checkResult(expr); err != nil {
-		return "", at(text, 0, err)
+		return "", withPosition(text, 0, err)
 	}
 	c := &checker{text: text, namespace: namespace, joinsByNamespace: joinsByNamespace(expr), labelCopies: 1, patterns: patterns}
 	if err = parser.Walk(c, expr, nil); err != nil {
@@ -86,7 +86,7 @@ func (c *checker) Visit(node parser.Node, path []parser.Node) (parser.Visitor, e
 		return c, nil
 	}
 	if err := c.checkNode(node, path); err != nil {
-		return nil, at(c.text, int(node.PositionRange().Start), err)
+		return nil, withPosition(c.text, int(node.PositionRange().Start), err)
 	}
 	return c, nil
 }

@@ -29,10 +29,10 @@ func parse(text string) (parser.Expr, []pattern, error) {
 	masked, hidden := maskPatterns(text)
 	expr, err := parser.NewParser(parser.Options{}).ParseExpr(masked)
 	if all, ok := errors.AsType[parser.ParseErrors](err); ok && len(all) > 0 {
-		return nil, nil, at(text, int(all[0].PositionRange.Start), all[0].Err)
+		return nil, nil, withPosition(text, int(all[0].PositionRange.Start), all[0].Err)
 	}
 	if err != nil {
-		return nil, nil, at(text, 0, err)
+		return nil, nil, withPosition(text, 0, err)
 	}
 	var patterns []pattern
 	parser.Inspect(expr, func(node parser.Node, _ []parser.Node) error {

@@ -52,11 +52,11 @@ func checkPatterns(text string, patterns []pattern) error {
 	for _, p := range patterns {
 		parsed, err := parseRegexp(p.text)
 		if err != nil {
-			return at(text, p.offset, err)
+			return withPosition(text, p.offset, err)
 		}
 		size += sizeOf(parsed)
 		if size > maxRegexpSize {
-			return at(text, p.offset, errors.New(
+			return withPosition(text, p.offset, errors.New(
 				"the regular expressions are too large: shorten them, or use + in place of a count such as {100}"))
 		}
 	}

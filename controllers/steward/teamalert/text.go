@@ -30,17 +30,17 @@ func checkTemplates(text string) error {
 		switch {
 		// YAML parsers reject these characters.
 		case unicode.IsControl(r) && !strings.ContainsRune("\t\r\n", r), r == '\ufffe', r == '\uffff':
-			return at(text, i, fmt.Errorf("the character %U cannot be shown: remove it", r))
+			return withPosition(text, i, fmt.Errorf("the character %U cannot be shown: remove it", r))
 		case strings.HasPrefix(text[i:], "{{") && !permittedTemplate.MatchString(text[i:]):
-			return at(text, i, errors.New("this template is not permitted: use {{ $value }}, {{ $value | humanize }}, "+
+			return withPosition(text, i, errors.New("this template is not permitted: use {{ $value }}, {{ $value | humanize }}, "+
 				`{{ $value | printf "%.2f" }} or {{ $labels.name }}`))
 		}
 	}
 	return nil
 }
 
-// at prefixes an error with the line and column that correspond to a byte offset in text.
-func at(text string, offset int, mistake error) error {
+// withPosition prefixes an error with the line and column that correspond to a byte offset in text.
+func withPosition(text string, offset int, mistake error) error {
 	lines := strings.Split(text[:min(max(offset, 0), len(text))], "\n")
 	column := utf8.RuneCountInString(lines[len(lines)-1]) + 1
 	return fmt.Errorf("line %d, column %d: %w", len(lines), column, mistake)

@@ -35,12 +35,12 @@ func MonitorRetained(
 	}
 	for _, monitor := range RetainedRefs(app) {
 		seen, err := reader.Get(ctx, app, monitor, reader.Cached)
+		mayWrite := err == nil && reader.Watches.Has(monitor.Kind) &&
+			(seen == nil || seen.GetAnnotations()[apply.OwnerAnnotation] == ref.Kind.Kind+"/"+ref.Name)
 		switch {
-		case err != nil, !reader.Watches.Has(monitor.Kind):
-		case seen != nil && seen.GetAnnotations()[apply.OwnerAnnotation] != ref.Kind.Kind+"/"+ref.Name:
-		case isRetained:
+		case mayWrite && isRetained:
 			_, err = applier.For(cluster).ApplyData(ctx, renderRetained(app, snap.Site, cluster.GetUID(), monitor), seen)
-		case seen != nil:
+		case mayWrite && seen != nil:
 			err = apply.Delete(ctx, w.Client, seen, apply.Background)
 		}
 		// Ignore a rejected write, which happens for example in a terminating namespace. The error would otherwise

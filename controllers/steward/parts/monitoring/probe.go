@@ -88,8 +88,10 @@ func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts []string
 	}
 	var internal, unlisted []string
 	for _, host := range app.Spec.Route.Hostnames {
+		if strings.HasPrefix(host, "*") || slices.Contains(hosts, host) {
+			continue
+		}
 		switch {
-		case strings.HasPrefix(host, "*"), slices.Contains(hosts, host):
 		case !site.IsOutsideName(host):
 			internal = append(internal, host)
 		case !prober.MayProbe(host):

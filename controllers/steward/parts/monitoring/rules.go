@@ -93,8 +93,10 @@ func watchedParts(
 		if app.Spec.Suspended || snap.PodsOf(app, p.Ref).IsGated() {
 			parts.Stopped = append(parts.Stopped, p.Name)
 		}
+		if snap.Foreign.Has(p.Ref) {
+			continue
+		}
 		switch name := strings.TrimPrefix(p.Name, app.Name+"-"); {
-		case snap.Foreign.Has(p.Ref):
 		case p.IsWorkload():
 			parts.Workload = true
 			parts.Requests = ScrapeEndpoint(app, p) != nil
@@ -103,8 +105,7 @@ func watchedParts(
 			parts.Workers = append(parts.Workers, name)
 			parts.Deployments = append(parts.Deployments, watchedDeployment(app, snap, choice, p, name))
 		// A suspended job has no alerts, because there would be no later successful run to resolve them.
-		case process.IsSuspendedJob(app, snap, p):
-		default:
+		case !process.IsSuspendedJob(app, snap, p):
 			parts.Jobs = append(parts.Jobs, name)
 			if problem := snap.PodsOf(app, p.Ref).Run.Problem; problem != nil && problem.Reason == v1alpha1.ReasonJobNotStarted {
 				parts.JobsNotStarted = append(parts.JobsNotStarted, name)
@@ -116,7 +117,9 @@ func watchedParts(
 
 // drainingDeployments returns the names of the Deployments that may have no ready pod while an old pod terminates,
 // without this being an outage. These Deployments use the Recreate strategy and do not serve requests.
-func drainingDeployments(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process) (names []string) {
+func drainingDeployments(
+	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process,
+) (names []string) {
 	for _, p := range running {
 		if p.Kind == kinds.Deployment && !servesRequests(p) && process.Recreates(app, snap, choice, p) {
 			names = append(names, p.Name)
