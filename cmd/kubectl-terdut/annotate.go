@@ -173,7 +173,7 @@ func (p *plugin) request(
 	return waiter.UntilHandled(ctx, r, request)
 }
 
-// tell prints the name of a resource followed by predicate, such as "is resumed". For JSON or YAML output, it prints
+// tell prints the name of a resource, followed by a predicate such as "is resumed". For JSON or YAML output, it prints
 // the resource in the format of the status command instead.
 func (p *plugin) tell(r *resource.Resource, predicate string) error {
 	return p.print(r, false, func() { p.say("%s %s", r.Key(), predicate) })

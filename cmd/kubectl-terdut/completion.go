@@ -57,8 +57,8 @@ func completeKubeconfig[T any](p *plugin, section func(*clientcmdapi.Config) map
 	}
 }
 
-// completeRevision provides shell completion for rollback --to. It suggests the revisions that can be rolled back to,
-// each with its image as the description.
+// completeRevision provides shell completion for rollback --to. It suggests each revision whose pods were all ready at
+// some point, except for the revision that the current spec describes. The image is shown next to each suggestion.
 func (p *plugin) completeRevision(cmd *cobra.Command, args []string, _ string) (out []string, _ cobra.ShellCompDirective) {
 	p.overrides.Timeout = completionTimeout
 	_, found, err := p.readRevisions(cmd.Context(), args)

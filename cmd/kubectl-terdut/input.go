@@ -50,8 +50,8 @@ func (p *plugin) checkStrict(in *input) error {
 		strings.Join(p.severe, "\n  "))
 }
 
-// read reads the manifests, and prints the warnings about their YAML. With --strict, any such warning is an error.
-// namespace is assumed for objects that do not specify one.
+// read reads the manifests, and prints the warnings about their YAML. With --strict, any such warning is an error. When
+// it looks for duplicates, it assumes that objects without a namespace are in the given namespace.
 func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manifest.Manifest, error) {
 	manifests, warnings, err := in.Read(ctx, namespace)
 	p.warn(warnings...)
@@ -61,7 +61,8 @@ func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manif
 	return manifests, err
 }
 
-// printNotes prints warnings about likely mistakes in the manifests that only the plugin detects, and not the operator.
+// printNotes prints warnings about likely mistakes in the manifests. Only the plugin detects these mistakes; the
+// operator does not report them.
 func (p *plugin) printNotes(manifests []manifest.Manifest) {
 	for _, m := range manifests {
 		for _, note := range warning.Sort(m.Notes()) {

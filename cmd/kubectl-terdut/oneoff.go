@@ -93,8 +93,8 @@ func databaseImageFlag(cmd *cobra.Command, options *oneoff.Database) {
 
 func (p *plugin) hasTerminal() bool { return terminal.Is(os.Stdin) && terminal.Is(p.out) }
 
-// oneOff adds the shared flags and the RunE function to a command that runs something in a temporary pod. run receives
-// the arguments that follow "--".
+// oneOff adds the shared flags and the RunE function to a command that runs something in a temporary pod. The `run`
+// callback receives the arguments that follow "--".
 func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Runner, []string) error) *cobra.Command {
 	runner := &oneoff.Runner{In: os.Stdin, Out: p.out, Err: p.errOut, Status: p.messages()}
 	cmd.Flags().DurationVar(&runner.Limit, "timeout", time.Hour, "time after which the command is stopped")

@@ -74,8 +74,8 @@ func (p *plugin) render() *cobra.Command {
 	return cmd
 }
 
-// validate defaults and validates the manifests without a cluster. It prints all validation errors, and returns an
-// error if there are any.
+// validate applies the CRD defaults to the manifests, and validates them without a cluster. It prints all validation
+// errors, and returns an error if there are any.
 func (p *plugin) validate(ctx context.Context, manifests []manifest.Manifest) error {
 	count := 0
 	for _, m := range manifests {

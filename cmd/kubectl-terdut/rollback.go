@@ -73,7 +73,8 @@ func (p *plugin) rollback() *cobra.Command {
 			}
 			err = p.awaitRollback(cmd.Context(), c, found, rollback.To, timeout)
 			notice := found.MigrationNotice(cmd.Context(), c)
-			// Append the notice to the error, so that it remains the last thing that the user reads.
+			// The error is printed last. If a migration is still running, append that notice to the error so that the
+			// user does not miss it.
 			if err != nil && notice != "" {
 				return fmt.Errorf("%w. %s", err, notice)
 			}

@@ -90,7 +90,8 @@ func (p *plugin) selection(ctx context.Context, args []string, in *input, select
 	return s, err
 }
 
-// identities reads the manifests, and returns those of the operator's resources in them that have a status.
+// identities reads the manifests, and returns the operator's custom resources in them. It skips kinds that have no
+// status, such as AppClass.
 func (p *plugin) identities(ctx context.Context, in *input, namespace string) ([]*unstructured.Unstructured, error) {
 	manifests, err := p.read(ctx, in, namespace)
 	if err != nil {
@@ -146,8 +147,8 @@ func (p *plugin) warnOfForbidden(report *status.Report) {
 	}
 }
 
-// formatStatus formats a report in the format selected by --output. If now is zero, it shows timestamps instead of
-// ages.
+// formatStatus formats a report in the format selected by --output. If the `now` parameter is zero, it shows timestamps
+// instead of ages.
 func (p *plugin) formatStatus(report *status.Report, now time.Time) (string, error) {
 	switch {
 	case p.isForPrograms():

@@ -9,7 +9,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/cmd/kubectl-terdut/internal/plan"
 )
 
-// check defaults and validates a manifest locally, without a cluster, and prints its validation errors.
+// check applies the CRD defaults to a manifest, and validates it without a cluster. It prints the validation errors,
+// and returns an error if there are any.
 func (p *plugin) check(ctx context.Context, m manifest.Manifest) error {
 	var mistakes []string
 	for _, mistake := range admission.Admit(ctx, m.Unstructured) {

@@ -122,8 +122,10 @@ func run(s settings) error {
 }
 
 // runUntilChange runs the manager until ctx is canceled, or until the operator loses or regains access to a watched
-// namespace. In the second case it returns an error, so that the operator restarts. The namespace check runs in its own
-// goroutine, because the manager would not start it until its caches have synced.
+// namespace. In the second case it returns an error, so that the operator restarts.
+//
+// The namespace check runs outside the manager. The manager would start it only after the caches have synced, and the
+// cache of an unreadable namespace never syncs.
 func runUntilChange(ctx context.Context, mgr ctrl.Manager, namespaces *controllers.NamespaceCheck, unreadable []string) error {
 	running, stop := context.WithCancel(ctx)
 	changed := make(chan error, 1)

@@ -111,7 +111,7 @@ func placesOf(block *location, name string) []string {
 		places = append(places, l.field(name).path)
 	}
 	for outer := block.parent; outer != nil && len(places) == 0; outer = outer.parent {
-		// If the outer object already sets the field, as with kind, the user did not mean that field.
+		// Do not suggest a field that the outer object already sets, such as the top-level `kind`.
 		if has(outer) && outer.field(name).value == nil {
 			places = append(places, outer.field(name).path)
 		}
@@ -133,8 +133,9 @@ func unknownKind(written schema.GroupVersionKind) string {
 	return fmt.Sprintf("%s: the operator has %s", problem, strings.Join(kinds, ", "))
 }
 
-// nearest returns the name that word is most likely a misspelling of, or "" if no name is similar. A name is similar if
-// at most about a third of its letters differ, or if one string contains the other and has at least three letters.
+// nearest returns the name that the given word is most likely a misspelling of, or "" if no name is similar. A name is
+// similar if at most about a third of its letters differ. It is also similar if one string contains the other, provided
+// that both have at least three letters.
 func nearest(word string, names []string) string {
 	word = strings.ToLower(word)
 	best := ""

@@ -102,8 +102,8 @@ func serverCommand(r *resource.Resource, reason string) string {
 	return ""
 }
 
-// waits reports whether reason only means that r is waiting for its server or team, and doctor checks that server or
-// team too. The problem is then reported for the server or team instead.
+// waits reports whether a condition reason only means that r is waiting for its server or team, and that server or team
+// is among the resources that doctor checks. The problem is then reported for the server or team instead of r.
 func (s *cluster) waits(r *resource.Resource, reason string) bool {
 	if reason != v1alpha1.ReasonWaitingForServer && reason != v1alpha1.ReasonWaitingForTeam {
 		return false
@@ -141,7 +141,8 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 		check(ntfyOf(r) == No, "it pages nobody, because it has no ntfy server",
 			"kubectl -n NS edit tsrv NAME"+forPlatform+": spec.notify.ntfyURL"+orManifest)
 	case r.Is(resource.Team) && meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionCannotPage) == nil:
-		// With that condition, the operator has asked the server.
+		// This check is only for teams without a CannotPage condition. If the condition exists, the operator already
+		// reports whether the team can page, and its report takes the policy on terdut-server into account.
 		check(has(resource.Source) && !has(resource.Rule) && !s.isForbidden(resource.Rule.Kind),
 			"it gets alerts and has no TerdutEscalationRule: nobody is paged, unless its policy was set by hand",
 			"kubectl explain tesc.spec")

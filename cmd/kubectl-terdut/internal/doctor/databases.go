@@ -24,7 +24,8 @@ type retainedDatabase struct {
 	cluster *unstructured.Unstructured
 	// users lists the kind and name of each object that uses the credentials of the database.
 	users []string
-	// mayHaveMoreUsers is true if users may be incomplete, because some Applications or Deployments could not be read.
+	// mayHaveMoreUsers is true if the list of users may be incomplete, because some Applications or Deployments could
+	// not be read.
 	mayHaveMoreUsers bool
 }
 

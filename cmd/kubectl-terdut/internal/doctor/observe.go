@@ -37,8 +37,8 @@ type cluster struct {
 	// crds holds the metadata of all CRDs in the cluster.
 	crds      metav1.PartialObjectMetadataList
 	operators []operators.Operator
-	// images contains the images of all Deployments and StatefulSets. The value is true if at least one of those that
-	// use the image has an available pod.
+	// images contains the images of all Deployments and StatefulSets. The value for an image is true if at least one
+	// Deployment or StatefulSet with that image has an available pod.
 	images map[string]bool
 	// retained lists the databases that are still running although no Application manages them.
 	retained []retainedDatabase
@@ -56,7 +56,7 @@ type scope int
 const (
 	everywhere scope = iota
 	inNamespace
-	// children selects the objects in the checked namespace that the operator has created.
+	// children limits the list to the checked namespace, and to objects that the operator has created.
 	children
 )
 
@@ -193,7 +193,7 @@ func (s *cluster) addServers(ctx context.Context, c client.Reader) error {
 }
 
 // add reads a custom resource, and adds it to s.resources if it exists. If the user has no permission to read it, add
-// records name in s.forbidden instead.
+// records the given name in s.forbidden instead.
 func (s *cluster) add(ctx context.Context, c client.Reader, identity *unstructured.Unstructured, name string) error {
 	r, err := resource.Get(ctx, c, identity)
 	if err == nil {

@@ -61,7 +61,7 @@ type Exporter struct {
 	unread error
 }
 
-// New returns an Exporter. It returns an error if the URL or the API key is malformed, and does not contact the server.
+// New returns an Exporter. It returns an error if the URL is malformed. It does not contact the server.
 func New(options Options) (*Exporter, error) {
 	recorder := &responseRecorder{}
 	clientOptions := []terdutapi.ClientOption{
@@ -85,7 +85,8 @@ func (e *Exporter) Run(ctx context.Context) (*Result, error) {
 	return &Result{Objects: e.out, Warnings: e.warnings(), Incomplete: e.unread}, nil
 }
 
-// teams exports every team on the terdut-server, together with the objects that belong to it.
+// teams exports the teams on the terdut-server, together with the objects that belong to them. It skips teams that the
+// operator is still creating or is retiring.
 func (e *Exporter) teams(ctx context.Context) error {
 	teams, err := e.api.ListTeams(ctx)
 	if err != nil {

@@ -28,7 +28,8 @@ import (
 type Draft struct {
 	// Server is the converted TerdutServer.
 	Server *unstructured.Unstructured
-	// Dropped contains a message for each Helm value that was not converted.
+	// Dropped contains a message for each Helm value that was not converted. Null and empty values are skipped without
+	// a message.
 	Dropped []string
 }
 
@@ -67,7 +68,8 @@ func readValues(name string) (*yaml.Node, error) {
 	var values *yaml.Node
 	for decoder := yaml.NewDecoder(bytes.NewReader(raw)); ; {
 		var document yaml.Node
-		// The document is also decoded into content, because that rejects duplicate keys and excessive use of aliases.
+		// Also decode the document into a plain Go value, because that rejects duplicate keys and excessive use of
+		// aliases.
 		var content any
 		parseErr := decoder.Decode(&document)
 		switch err = cmp.Or(parseErr, document.Decode(&content)); {
@@ -119,7 +121,7 @@ var renamed = map[string]string{
 // converter converts Helm values into a TerdutServer spec. It decodes each value into the type that the CRD schema
 // declares for its field.
 type converter struct {
-	// dropped contains a message for each Helm value that was not converted.
+	// dropped contains the messages for [Draft.Dropped].
 	dropped []string
 	// err describes the first value that has the wrong type.
 	err error

@@ -240,8 +240,8 @@ func argumentNotes(field string, command, args []string) []warning.Warning {
 		"write each word as an item, as in [bundle, exec, puma]", field)}
 }
 
-// variableNotes returns a hint for each variable reference, such as $HOME, that is not expanded without a shell. advice
-// is a format string that receives the name of the variable.
+// variableNotes returns a hint for each variable reference, such as $HOME, that is not expanded without a shell. The
+// `advice` parameter is a format string that receives the name of the variable.
 func variableNotes(field string, words []string, advice string) (notes []warning.Warning) {
 	for _, match := range shellVariable.FindAllStringSubmatch(strings.Join(words, " "), -1) {
 		name := match[1]

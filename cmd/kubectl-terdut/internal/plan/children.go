@@ -22,8 +22,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// NewCluster returns the view of the cluster that [Children] reads. c is nil if there is no cluster. planned are the
-// objects that are applied together.
+// NewCluster returns the view of the cluster that [Children] reads. Pass a nil client to work without a cluster. The
+// `planned` parameter lists all objects that the user is about to apply together.
 func NewCluster(c client.Client, planned []*unstructured.Unstructured) *preview.Cluster {
 	s := runtime.NewScheme()
 	utilruntime.Must(errors.Join(scheme.AddToScheme(s), steward.AddToScheme(s)))
@@ -36,8 +36,9 @@ func HasChildren(o *unstructured.Unstructured) bool {
 	return o.GetKind() == "Application" || o.GetKind() == "TerdutServer"
 }
 
-// Children predicts what happens to each object that the operator creates for a custom resource when desired is
-// applied. stored is nil for a new resource. flags is nil if the operator's settings are not known.
+// Children predicts what happens to each object that the operator creates for a custom resource when the desired
+// version of that resource is applied. The `stored` parameter is nil for a new resource, and `flags` is nil if the
+// operator's settings are not known.
 func Children(
 	ctx context.Context, cluster *preview.Cluster, flags *operators.Settings, stored, desired *unstructured.Unstructured,
 ) ([]preview.Change, error) {
@@ -74,9 +75,9 @@ func decodeBoth[T any](stored, desired *unstructured.Unstructured) (before, afte
 	return both[0], both[1], err
 }
 
-// DropSiteNotes removes the notes and warnings that appear only because o was rendered without any site settings, such
-// as a default Gateway. It renders o again for the fully configured site that the plan command assumes, and keeps only
-// the notes that appear there too.
+// DropSiteNotes removes the notes and warnings that appear only because o was rendered with empty site settings (the
+// operator's configuration for a cluster). It renders o again, this time assuming a fully configured cluster, and keeps
+// only the notes that appear in both results.
 func DropSiteNotes(ctx context.Context, o *unstructured.Unstructured, all []preview.Change) {
 	if !slices.ContainsFunc(all, func(child preview.Change) bool { return len(child.Notes) > 0 }) {
 		return
@@ -97,7 +98,8 @@ func DropSiteNotes(ctx context.Context, o *unstructured.Unstructured, all []prev
 }
 
 // Mistakes returns the operator's messages about invalid values in the spec, collected from the rendered objects. It
-// removes duplicates, which occur because the other processes inherit their settings from the workload.
+// removes duplicates, which occur because an Application's workers, jobs and migration inherit settings from its
+// workload.
 func Mistakes(children []preview.Change) (mistakes []string) {
 	for _, child := range children {
 		if child.Mistake != "" && child.Object != nil && !slices.Contains(mistakes, child.Mistake) {

@@ -26,9 +26,10 @@ import (
 // rollout keeps updating the status of the resource.
 var dryRunRetries = wait.Backoff{Steps: 20, Duration: 10 * time.Millisecond, Factor: 1.2, Jitter: 1}
 
-// DryRun overwrites o with the object that the API server would store if o were applied. It uses server-side apply if
-// the existing object was applied that way, and simulates client-side apply otherwise. It returns the currently stored
-// object, or nil if there is none. If that object is created, changed or deleted in the meantime, DryRun retries.
+// DryRun overwrites o with the object that the API server would store if o were applied. For an existing object, it
+// uses server-side apply if the object was applied that way, and simulates client-side apply otherwise. It returns the
+// currently stored object, or nil if there is none. If that object is created, changed or deleted in the meantime,
+// DryRun retries.
 //
 // Client-side apply is simulated with an update instead of a patch. A patch would avoid conflicts, but the API server's
 // error for an unknown field in a patch quotes the whole object.
@@ -86,7 +87,7 @@ func mainManager(o *unstructured.Unstructured) (main metav1.ManagedFieldsEntry) 
 	return main
 }
 
-// mergeClientSide overwrites o with the result of applying it to stored with kubectl's client-side apply. If stored has
+// mergeClientSide overwrites o with the result that kubectl's client-side apply would produce. If the stored object has
 // no last-applied-configuration annotation, for example because Helm created it, the whole spec is replaced. This
 // ensures that the plan never misses a section that was removed from the manifest.
 func mergeClientSide(stored, o *unstructured.Unstructured) error {

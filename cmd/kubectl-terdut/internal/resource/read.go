@@ -16,7 +16,7 @@ import (
 // ErrNotInstalled is returned if the cluster has none of the operator's CRDs installed.
 var ErrNotInstalled = errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context")
 
-// Get reads the custom resource that has the same kind, namespace and name as identity.
+// Get reads the custom resource that has the same kind, namespace and name as the given object.
 func Get(ctx context.Context, c client.Reader, identity *unstructured.Unstructured) (*Resource, error) {
 	o := Object(identity.GetAPIVersion(), identity.GetKind(), identity.GetNamespace(), identity.GetName())
 	if err := c.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
@@ -40,7 +40,8 @@ func (k *Kind) List(ctx context.Context, c client.Reader, namespace string) ([]*
 
 // List returns the operator's custom resources in a namespace, or in the whole cluster if namespace is "". Apps are
 // cluster-scoped, so they are included only in the second case. List also returns the kinds that the user has no
-// permission to list. If permissions prevent it from listing any kind at all, it returns an error.
+// permission to list. It returns an error if all installed kinds are forbidden, and [ErrNotInstalled] if none of the
+// operator's CRDs is installed.
 func List(ctx context.Context, c client.Client, namespace string) (all []*Resource, forbidden []string, _ error) {
 	var forbiddenErr error
 	hasRead := false

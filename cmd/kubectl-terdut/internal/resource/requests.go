@@ -52,7 +52,8 @@ func pending(o *unstructured.Unstructured) []Request {
 // Awaits reports whether the given request is set on the resource and the operator has not finished handling it.
 func (r *Resource) Awaits(request Request) bool { return slices.Contains(r.Pending, request) }
 
-// Command returns a `kubectl terdut` command line that runs verb on an object of this kind, ready to copy and paste.
+// Command returns a `kubectl terdut` command line, ready to copy and paste, that runs the given subcommand on an object
+// of this kind.
 func (k *Kind) Command(verb string, o metav1.Object) string {
 	command := "kubectl terdut " + verb
 	if o.GetNamespace() != "" {

@@ -30,8 +30,9 @@ const Interval = time.Second
 // ConfigMap. If the ConfigMap has just changed, the resulting restart appears in the status within this many polls.
 const restartReads = int((process.ConfigMapDelay + 3*time.Second) / Interval)
 
-// recentChange is the maximum age of a change to a database for which `status --wait` also waits until the database has
-// restarted. The limit prevents an old change from blocking the wait for a later release.
+// recentChange limits which database restarts `status --wait` waits for. A restart is awaited only if the database was
+// changed at most this long before the wait began. This prevents an old change from blocking the wait for a later
+// release.
 const recentChange = 5 * time.Minute
 
 // Waiter polls the cluster until resources reach a state. All fields are required.
@@ -115,8 +116,8 @@ func IsPassing(err error) bool {
 // over.
 type Look = func(context.Context) (awaited string, err error)
 
-// Poll calls look repeatedly until nothing is pending. It retries after transient errors. It returns an error if look
-// fails permanently, the timeout expires or the context is canceled.
+// Poll calls the `look` function repeatedly until nothing is pending. It retries after transient errors. It returns an
+// error if a call fails permanently, the timeout expires or the context is canceled.
 func (w Waiter) Poll(ctx context.Context, look Look) error {
 	pending, err := w.poll(ctx, look)
 	if pending != "" {
@@ -134,7 +135,8 @@ func Await(ctx context.Context, out *terminal.Output, interval, timeout time.Dur
 }
 
 func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
-	// The deadline is not passed to look. Requests have their own timeout, and a Timeout of 0 must still poll once.
+	// Do not put the deadline into the context of the polls. Requests have their own timeout, and a Timeout of 0 must
+	// still poll once.
 	deadline := time.After(w.Timeout)
 	for {
 		switch awaited, err := look(ctx); {
@@ -150,6 +152,7 @@ func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
 		w.Progress(pending)
 		select {
 		case <-time.After(w.Interval):
+			// Poll again.
 		case <-deadline:
 			return pending, nil
 		case <-ctx.Done():
@@ -158,9 +161,12 @@ func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
 	}
 }
 
-// awaited describes the first resource that is not ready yet, or returns "" if all are ready. It returns a permanent
-// error if a resource is not ready and is paused or stalled. A resource with a pending reconcile request is waited for
-// even if it is stalled, because the reconcile may resolve the failure.
+// awaited describes the first resource that is not ready yet or that has a pending reconcile request. It returns "" if
+// there is nothing to wait for.
+//
+// It returns a permanent error if a resource is not ready and is paused or stalled. However, a stalled resource is
+// still waited for while the operator has yet to handle a spec change or a reconcile request, because either may
+// resolve the failure.
 func (r *Report) awaited() (string, error) {
 	all := resource.Flatten(r.Roots)
 	var first string
@@ -188,9 +194,9 @@ func (r *Report) awaited() (string, error) {
 	return first, nil
 }
 
-// awaitedRestart returns a progress message for the first Application that uses a ConfigMap, or "" if there is none. If
-// that ConfigMap has just changed, the Application is about to restart, but its status does not show this until the
-// restart begins.
+// awaitedRestart returns a progress message for the first Application that uses a ConfigMap and is not suspended. It
+// returns "" if there is none. If that ConfigMap has just changed, the Application is about to restart, but its status
+// does not show this until the restart begins.
 func (r *Report) awaitedRestart() string {
 	for _, o := range resource.Flatten(r.Roots) {
 		app := &steward.Application{}
@@ -204,8 +210,9 @@ func (r *Report) awaitedRestart() string {
 	return ""
 }
 
-// awaitedDatabase returns a progress message for the first Application whose database is restarting because of a change
-// applied after since. It returns "" if there is none. It skips databases that the user cannot read.
+// awaitedDatabase returns a progress message for the first Application whose database is restarting, or may be about to
+// restart, because of a change applied after the given time. It returns "" if there is none. It skips databases that
+// the user cannot read.
 func (r *Report) awaitedDatabase(ctx context.Context, c client.Reader, since time.Time) (string, error) {
 	for _, o := range resource.Flatten(r.Roots) {
 		app := &steward.Application{}

@@ -9,8 +9,8 @@ import (
 // than long lines.
 const minColumns = 20
 
-// Wrap breaks text into lines that fit within width columns. It assumes that the text starts at column indent, and
-// indents the following lines to match. A width of 0 leaves the text unchanged.
+// Wrap breaks text into lines that fit the given width. The `indent` parameter is the column at which the text starts,
+// and the following lines are indented to match. A width of 0 leaves the text unchanged.
 //
 // A kubectl command is never split across lines, so that it can be copied. An image reference that is too long for a
 // line is shortened.
