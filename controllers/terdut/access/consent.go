@@ -10,8 +10,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/status"
 )
 
-// isAllowed reports whether TerdutTeams of a namespace may refer to a server. The labels of
-// the namespace count only if needsLabels says so.
+// isAllowed reports whether the TerdutTeams in a namespace may refer to a TerdutServer. The server's own namespace is
+// always allowed. The namespaceLabels argument is only used if needsLabels returns true.
 func isAllowed(namespace string, server *v1alpha1.TerdutServer, namespaceLabels map[string]string) bool {
 	if namespace == server.Namespace {
 		return true
@@ -21,14 +21,18 @@ func isAllowed(namespace string, server *v1alpha1.TerdutServer, namespaceLabels 
 	case v1alpha1.FromAll:
 		return true
 	case v1alpha1.FromSelector:
-		selector, err := metav1.LabelSelectorAsSelector(allowed.Selector) // nil selects nothing
+		// A nil selector matches no namespace.
+		selector, err := metav1.LabelSelectorAsSelector(allowed.Selector)
 		return err == nil && selector.Matches(labels.Set(namespaceLabels))
 	}
 	return false
 }
 
-// CheckSelector returns an error if the selector of allowedTeams is invalid, and so admits no namespace. The message leaves out the
-// parser's error, which names another label each time if several are invalid.
+// CheckSelector returns an error if the namespace selector in a TerdutServer's spec.allowedTeams is invalid. An invalid
+// selector matches no namespace.
+//
+// The message does not include the parser's error. If several labels are invalid, the parser reports a different one
+// each time, so the message would keep changing.
 func CheckSelector(server *v1alpha1.TerdutServer) error {
 	allowed := server.Spec.AllowedTeams.Namespaces
 	if _, err := metav1.LabelSelectorAsSelector(allowed.Selector); err != nil && allowed.From == v1alpha1.FromSelector {
@@ -39,13 +43,14 @@ func CheckSelector(server *v1alpha1.TerdutServer) error {
 	return nil
 }
 
-// needsLabels reports whether isAllowed looks at the labels of the namespace.
+// needsLabels reports whether the labels of a namespace are needed to decide whether a TerdutServer admits that
+// namespace.
 func needsLabels(namespace string, server *v1alpha1.TerdutServer) bool {
 	return namespace != server.Namespace && server.Spec.AllowedTeams.Namespaces.From == v1alpha1.FromSelector
 }
 
-// MayAdopt reports whether TerdutTeams of a namespace may take over an existing team that
-// no TerdutTeam has.
+// MayAdopt reports whether the TerdutTeams in a namespace may adopt the existing, unmanaged team with the given name.
+// The TerdutServer's own namespace may always do so. Other namespaces need a matching entry in spec.allowedTeams.adopt.
 func MayAdopt(namespace string, server *v1alpha1.TerdutServer, name string) bool {
 	return namespace == server.Namespace || slices.ContainsFunc(server.Spec.AllowedTeams.Adopt, func(g v1alpha1.AdoptionGrant) bool {
 		return g.Namespace == namespace && (len(g.Names) == 0 || slices.Contains(g.Names, name))

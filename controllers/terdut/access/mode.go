@@ -10,12 +10,14 @@ import (
 	terdut "git.ryuvia.com/niklas/terdut-operator/controllers/terdut/client"
 )
 
-// RequestedMode returns the credentials mode in the spec of a server.
+// RequestedMode returns spec.credentials.mode of a TerdutServer, which defaults to Auto.
 func RequestedMode(server *v1alpha1.TerdutServer) v1alpha1.CredentialsMode {
 	return cmp.Or(ptr.Deref(server.Spec.Credentials, v1alpha1.ServerCredentials{}).Mode, v1alpha1.CredentialsAuto)
 }
 
-// EffectiveMode returns which keys the namespaces of teams get. It resolves Auto by whether the server has service accounts.
+// EffectiveMode returns the credentials mode that applies to a server, which determines whether each team receives its
+// own API key. The mode Auto resolves to Scoped if the server supports service accounts, and to OperatorOnly if it does
+// not.
 func EffectiveMode(ctx context.Context, at *terdut.Server) (v1alpha1.CredentialsMode, error) {
 	if mode := RequestedMode(at.Object); mode != v1alpha1.CredentialsAuto {
 		return mode, nil

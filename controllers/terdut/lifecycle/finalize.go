@@ -20,10 +20,12 @@ import (
 
 // +kubebuilder:rbac:groups=apiextensions.k8s.io,resources=customresourcedefinitions,resourceNames=terdutalertsources.terdut.ryuvia.com;terdutdeadmanswitches.terdut.ryuvia.com;terdutescalationrules.terdut.ryuvia.com;terdutservers.terdut.ryuvia.com;terdutteams.terdut.ryuvia.com,verbs=get
 
-// cleanupRetry is the time between two attempts of a clean-up while its TerdutServer waits to be deleted.
+// cleanupRetry is the delay before a failed cleanup is retried while the TerdutServer is being deleted. The deletion of
+// the TerdutServer waits for that cleanup.
 const cleanupRetry = 10 * time.Second
 
-// Why a resource is released without its clean-up.
+// Reasons for removing a resource's finalizer without deleting its objects from the server. They are the values of the
+// reason label of the Released metric.
 const (
 	forceOrphan       = "ForceOrphan"
 	crdDeleted        = "CRDDeleted"
@@ -32,6 +34,7 @@ const (
 	serverTerminating = "ServerTerminating"
 )
 
+// orphanedBecause maps each reason for skipping a cleanup to its explanation in the Orphaned Event.
 var orphanedBecause = map[string]string{
 	forceOrphan:       "it or its TerdutServer has the annotation force-orphan",
 	crdDeleted:        "its CRD is being deleted",
@@ -40,16 +43,20 @@ var orphanedBecause = map[string]string{
 	serverTerminating: "the namespace of its TerdutServer is being deleted, and the server does not answer",
 }
 
-// Released counts the resources that were released without their clean-up.
+// Released is a metric that counts the custom resources whose finalizer was removed without deleting their objects from
+// the server.
 var Released = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "terdut_released_without_cleanup_total", Help: "Resources that were deleted while their objects stay on the server.",
 }, []string{"kind", "reason"})
 
-// CleanUp deletes what a resource has in a team, or on a server.
+// CleanUp is a function that deletes a custom resource's objects from the given team or server.
 type CleanUp func(at *access.Target) error
 
-// Finalize runs the clean-up of a resource that is being deleted, and removes its finalizer. The clean-up goes to the place in
-// the resource's record, and needs no consent. If it is skipped, an Event says why.
+// Finalize runs the cleanup for a custom resource that is being deleted, and then removes its finalizer.
+//
+// The cleanup runs against the server and team that are recorded in the resource's status, even if the TerdutServer no
+// longer admits the resource's namespace. If the cleanup has to be skipped, for example because the TerdutServer is
+// gone, Finalize emits an Event that explains why.
 func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, resource record.Resource, cleanUp CleanUp) error {
 	if !w.HasFinalizer() {
 		return nil
@@ -84,8 +91,9 @@ func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, 
 	return w.RemoveFinalizer(ctx)
 }
 
-// cleanUpUnrecorded deletes what was created just before a crash, and so is not recorded. It follows the references. If they
-// lead nowhere, nothing was created.
+// cleanUpUnrecorded runs the cleanup for a custom resource whose status records no server-side object. An object may
+// exist anyway, if the operator crashed between creating the object and saving the status. The server and team are
+// found through the references in the spec. If those cannot be resolved, the function assumes that nothing was created.
 func cleanUpUnrecorded(ctx context.Context, resolver *access.Resolver, resource record.Resource, cleanUp CleanUp) error {
 	at, err := resolver.Resolve(ctx, resource)
 	if unresolved, ok := errors.AsType[*status.Error](err); ok && unresolved.Condition == v1alpha1.ConditionReferencesResolved {
@@ -95,12 +103,18 @@ func cleanUpUnrecorded(ctx context.Context, resolver *access.Resolver, resource 
 		err = cleanUp(at)
 	}
 	if errors.Is(err, terdut.ErrTeamMissing) {
-		return nil // the object went with its team
+		// The server deleted the object together with its team.
+		return nil
 	}
 	return err
 }
 
-// cleanUpAt runs a clean-up in a recorded place. If it has to skip the clean-up for good, it returns the reason.
+// cleanUpAt runs a cleanup against the server and team that a resource's status has recorded. It gives up on the
+// cleanup, and returns the reason, in these cases:
+//
+//   - The TerdutServer no longer exists.
+//   - The TerdutServer is being deleted and has the `force-orphan` annotation.
+//   - The cleanup fails while both the TerdutServer and its namespace are being deleted.
 func cleanUpAt(ctx context.Context, resolver *access.Resolver, place record.Place, cleanUp CleanUp) (orphaned string, err error) {
 	server := &v1alpha1.TerdutServer{}
 	switch err = resolver.Live.Get(ctx, place.ServerKey(), server); {
@@ -117,7 +131,8 @@ func cleanUpAt(ctx context.Context, resolver *access.Resolver, place record.Plac
 	if err == nil {
 		err = cleanUp(&access.Target{Server: at, TeamID: place.TeamID})
 	}
-	if err == nil || errors.Is(err, terdut.ErrTeamMissing) { // the object went with its team
+	// A missing team counts as success, because the server deletes a team's objects together with the team.
+	if err == nil || errors.Is(err, terdut.ErrTeamMissing) {
 		return "", nil
 	}
 	if _, throttled := errors.AsType[status.Later](err); throttled || !serverDeleted {
@@ -130,7 +145,7 @@ func cleanUpAt(ctx context.Context, resolver *access.Resolver, place record.Plac
 	return "", errors.Join(status.RetryAfter(err, cleanupRetry), namespaceErr)
 }
 
-// IsTerminating reports whether a namespace is being deleted, or gone.
+// IsTerminating reports whether a namespace is being deleted or no longer exists.
 func IsTerminating(ctx context.Context, live client.Reader, name string) (bool, error) {
 	namespace := &corev1.Namespace{}
 	switch err := live.Get(ctx, client.ObjectKey{Name: name}, namespace); {

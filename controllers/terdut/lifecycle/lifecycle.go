@@ -1,8 +1,17 @@
-// Package lifecycle has the order in which a resource on a server is reconciled, moved and deleted, and the watches that
-// wake it.
+// Package lifecycle provides the reconcile flow, the finalizer logic and the watches that are shared by the custom
+// resources that manage an object on a terdut-server.
 //
-// Rules, switches and sources are the members of a team. They share [Reconciler], and each of their packages implements only
-// a [Kind] and its [Member]. Teams have their own Reconcile, and share [Finalize] and [Watches].
+// Escalation rules, dead man's switches and alert sources belong to a team, and are called its members. Start reading
+// at [Reconciler.Reconcile], which all three kinds use. The package for each kind only implements the [Kind] and
+// [Member] interfaces. TerdutTeams have their own reconciler, but also use [Finalize] and [Watches].
+//
+// When a member's teamRef changes, its object in the previous team is called a former object, and is tracked in
+// status.former. Two rules must hold:
+//
+//   - While a member moves, its former object is only deleted after the object in the new team is in sync, so that
+//     alerting is not interrupted.
+//   - A cleanup uses the server and team recorded in the status, because the spec may already refer to a different
+//     team.
 package lifecycle
 
 import (
@@ -22,41 +31,50 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// Kind is a kind of resource that belongs to a team.
+// Kind provides the behavior that is specific to one kind of custom resource that belongs to a team, such as
+// TerdutAlertSource.
 type Kind[T record.Resource] interface {
-	// New returns an empty resource.
+	// New returns an empty custom resource of this kind.
 	New() T
-	// Prepare does the work that needs no server. It also runs while the resource is paused.
+	// Prepare performs the part of a reconcile that needs no access to the terdut-server. It is called even while the
+	// resource is paused.
 	Prepare(ctx context.Context, w *status.Writer, resource T) error
-	// Member returns the resource's view of a team.
+	// Member returns the Member that manages the resource's objects in the given team.
 	Member(w *status.Writer, resource T, at *access.Target) Member
-	// Forget drops what is kept in memory for a resource that is gone.
+	// Forget discards any in-memory state for a custom resource that no longer exists.
 	Forget(name types.NamespacedName)
 }
 
-// Member is one resource in one team, during one reconcile.
+// Member manages the server-side objects of one custom resource in one team. A Member is only used for a single
+// reconcile.
 type Member interface {
-	// Load returns what the status records. Store changes that, without writing the status.
+	// Load returns the server-side objects that are recorded in the resource's status. Store updates them in memory,
+	// without writing the status to the API server.
 	Load() remote.State
 	Store(state remote.State)
-	// Sync makes the object on the server as the spec asks. It returns the conditions that hold, also beside an error.
+	// Sync creates or updates the server-side object so that it matches the spec. It returns the status conditions that
+	// are satisfied, even if it also returns an error.
 	Sync(ctx context.Context) ([]metav1.Condition, error)
-	// Remove deletes the objects of a resource that is being deleted. It leaves what another resource holds.
+	// Remove deletes the server-side objects of a custom resource that is being deleted. It keeps any object that
+	// another custom resource has also recorded in its status.
 	Remove(ctx context.Context) error
-	// RemoveFormer deletes an object in a team that the resource has left, unless another resource holds it.
+	// RemoveFormer deletes the object that the resource left behind in a previous team when its teamRef changed. It
+	// keeps the object if another custom resource has recorded it in its status.
 	RemoveFormer(ctx context.Context, former remote.Record) error
-	// Grace returns how long a former object is kept after the object in the new team works.
+	// Grace returns how long the object in the previous team is kept after a change of teamRef. The period starts when
+	// the object in the new team is in sync.
 	Grace() time.Duration
 }
 
-// Reconciler reconciles the resources of a Kind.
+// Reconciler reconciles one kind of custom resource that belongs to a team. It delegates the kind-specific steps to a
+// [Kind].
 type Reconciler[T record.Resource] struct {
 	kind     Kind[T]
 	resolver *access.Resolver
 	reporter *status.Reporter
 }
 
-// NewReconciler returns the Reconciler of a kind.
+// NewReconciler returns a Reconciler for the given kind.
 func NewReconciler[T record.Resource](kind Kind[T], resolver *access.Resolver, reporter *status.Reporter) *Reconciler[T] {
 	return &Reconciler[T]{kind: kind, resolver: resolver, reporter: reporter}
 }
@@ -99,7 +117,8 @@ func (r *Reconciler[T]) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.R
 	return w.Finish(ctx, err, conditions...)
 }
 
-// finalize deletes the former objects and the current one, and then removes the finalizer.
+// finalize handles the deletion of a custom resource. It deletes the objects that the resource left behind in previous
+// teams, then deletes its current object, and finally removes the finalizer.
 func (r *Reconciler[T]) finalize(ctx context.Context, w *status.Writer, resource T) error {
 	if err := r.removeAllFormer(ctx, w, resource); err != nil {
 		return err

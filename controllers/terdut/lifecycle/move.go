@@ -16,14 +16,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// A member follows its teamRef in three steps, so that it always has an object that works: move turns the recorded object into
-// a former one, Sync creates an object in the new team, and expireFormer deletes the former one.
+// When the teamRef of a resource changes, the resource moves to the new team in three steps, so that it has a working
+// server-side object at all times:
+//
+//   - move transfers the record of the existing object to status.former.
+//   - Member.Sync creates an object in the new team.
+//   - expireFormer deletes the object in the previous team.
 
-// formerRetry is the time between two attempts to delete a former object.
+// formerRetry is the delay before retrying a failed deletion of an object that a resource left behind in its previous
+// team.
 const formerRetry = time.Minute
 
-// move records the objects that a resource has in another team as former ones. If the resource returns to a team in which it
-// still has a former object, that becomes the current one again.
+// move updates a resource's status after its teamRef has changed. It transfers the records of the objects in the
+// previous team to status.former, so that those objects are deleted later. If the resource is returning to a team in
+// which its earlier object has not been deleted yet, that object becomes the current one again.
+//
+// A team that was recreated on the same server does not count as a move, even though its ID has changed.
 func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, member Member, to record.Place) error {
 	from := record.PlaceOf(resource)
 	hasSameTeamRef := w.IsApplied() || record.HasStayed(resource)
@@ -39,7 +47,9 @@ func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, 
 		}
 		if len(teams) > 0 {
 			leave(resource, member, from)
-		} else { // the old team is gone or was orphaned, and its ID may be another tenant's by now
+		} else {
+			// No TerdutTeam in this namespace manages the previous team any more, because the team was deleted or
+			// orphaned. Its ID may belong to another tenant by now, so do not try to delete anything from it.
 			forget(member)
 		}
 	}
@@ -47,7 +57,8 @@ func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, 
 	return w.Save(ctx)
 }
 
-// leave turns the recorded objects into former ones. The current object is added last, so that returnTo finds it first.
+// leave transfers all the server-side objects that a resource has recorded to status.former. The current object is
+// appended last, so that returnTo, which searches backwards, finds it first.
 func leave(resource record.Resource, member Member, from record.Place) {
 	is := resource.RemoteStatus()
 	add := func(object *remote.Record, deleteAfter time.Time) {
@@ -58,7 +69,8 @@ func leave(resource record.Resource, member Member, from record.Place) {
 	}
 	before := member.Load()
 	empty := remote.State{Rotated: before.Rotated}
-	// A source can have several retiring objects. Load returns the newest, and storing a state without one drops only that.
+	// An alert source can have several retiring integrations, which key rotations have replaced. Load only returns the
+	// newest, and storing a state without a retiring object only removes the newest. Repeat until none is left.
 	for state := before; state.Retiring != nil; state = member.Load() {
 		add(state.Retiring, state.DeleteAfter)
 		member.Store(empty)
@@ -67,14 +79,16 @@ func leave(resource record.Resource, member Member, from record.Place) {
 	member.Store(empty)
 }
 
-// forget drops the record of the current object, which must not stand for an object in another team.
+// forget removes the current server-side object from a resource's status, so that its ID cannot be mistaken for an
+// object in the resource's new team.
 func forget(member Member) {
 	state := member.Load()
 	state.Current = nil
 	member.Store(state)
 }
 
-// returnTo makes the latest former object in a team the current one, if there is any.
+// returnTo handles a resource that moves back to a team that it had left. If status.former still lists objects in that
+// team, the most recently added one becomes the resource's current object again.
 func returnTo(resource record.Resource, member Member, to record.Place) {
 	is := resource.RemoteStatus()
 	for i, former := range slices.Backward(is.Former) {
@@ -92,8 +106,11 @@ func objectOf(former *v1alpha1.FormerObject) remote.Record {
 	return remote.Record{ID: former.ID, CreatedAt: record.Time(former.CreatedAt), Name: former.Name}
 }
 
-// expireFormer starts the grace period of the former objects, and deletes those whose period is over. A failure does not keep
-// the resource from being Ready, because it may have left a server that is down.
+// expireFormer cleans up the objects that a resource left behind in previous teams. It starts the grace period of each
+// object that has none yet, and deletes the objects whose grace period has ended.
+//
+// A failed deletion is logged and retried, but does not prevent the resource from being Ready. The previous team may be
+// on a server that is down, which does not affect the object in the new team.
 func (r *Reconciler[T]) expireFormer(ctx context.Context, w *status.Writer, resource T, grace time.Duration) {
 	is := resource.RemoteStatus()
 	var kept []v1alpha1.FormerObject
@@ -116,7 +133,9 @@ func (r *Reconciler[T]) expireFormer(ctx context.Context, w *status.Writer, reso
 	is.Former = kept
 }
 
-// removeAllFormer deletes the former objects of a resource that is being deleted.
+// removeAllFormer deletes all the objects that a resource left behind in previous teams, without waiting for their
+// grace period. It is called when the resource is being deleted. It does nothing if the finalizer is already gone, the
+// resource has the `force-orphan` annotation, or the CRD is being deleted.
 func (r *Reconciler[T]) removeAllFormer(ctx context.Context, w *status.Writer, resource T) error {
 	all := resource.RemoteStatus().Former
 	if len(all) == 0 || !w.HasFinalizer() || v1alpha1.IsOn(resource, v1alpha1.AnnotationForceOrphan) {
@@ -132,12 +151,15 @@ func (r *Reconciler[T]) removeAllFormer(ctx context.Context, w *status.Writer, r
 	return errs
 }
 
-// removeFormer deletes one former object, unless its record was copied from another resource.
+// removeFormer deletes one object that a resource left behind in a previous team. It skips the entry if its owner UID
+// shows that the status was copied from another resource.
 func (r *Reconciler[T]) removeFormer(ctx context.Context, w *status.Writer, resource T, former *v1alpha1.FormerObject) error {
 	if former.OwnerUID != resource.GetUID() {
 		return nil
 	}
-	if err := w.CheckFresh(ctx); err != nil { // the resource may have returned to that team
+	// The cached resource may be stale. If it has moved back to the previous team in the meantime, the object is in use
+	// again and must not be deleted.
+	if err := w.CheckFresh(ctx); err != nil {
 		return err
 	}
 	_, err := cleanUpAt(ctx, r.resolver, record.FormerPlace(former), func(at *access.Target) error {

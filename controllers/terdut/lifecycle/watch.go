@@ -29,18 +29,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// Watches wakes teams and their members when something changes that they read. The exported fields are required.
+// Watches sets up the watches for the controllers of TerdutTeams, escalation rules, dead man's switches and alert
+// sources. A resource is reconciled whenever an object that it depends on changes in a relevant way.
 type Watches struct {
+	// Cache is used to find the resources that depend on a changed object. It is required.
 	Cache client.Reader
+	// Scope lists the namespaces that the operator watches. It is empty if the operator watches the whole cluster.
 	Scope scope.Namespaces
 
-	// queues has the work queue of each running controller, by an empty resource of its kind.
+	// queues contains the work queue of each running controller. The key is an empty resource of the controller's kind.
 	queues sync.Map
 }
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// ForTeams begins the controller of TerdutTeams. A team is woken by its server, its namespace, its rules and its sources.
+// ForTeams returns a builder for the TerdutTeam controller. A TerdutTeam is also reconciled when its TerdutServer, the
+// labels of its namespace, its escalation rules or its alert sources change.
 func (w *Watches) ForTeams(mgr ctrl.Manager) *builder.Builder {
 	teams := &v1alpha1.TerdutTeam{}
 	ofServer := func(ctx context.Context, server client.Object) []reconcile.Request {
@@ -56,14 +60,17 @@ func (w *Watches) ForTeams(mgr ctrl.Manager) *builder.Builder {
 		Watches(&v1alpha1.TerdutServer{}, handler.EnqueueRequestsFromMapFunc(ofServer), onChange(serverState)).
 		Watches(&v1alpha1.TerdutEscalationRule{}, handler.EnqueueRequestsFromMapFunc(ofMember), onChange(ruleState)).
 		Watches(&v1alpha1.TerdutAlertSource{}, handler.EnqueueRequestsFromMapFunc(ofMember), onChange(sourceState))
-	if len(w.Scope) > 0 { // Namespaces cannot be watched, so the loss of a label is noticed at the next resync
+	// An operator that is limited to some namespaces cannot watch Namespace objects. It only notices a removed
+	// namespace label at the next resync.
+	if len(w.Scope) > 0 {
 		return b
 	}
 	labelsChanged := builder.WithPredicates(predicate.LabelChangedPredicate{})
 	return b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(inNamespace), labelsChanged)
 }
 
-// ForMembers begins the controller of rules, switches or sources. A member is woken by its team, and by the team's server.
+// ForMembers returns a builder for the controller of escalation rules, dead man's switches or alert sources. These
+// resources are also reconciled when their TerdutTeam or that team's TerdutServer changes.
 func (w *Watches) ForMembers(mgr ctrl.Manager, kind record.Resource) *builder.Builder {
 	ofTeam := func(ctx context.Context, team client.Object) []reconcile.Request {
 		return w.find(ctx, kind, record.InTeam(client.ObjectKeyFromObject(team)))
@@ -79,7 +86,9 @@ func (w *Watches) ForMembers(mgr ctrl.Manager, kind record.Resource) *builder.Bu
 		Watches(&v1alpha1.TerdutServer{}, handler.EnqueueRequestsFromMapFunc(ofServer), onChange(serverState))
 }
 
-// begin begins the controller of a kind. When a resource gives up its object, the resources that may wait for it are woken.
+// begin returns a controller builder with the watches that all kinds share. A resource can be blocked by another
+// resource of the same kind, which uses its name or manages its team's escalation policy. The blocked resources are
+// reconciled whenever a resource of that kind is created, is deleted, or records a different server-side object.
 func (w *Watches) begin(mgr ctrl.Manager, kind record.Resource) *builder.Builder {
 	keepQueue := source.Func(func(_ context.Context, q queue) error {
 		w.queues.Store(kind, q)
@@ -95,7 +104,8 @@ func (w *Watches) begin(mgr ctrl.Manager, kind record.Resource) *builder.Builder
 		Watches(kind, handler.EnqueueRequestsFromMapFunc(waiting), onChange(holderState))
 }
 
-// Requeue wakes a TerdutTeam and all its members.
+// Requeue triggers a reconcile of a TerdutTeam, and of all the escalation rules, dead man's switches and alert sources
+// that refer to it.
 func (w *Watches) Requeue(ctx context.Context, team types.NamespacedName) {
 	for kind, q := range w.queues.Range {
 		requests := []reconcile.Request{{NamespacedName: team}}
@@ -108,7 +118,8 @@ func (w *Watches) Requeue(ctx context.Context, team types.NamespacedName) {
 	}
 }
 
-// find returns a request for each cached resource that the options select. If that fails, the resync makes up for it.
+// find returns a reconcile request for each cached resource that matches the list options. If the list fails, the error
+// is only logged, because the resources are reconciled at the next resync anyway.
 func (w *Watches) find(ctx context.Context, kind record.Resource, options ...client.ListOption) (requests []reconcile.Request) {
 	resources, err := record.List(ctx, w.Cache, kind, options...)
 	if err != nil {
@@ -120,31 +131,37 @@ func (w *Watches) find(ctx context.Context, kind record.Resource, options ...cli
 	return requests
 }
 
-// OnTeamChange passes the changes of a TerdutTeam that concern other resources.
+// OnTeamChange returns a watch predicate for TerdutTeams. It accepts creations and deletions, and those updates that
+// change a field that other controllers read.
 func OnTeamChange() builder.Predicates { return onChange(teamState) }
 
-// onChange passes creations, deletions, and the updates that change the state of an object.
+// onChange returns a watch predicate that accepts all creations and deletions. It accepts an update only if the state
+// function returns different strings for the old and the new object.
 func onChange[T client.Object](state func(T) string) builder.Predicates {
 	return builder.WithPredicates(predicate.Funcs{
 		UpdateFunc: func(e event.UpdateEvent) bool { return state(e.ObjectOld.(T)) != state(e.ObjectNew.(T)) },
 	})
 }
 
-// holderState is what resources that want the same object read of each other.
+// holderState summarizes the fields that determine which of several competing resources owns a server-side object. It
+// is used to filter watch events.
 func holderState(holder record.Resource) string {
 	return fmt.Sprint(record.Key(holder), holder.GetDeletionTimestamp().IsZero())
 }
 
-// ruleState is what a TerdutTeam reads of a rule.
+// ruleState summarizes the fields of a TerdutEscalationRule that the TerdutTeam controller reads. It is used to filter
+// watch events.
 func ruleState(rule *v1alpha1.TerdutEscalationRule) string {
 	ready := record.Ready(rule)
 	return fmt.Sprint(rule.Spec.TeamRef.Name, ready.Reason, ready.ObservedGeneration, rule.Status.ObservedGeneration, identity(rule))
 }
 
-// sourceState is what a TerdutTeam reads of a source.
+// sourceState summarizes the fields of a TerdutAlertSource that the TerdutTeam controller reads. It is used to filter
+// watch events.
 func sourceState(alerts *v1alpha1.TerdutAlertSource) string { return alerts.Spec.TeamRef.Name }
 
-// serverState is what teams and their members read of a TerdutServer.
+// serverState summarizes the fields of a TerdutServer that the controllers of teams, escalation rules, dead man's
+// switches and alert sources read. It is used to filter watch events.
 func serverState(server *v1alpha1.TerdutServer) string {
 	bootstrapped := ptr.Deref(meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped), metav1.Condition{})
 	return fmt.Sprint(
@@ -153,7 +170,8 @@ func serverState(server *v1alpha1.TerdutServer) string {
 		bootstrapped.Status == metav1.ConditionTrue, bootstrapped.Reason == v1alpha1.ReasonKeyRejected)
 }
 
-// teamState is what members and the TerdutServer read of a TerdutTeam.
+// teamState summarizes the fields of a TerdutTeam that the other controllers of this module read. It is used to filter
+// watch events.
 func teamState(team *v1alpha1.TerdutTeam) string {
 	cannotPage := ptr.Deref(paging.Current(team), metav1.Condition{})
 	return fmt.Sprint(
@@ -161,7 +179,8 @@ func teamState(team *v1alpha1.TerdutTeam) string {
 		team.DeletionTimestamp.IsZero(), record.IsCleaningUp(team), cannotPage.Message)
 }
 
-// identity is the object that a resource has recorded, with its creation time.
+// identity returns a string that identifies the server-side object recorded in a resource's status, including the
+// object's creation time.
 func identity(resource record.Resource) string {
 	createdAt := ptr.Deref(record.Of(resource), v1alpha1.RemoteIdentity{}).CreatedAt
 	return fmt.Sprint(record.Key(resource), "@", record.Time(createdAt).Unix())

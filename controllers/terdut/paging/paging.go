@@ -1,8 +1,12 @@
-// Package paging answers whether a team can page anybody, in the condition CannotPage.
+// Package paging determines whether the alerts of a team can reach a person, and reports any problem in the
+// TerdutTeam's CannotPage condition.
 //
-// [Observe] reads the facts, and the pure function condition decides. [ReportOutage] covers a server that is down, or that
-// rejects the operator's key. A team that is well does not have the condition, so that it costs a new team no write, and each
-// team two writes for an outage.
+// [Observe] handles a server that is up. It reads the team's alert sources, escalation rules, policy and users, and
+// passes them to a pure function that computes the condition. [ReportOutage] handles a server that is down or that
+// rejects the operator's API key.
+//
+// A healthy team has no CannotPage condition at all. This keeps status updates to a minimum: the condition needs none
+// for a new team, and two per team for an outage.
 package paging
 
 import (
@@ -18,23 +22,26 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// facts are what was read about a team whose server is up.
+// facts contains the state from which the CannotPage condition of a TerdutTeam is computed while its server is up.
 type facts struct {
 	team   *v1alpha1.TerdutTeam
 	server *v1alpha1.TerdutServer
-	// hasSource is true if an alert source refers to the team.
+	// hasSource is true if at least one TerdutAlertSource refers to the team.
 	hasSource bool
-	// rules are the rules that refer to the team.
+	// rules contains the TerdutEscalationRules that refer to the team.
 	rules []*v1alpha1.TerdutEscalationRule
-	// ruleIsLeaving is true if a rule refers to another team now, and has not cleared this team's policy yet.
+	// ruleIsLeaving is true if an escalation rule's teamRef was changed to another team, and the rule has not yet
+	// cleared the escalation policy that it set for this team.
 	ruleIsLeaving bool
-	// policy is the policy on the server. It is read only if needsPolicy is true, and is nil if that has failed.
+	// policy is the team's escalation policy on the server. It is only read if needsPolicy returns true, and is nil if
+	// it was not read or the read failed.
 	policy *terdutapi.EscalationPolicy
-	// users are the server's users. They are read only if needsUsers is true.
+	// users contains the server's users. They are only read if needsUsers returns true.
 	users []terdutapi.User
 }
 
-// condition returns the condition CannotPage of a team, or nil if there is nothing to report.
+// condition computes the CannotPage condition of a TerdutTeam. It returns nil if there is no problem to report, which
+// is always the case for a team without alert sources.
 func condition(f *facts) *metav1.Condition {
 	switch rule := f.appliedRule(); {
 	case !f.hasSource:
@@ -43,7 +50,9 @@ func condition(f *facts) *metav1.Condition {
 		message := fmt.Sprintf("TerdutTeam %q is on a server without ntfy, so its alerts page nobody: "+
 			"ask the owner of TerdutServer %s to set spec.notify.ntfyURL", f.team.Name, record.ServerOf(f.team))
 		return new(status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage, message))
-	case f.isPending(): // only a policy ends the condition
+	// An escalation rule is about to be reconciled. Keep the current condition for now, because the problem is only
+	// solved once the policy is on the server.
+	case f.isPending():
 		return Current(f.team)
 	case rule == nil:
 		return conditionWithoutRule(f)
@@ -54,7 +63,8 @@ func condition(f *facts) *metav1.Condition {
 	return nil
 }
 
-// conditionWithoutRule returns the condition of a team to which no rule applies, from the policy on the server.
+// conditionWithoutRule computes the CannotPage condition for a team that has no successfully applied
+// TerdutEscalationRule. The result is based on the escalation policy that currently exists on the server.
 func conditionWithoutRule(f *facts) *metav1.Condition {
 	cause, advice := "has no TerdutEscalationRule", "create one"
 	if len(f.rules) > 0 {
@@ -88,14 +98,15 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 	return &unmanaged
 }
 
-// nobodyToPage returns the condition of a team whose policy reaches nobody. The message says "may", because a real
-// server might still page the person on call.
+// nobodyToPage returns the CannotPage condition for a team whose escalation policy reaches no one. The message only
+// says that alerts "may" page nobody, because a real terdut-server might still page the person on call.
 func (f *facts) nobodyToPage(cause, advice string) *metav1.Condition {
 	return new(status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage,
 		fmt.Sprintf("TerdutTeam %q %s, so its alerts may page nobody: %s", f.team.Name, cause, advice)))
 }
 
-// Current returns the condition CannotPage that a team has, or nil.
+// Current returns the CannotPage condition from a TerdutTeam's status. It returns nil if the team has no such
+// condition.
 func Current(team *v1alpha1.TerdutTeam) *metav1.Condition {
 	return meta.FindStatusCondition(team.Status.Conditions, v1alpha1.ConditionCannotPage)
 }

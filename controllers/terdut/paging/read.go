@@ -15,13 +15,16 @@ import (
 )
 
 const (
-	// policyRetry is the time until the next look if a fact cannot be read, or is about to change without an event.
+	// policyRetry is the delay before the CannotPage condition is computed again. It applies if an input could not be
+	// read, or if an input is about to change without triggering a watch event.
 	policyRetry = 30 * time.Second
-	// topicRetry is the time between two reads of the users while a team reaches none of them. Nothing announces a new topic.
+	// topicRetry is the interval for polling the server's users while a team cannot page any of them. Polling is needed
+	// because the operator is not notified when a user sets an ntfy topic.
 	topicRetry = time.Minute
 )
 
-// read returns the facts about a team. It asks the server only for what the condition depends on.
+// read collects the state that is needed to compute a team's CannotPage condition. It only requests the escalation
+// policy and the users from the server if the condition depends on them.
 func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) (*facts, error) {
 	f := &facts{team: team, server: at.Object}
 	members := record.InTeam(client.ObjectKeyFromObject(team))
@@ -41,7 +44,9 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 		}
 	}
 	if f.ruleIsLeaving {
-		w.RequeueAfter(policyRetry) // no event of that rule leads to this team
+		// The escalation rule now refers to another TerdutTeam, so its watch events no longer trigger a reconcile of
+		// this team. Poll until the rule has cleared its policy.
+		w.RequeueAfter(policyRetry)
 	}
 	if f.needsPolicy() {
 		fresh := w.Forced() || Current(team) == nil && !f.ruleIsLeaving
@@ -57,7 +62,8 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 	return f, nil
 }
 
-// isRuleLeaving reports whether the policy of a team still comes from a rule that now refers to another TerdutTeam.
+// isRuleLeaving reports whether a team's escalation policy was set by a TerdutEscalationRule that now refers to another
+// TerdutTeam, and has not cleared that policy yet.
 func isRuleLeaving(ctx context.Context, cache client.Reader, team *v1alpha1.TerdutTeam) (bool, error) {
 	rules, err := record.List(ctx, cache, &v1alpha1.TerdutEscalationRule{}, client.InNamespace(team.Namespace))
 	place := record.PlaceOf(team)
@@ -70,7 +76,8 @@ func isRuleLeaving(ctx context.Context, cache client.Reader, team *v1alpha1.Terd
 	return false, err
 }
 
-// readUsers adds the users to the facts. If the shared list shows nobody to page, it asks the server, and again after topicRetry.
+// readUsers stores the server's users in f. If the cached list of users contains no one whom the team can page, it
+// requests a fresh list. If there is still no one, it requeues the team after topicRetry.
 func readUsers(ctx context.Context, w *status.Writer, f *facts, at *terdut.Server) (err error) {
 	for _, fresh := range []bool{w.Forced(), true} {
 		f.users, err = at.Users(ctx, fresh)

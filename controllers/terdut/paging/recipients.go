@@ -11,17 +11,19 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// reachability says whom a page can reach.
+// reachability describes whether a team's pages can reach a person.
 type reachability int
 
 const (
-	// unknown means that it depends on the schedule, or on settings that the operator cannot see.
+	// unknown means that the outcome depends on the on-call schedule, or on server settings that the operator cannot
+	// see.
 	unknown reachability = iota
 	nobody
 	somebody
 )
 
-// recipients are the targets of all levels of an escalation. A rule has the names of users, and a policy their IDs.
+// recipients contains the paging targets from all levels of an escalation. A TerdutEscalationRule identifies users by
+// username, whereas an escalation policy on the server identifies them by ID.
 type recipients struct {
 	usernames   []string
 	userIDs     []int64
@@ -57,7 +59,8 @@ func recipientsOfPolicy(policy *terdutapi.EscalationPolicy) recipients {
 	return out
 }
 
-// recipients returns the targets of the applied rule, or else of the policy on the server.
+// recipients returns the paging targets of the team's applied TerdutEscalationRule. If no rule is applied, it returns
+// the targets of the escalation policy on the server.
 func (f *facts) recipients() recipients {
 	if rule := f.appliedRule(); rule != nil {
 		return recipientsOfRule(rule)
@@ -65,7 +68,7 @@ func (f *facts) recipients() recipients {
 	return recipientsOfPolicy(f.policy)
 }
 
-// needsUsers reports whether the condition depends on the server's users.
+// needsUsers reports whether the server's list of users is needed to compute the team's CannotPage condition.
 func (f *facts) needsUsers() bool {
 	if f.isPending() || f.appliedRule() == nil && (f.policy == nil || len(f.policy.Levels) == 0) {
 		return false
@@ -73,13 +76,14 @@ func (f *facts) needsUsers() bool {
 	return !f.hasFallback() && (notifySettings(f.server) != nil || f.appliedRule() == nil)
 }
 
-// hasFallback reports whether the escalation or the server's spec has a topic for pages that reach nobody else.
+// hasFallback reports whether a fallback ntfy topic is configured, either in the team's escalation or in the
+// TerdutServer's spec. The fallback topic receives the pages that reach no one else.
 func (f *facts) hasFallback() bool {
 	notify := notifySettings(f.server)
 	return f.recipients().hasFallback || notify != nil && notify.FallbackTopic != ""
 }
 
-// reach returns whom a page for the team can reach.
+// reach determines whether a page for the team can reach a person.
 func (f *facts) reach() reachability {
 	switch {
 	case notifySettings(f.server) == nil && f.needsUsers() && f.recipients().areGone(f.users):
@@ -92,7 +96,8 @@ func (f *facts) reach() reachability {
 	return f.recipients().among(f.users)
 }
 
-// among looks for a recipient among the users with a topic. Any of them may be on call.
+// among determines whether any of the recipients is a user with an ntfy topic. If only the on-call target could match,
+// the result is unknown, because any user with a topic might be on call.
 func (r recipients) among(users []terdutapi.User) reachability {
 	reached := nobody
 	for i := range users {
@@ -107,8 +112,9 @@ func (r recipients) among(users []terdutapi.User) reachability {
 	return reached
 }
 
-// notifySettings returns where a server sends pages, or nil if its spec does not tell: the server is external, has arguments of
-// its own, or gets a variable about ntfy from extraEnv.
+// notifySettings returns the ntfy settings in a TerdutServer's spec. It returns nil if the settings that the server
+// really uses cannot be derived from the spec. That is the case if the server is external, has custom arguments, or
+// receives an ntfy-related variable through extraEnv.
 func notifySettings(server *v1alpha1.TerdutServer) *v1alpha1.ServerNotify {
 	isAboutNtfy := func(v v1alpha1.ServerEnvVar) bool {
 		return v.Name == wire.EnvNtfyURL || strings.Contains(v.Name, "NTFY")
@@ -119,13 +125,14 @@ func notifySettings(server *v1alpha1.TerdutServer) *v1alpha1.ServerNotify {
 	return new(ptr.Deref(server.Spec.Notify, v1alpha1.ServerNotify{}))
 }
 
-// LacksNtfy reports whether the spec of a server shows that it cannot send any page.
+// LacksNtfy reports whether a TerdutServer's spec shows that the server has no ntfy URL, and therefore cannot send any
+// pages.
 func LacksNtfy(server *v1alpha1.TerdutServer) bool {
 	notify := notifySettings(server)
 	return notify != nil && notify.NtfyURL == ""
 }
 
-// areGone reports whether all targets of a policy are users that the server no longer has.
+// areGone reports whether every target of an escalation policy is a user who no longer exists on the server.
 func (r recipients) areGone(users []terdutapi.User) bool {
 	return !r.hasOnCall && !slices.ContainsFunc(users, func(user terdutapi.User) bool { return slices.Contains(r.userIDs, user.ID) })
 }

@@ -17,8 +17,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// Observe returns the condition CannotPage for a team whose server is up, or removes it from the status if there is nothing to
-// report. If a fact cannot be read, the condition stays as it is until the next attempt.
+// Observe computes the CannotPage condition for a TerdutTeam whose server is up, and returns it for the caller to set.
+// If there is no problem to report, it removes the condition from the team's status instead. If the inputs cannot be
+// read, it leaves the existing condition unchanged and requeues the team.
 func Observe(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) []metav1.Condition {
 	if record.Of(team) == nil {
 		return nil
@@ -36,9 +37,12 @@ func Observe(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, a
 	return nil
 }
 
-// ReportOutage reports whether the server of a team is down, or accepts no key of the operator. It writes the condition, for a
-// server that is down after outageGrace, because the end of the reconcile writes nothing during an outage. Afterwards it removes
-// that condition from the status.
+// ReportOutage reports whether a TerdutTeam's server is down or accepts none of the operator's API keys, and updates
+// the team's CannotPage condition accordingly. A server must be down for outageGrace before the condition is set.
+//
+// The function saves the condition itself, because status.Writer.Finish does not write the status of a Ready resource
+// during an outage. Once the server has recovered, it removes the condition in memory and leaves the write to the
+// caller.
 func ReportOutage(ctx context.Context, resolver *access.Resolver, w *status.Writer, team *v1alpha1.TerdutTeam) (down bool, err error) {
 	server, err := troubledServer(ctx, resolver, team)
 	if err != nil {
@@ -64,8 +68,9 @@ func ReportOutage(ctx context.Context, resolver *access.Resolver, w *status.Writ
 	return true, err
 }
 
-// troubledServer returns the server of a team if it is down or may lack the operator's key, and otherwise nil. A team that is not
-// on the server, or not admitted, learns nothing about it.
+// troubledServer returns a team's TerdutServer if that server is down or reports a problem with the operator's API key.
+// Otherwise it returns nil. It also returns nil if the team has not been created on the server or its namespace is not
+// admitted, so that the server's state is not disclosed to that team.
 func troubledServer(ctx context.Context, resolver *access.Resolver, team *v1alpha1.TerdutTeam) (*v1alpha1.TerdutServer, error) {
 	if record.Of(team) == nil {
 		return nil, nil
@@ -80,8 +85,10 @@ func troubledServer(ctx context.Context, resolver *access.Resolver, team *v1alph
 	return server, nil
 }
 
-// CopyToSource copies the condition of a team to a source that has a controller, such as an Application, which reads it there.
-// Other sources are not written, because an outage would cost two writes for each.
+// CopyToSource copies a TerdutTeam's CannotPage condition to one of its TerdutAlertSources. It only does so if the
+// alert source is controlled by another resource, such as an Application, because that resource reads the condition
+// from its alert source. Other alert sources are skipped, because every outage would cost two status updates for each
+// of them.
 func CopyToSource(ctx context.Context, w *status.Writer, source *v1alpha1.TerdutAlertSource) error {
 	if metav1.GetControllerOfNoCopy(source) == nil || record.Of(source) == nil {
 		return nil
@@ -94,7 +101,8 @@ func CopyToSource(ctx context.Context, w *status.Writer, source *v1alpha1.Terdut
 	if err != nil {
 		return err
 	}
-	// An unknown user is reported even while the previous policy still pages somebody.
+	// The UnmanagedPolicy reason is normally not copied. The exception is when an escalation rule names an unknown
+	// user, which is reported even while the previous policy still pages someone.
 	if c := Current(team); c != nil && (c.Reason != v1alpha1.ReasonUnmanagedPolicy || findUnknownUser(rules) != nil) {
 		return w.SaveConditions(ctx, *c)
 	}
