@@ -18,7 +18,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
-// Adopt takes over an existing integration if somebody has kept its key, and the server does not reject that key.
+// Adopt takes over an existing integration on the server, and copies its webhook URL and key to the alert source's
+// Secret. The server never returns a key again, so the user must supply it through spec.existingKeySecretRef. Adopt
+// returns an error if that field is not set or the server rejects the key.
 func (m *member) Adopt(ctx context.Context, o remote.Object) error {
 	ref := m.source.Spec.ExistingKeySecretRef
 	if ref == nil {
@@ -27,7 +29,8 @@ func (m *member) Adopt(ctx context.Context, o remote.Object) error {
 				"name a Secret with its url and key in spec.existingKeySecretRef, choose another name, "+
 				"or delete the integration on the server", o.Name)
 	}
-	m.w.RequeueAfter(time.Minute) // this Secret is not watched
+	// The operator does not watch the user's Secret, so poll for changes to it.
+	m.w.RequeueAfter(time.Minute)
 	address, key, err := m.readExistingKey(ctx, ref.Name)
 	if err != nil {
 		return err
@@ -42,7 +45,8 @@ func (m *member) Adopt(ctx context.Context, o remote.Object) error {
 	return m.publish(ctx, secret, o, address, key)
 }
 
-// readExistingKey returns the URL and the key in the Secret of spec.existingKeySecretRef, if they can belong together.
+// readExistingKey returns the webhook URL and key from the Secret that spec.existingKeySecretRef names. It returns an
+// error if either is missing or malformed, or if the URL does not contain the key.
 func (m *member) readExistingKey(ctx context.Context, name string) (address, key string, err error) {
 	kept := &corev1.Secret{}
 	err = m.w.Live.Get(ctx, types.NamespacedName{Namespace: m.source.Namespace, Name: name}, kept)
@@ -68,8 +72,9 @@ func (m *member) readExistingKey(ctx context.Context, name string) (address, key
 	return address, key, nil
 }
 
-// tryExistingKey returns an error if the server rejects a key, or is down. How a real server answers a notification without alerts
-// is a guess, so any other answer only causes a warning.
+// tryExistingKey tests a user-supplied webhook key by sending a notification without alerts. It returns an error if the
+// server rejects the key or is down. An inconclusive test only causes a warning Event, because it is not known for
+// certain how a real terdut-server responds to an empty notification.
 func (m *member) tryExistingKey(ctx context.Context, name, address, key string) error {
 	switch m.at.TryWebhook(ctx, address, key) {
 	case terdut.WebhookAccepted:

@@ -1,5 +1,6 @@
-// Package alertsource keeps an integration of a team as its TerdutAlertSource asks. The server shows the key of an integration
-// only when it is created, and the operator keeps it in a Secret.
+// Package alertsource keeps an integration on a terdut-server in sync with a TerdutAlertSource. An integration is a
+// webhook through which a team receives alerts. The server only returns the webhook's key when the integration is
+// created, so the operator stores the key in a Secret, and replaces the integration if the key is lost.
 package alertsource
 
 import (
@@ -28,15 +29,17 @@ import (
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutalertsources/finalizers,verbs=update
 // +kubebuilder:rbac:groups="",resources=secrets,verbs=get;list;watch;create;patch;delete
 
-// Kind is the lifecycle.Kind of TerdutAlertSources. Secrets is required.
+// Kind implements lifecycle.Kind for TerdutAlertSources.
 type Kind struct {
+	// Secrets writes the Secrets that contain the webhook keys. It is required.
 	Secrets *secrets.Outbox
 }
 
 // New implements lifecycle.Kind.
 func (*Kind) New() *v1alpha1.TerdutAlertSource { return &v1alpha1.TerdutAlertSource{} }
 
-// Prepare stores a key that an earlier reconcile could not, and tells the source's Application whether the team can page.
+// Prepare retries storing a webhook key that an earlier reconcile could not write to its Secret. It also copies the
+// team's CannotPage condition to the alert source, where the Application that owns the alert source can read it.
 func (k *Kind) Prepare(ctx context.Context, w *status.Writer, source *v1alpha1.TerdutAlertSource) error {
 	if err := k.Secrets.Flush(ctx, source); err != nil {
 		return err
@@ -44,7 +47,7 @@ func (k *Kind) Prepare(ctx context.Context, w *status.Writer, source *v1alpha1.T
 	return paging.CopyToSource(ctx, w, source)
 }
 
-// Forget drops a key that was never stored.
+// Forget discards any webhook key that is still waiting in memory to be stored for a deleted TerdutAlertSource.
 func (k *Kind) Forget(name types.NamespacedName) { k.Secrets.Forget(name) }
 
 // Member implements lifecycle.Kind.
@@ -60,13 +63,16 @@ type member struct {
 	w      *status.Writer
 	source *v1alpha1.TerdutAlertSource
 	at     *access.Target
-	// keyOf is the integration whose key the Secret had when the list was read or we last wrote it, or 0.
+	// keyOf is the ID of the integration whose key was in the webhook Secret when List last ran, or of the integration
+	// that Create has created since. It is 0 if the Secret contained no key.
 	keyOf int64
-	// unguarded is true if the webhook in the Secret does not have the assumed form.
+	// unguarded is true if the webhook URL in the Secret does not have the format that the operator expects, so that
+	// the operator cannot test the webhook.
 	unguarded bool
 }
 
-// Sync makes the integration and its Secret as the spec asks, and follows a test alert.
+// Sync brings the integration on the server and its webhook Secret to the desired state. It also updates the status
+// with the progress of a test alert, if one was requested.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
 	if err := m.syncIntegration(ctx); err != nil {
@@ -79,7 +85,8 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 	return []metav1.Condition{resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, message)}, nil
 }
 
-// warnOfWebhookForm warns if the webhook cannot be tried. It is a hint, because alerts arrive.
+// warnOfWebhookForm adds a warning to the Synced condition if the operator cannot test the webhook because its URL has
+// an unexpected format. The warning is only a hint, because the webhook still receives alerts.
 func (m *member) warnOfWebhookForm() {
 	if !m.unguarded {
 		return
@@ -89,7 +96,9 @@ func (m *member) warnOfWebhookForm() {
 	m.w.Warn(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer, checksAreOff)
 }
 
-// warnOfOlderKey warns while an older integration has the name of the source.
+// warnOfOlderKey adds a warning to the Synced condition while the integration keeps its temporary name because an older
+// integration uses the name in the spec. This can happen after the server is restored from a backup, which makes a
+// replaced key valid again.
 func (m *member) warnOfOlderKey() {
 	if recorded := record.Of(m.source); recorded == nil || recorded.Name != m.Provisional() {
 		return
@@ -113,7 +122,9 @@ func (m *member) syncIntegration(ctx context.Context) error {
 	return m.keepSecret(ctx)
 }
 
-// endGrace ends the grace period of the keys in former teams if a rotation is asked for: one of them may have leaked.
+// endGrace handles a pending key rotation for an alert source that has recently moved between teams. It ends the grace
+// period of the integrations in the previous teams, so that they are deleted without further delay. The rotation may
+// have been requested because one of their keys has leaked.
 func (m *member) endGrace(ctx context.Context) error {
 	is := &m.source.Status
 	if m.Desired().Rotate == is.Rotated {
@@ -127,7 +138,9 @@ func (m *member) endGrace(ctx context.Context) error {
 	return m.w.Save(ctx)
 }
 
-// Remove deletes the integration and all retiring ones. remote.Delete sees only the newest of those, so it runs once for each.
+// Remove deletes the alert source's integration from the server, as well as all the retiring integrations that key
+// rotations have replaced. remote.Delete only sees the newest retiring integration, so it is called once for each of
+// them.
 func (m *member) Remove(ctx context.Context) error {
 	for {
 		if err := remote.Delete(ctx, m.w, m.source, m); err != nil {
@@ -141,18 +154,19 @@ func (m *member) Remove(ctx context.Context) error {
 	}
 }
 
-// RemoveFormer deletes the integration in a former team.
+// RemoveFormer deletes the integration that the alert source left behind in a previous team when its teamRef changed.
 func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
 	return remote.DeleteRecorded(ctx, m.w, m, former)
 }
 
-// Grace returns how long a key works after it was replaced.
+// Grace returns how long an old webhook key stays valid after a key rotation or a move to another team.
 func (m *member) Grace() time.Duration {
 	return secrets.GracePeriod(m.source.Spec.RotationGrace, v1alpha1.DefaultRotationGrace)
 }
 
 func (m *member) Desired() remote.Desired {
-	// A missing annotation is no request.
+	// If the `rotate` annotation is missing, use the last handled value, so that removing the annotation does not
+	// trigger a rotation.
 	rotate := cmp.Or(v1alpha1.Token(m.source, v1alpha1.AnnotationRotate), m.source.Status.Rotated)
 	return remote.Desired{
 		Noun: "integration", Name: m.source.Spec.Name, Provisional: m.Provisional(), NameIsOptional: true, Grace: m.Grace(),
@@ -170,7 +184,9 @@ func (m *member) Load() remote.State {
 	return state
 }
 
-// Store keeps the retiring integrations as a stack: a new one is pushed, and a state without one pops the newest.
+// Store records the state of the integrations in the alert source's status, in memory only. The status keeps the
+// retiring integrations, which key rotations have replaced, as a stack. A state with a new retiring integration pushes
+// it onto the stack, and a state without one pops the newest.
 func (m *member) Store(state remote.State) {
 	m.Recorder.Store(state)
 	is := &m.source.Status
@@ -191,8 +207,9 @@ func (m *member) Store(state remote.State) {
 	}
 }
 
-// List marks the integration whose key is in our Secret. Nobody can read a key again: any
-// other integration of ours has to be replaced.
+// List returns the team's integrations. The integration whose key is in the alert source's Secret is marked as Ours,
+// and all others are marked as KeyLost. The server never returns a key again, so if one of those others belongs to this
+// alert source, it has to be replaced.
 func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	integrations, err := m.at.Integrations(ctx, m.at.TeamID, fresh)
 	if err != nil {
@@ -217,14 +234,16 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 	return out, nil
 }
 
-// Create makes sure that the Secret can be written before it creates an integration whose
-// key belongs there.
+// Create creates an integration on the server, and stores its webhook URL and key in the Secret. The server returns the
+// key only once, so Create first ensures that the Secret exists and belongs to this alert source.
 func (m *member) Create(ctx context.Context, name string) (remote.Object, error) {
 	secret, err := m.prepareSecret(ctx)
 	if err != nil {
 		return remote.Object{}, err
 	}
-	if now := secrets.KeyOwnerOf(secret).ID; now != 0 && now != m.keyOf { // another instance has created one since
+	// The Secret contains the key of a different integration than it did when List ran, so another operator instance
+	// has created an integration in the meantime.
+	if now := secrets.KeyOwnerOf(secret).ID; now != 0 && now != m.keyOf {
 		return remote.Object{}, status.ErrStale
 	}
 	made, err := m.at.CreateIntegration(ctx, m.at.TeamID, string(m.source.Spec.Kind), name)

@@ -19,7 +19,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/secrets"
 )
 
-// secretName is the Secret that has the key: the one in the spec, once moveSecret is done.
+// secretName returns the name of the Secret that currently contains the webhook key. After a change to
+// spec.webhookSecretName, this remains the old name until moveSecret has moved the key.
 func (m *member) secretName() string {
 	if ref := m.source.Status.WebhookURLSecretRef; ref != nil {
 		return ref.Name
@@ -27,8 +28,11 @@ func (m *member) secretName() string {
 	return m.source.WebhookSecret()
 }
 
-// secret returns a webhook Secret, or nil. It returns an error if the source does not own it, except
-// during the clean-up. It reads from the API server if live is true, or if the cache has no such Secret.
+// secret reads the webhook Secret with the given name, and returns nil if it does not exist. It reads from the API
+// server if live is true, or if the Secret is not in the cache.
+//
+// If the Secret does not belong to this alert source, it returns an error. While the alert source is being deleted,
+// such a Secret is treated as missing instead.
 func (m *member) secret(ctx context.Context, name string, live bool) (*corev1.Secret, error) {
 	readers := []client.Reader{m.w.Client, m.w.Live}
 	if live {
@@ -45,9 +49,12 @@ func (m *member) secret(ctx context.Context, name string, live bool) (*corev1.Se
 		"Secret %q exists and does not belong to this resource: delete it, or name another one in spec.webhookSecretName", name)
 }
 
-// isOurs reports whether the source may write a Secret. One without a controller was restored
-// from a backup or left by deletionPolicy Orphan. The label alone does not make it ours, because
-// the spec can name any Secret of the operator.
+// isOurs reports whether a Secret belongs to this alert source, which may therefore write to it.
+//
+// A Secret has no controller reference if it was restored from a backup, or if deletionPolicy is Orphan. It is then
+// identified by its owner annotation. Without that annotation, the Secret must have the operator's managed-by label,
+// and either the default name or the annotations of operator version 0.1. The label alone is not enough, because
+// spec.webhookSecretName could name any other Secret that the operator manages.
 func (m *member) isOurs(secret *corev1.Secret) bool {
 	if owner := metav1.GetControllerOf(secret); owner != nil {
 		return owner.Kind+"/"+owner.Name == m.ownerName()
@@ -61,8 +68,9 @@ func (m *member) isOurs(secret *corev1.Secret) bool {
 
 func (m *member) ownerName() string { return "TerdutAlertSource/" + m.source.Name }
 
-// emptySecret returns the Secret without a key. With deletionPolicy Orphan it has no owner
-// reference, or a deletion in the foreground would take the key along.
+// emptySecret returns the apply configuration for the webhook Secret, without any data. If deletionPolicy is Orphan,
+// the Secret has no owner reference. Otherwise, a foreground deletion of the alert source would delete the key that the
+// orphaned integration still needs.
 func (m *member) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
 	secret := secrets.New(types.NamespacedName{Namespace: m.source.Namespace, Name: name}).
 		WithAnnotations(map[string]string{apply.OwnerAnnotation: m.ownerName()})
@@ -72,19 +80,22 @@ func (m *member) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
 	return secret.WithOwnerReferences(apply.ControllerRef(m.source, v1alpha1.SchemeGroupVersion.WithKind("TerdutAlertSource")))
 }
 
-// withKeyOf returns the Secret of a name with the key that another Secret has.
+// withKeyOf returns the apply configuration for a webhook Secret with the given name, using the webhook URL and key
+// from an existing Secret.
 func (m *member) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApplyConfiguration {
 	address := cmp.Or(string(from.Data[v1alpha1.URLKey]), string(from.Data[v1alpha1.InternalURLKey]))
 	return m.withKey(name, secrets.KeyOwnerOf(from), address, secrets.Key(from))
 }
 
-// withKey returns the Secret of a name with the address and the key of an integration, and notes the form of the address.
+// withKey returns the apply configuration for a webhook Secret that contains an integration's URLs and key. As a side
+// effect, it sets m.unguarded if the operator cannot test a webhook with this URL.
 func (m *member) withKey(name string, owner secrets.KeyOwner, address, key string) *corev1ac.SecretApplyConfiguration {
 	m.unguarded = !terdut.CanTryWebhook(address, key)
 	return m.emptySecret(name).WithAnnotations(owner.Annotations()).WithData(addresses(m.at.Object, address, key))
 }
 
-// prepareSecret returns the Secret, and creates it without a key if it is missing.
+// prepareSecret returns the alert source's webhook Secret, and creates an empty one if it does not exist. It returns an
+// error if the Secret is being deleted.
 func (m *member) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
 	secret, err := m.secret(ctx, m.secretName(), true)
 	switch {
@@ -99,7 +110,8 @@ func (m *member) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
 	return secret, nil
 }
 
-// publish writes URL and key of an integration into the Secret, and warns if senders have another key.
+// publish writes an integration's webhook URL and key to the Secret. If the key replaces an earlier one, it emits a
+// warning Event, because the systems that send alerts must read the Secret again.
 func (m *member) publish(ctx context.Context, secret *corev1.Secret, o remote.Object, address, key string) error {
 	if old := string(secret.Data[v1alpha1.KeyKey]); old != key && (old != "" || m.source.Status.WebhookURLSecretRef != nil) {
 		m.w.Warning(v1alpha1.EventRotated,
@@ -109,7 +121,8 @@ func (m *member) publish(ctx context.Context, secret *corev1.Secret, o remote.Ob
 	return m.outbox.WriteKey(ctx, m.source, secret, m.withKey(secret.Name, owner, address, key))
 }
 
-// moveSecret moves the key to the Secret that spec.webhookSecretName names now.
+// moveSecret handles a change to spec.webhookSecretName. It copies the webhook URL and key to the new Secret, deletes
+// the old Secret, and saves the new name in the status.
 func (m *member) moveSecret(ctx context.Context) error {
 	if m.secretName() == m.source.WebhookSecret() {
 		return nil
@@ -136,8 +149,12 @@ func (m *member) moveSecret(ctx context.Context) error {
 	return m.w.Save(ctx)
 }
 
-// addresses returns the content of the Secret. The server gives a path where it does not
-// know its address; an external one may know a better address than we do.
+// addresses returns the data for a webhook Secret: the public URL, the internal URL and the key.
+//
+// The given argument is the webhook address that the server returned, which is only a path if the server does not know
+// its own public URL. Both URLs are normally built from that address's path and the TerdutServer's URLs. If an external
+// server returned a complete URL, that is used as the public URL, because it may be more accurate than the URL in the
+// spec.
 func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]byte {
 	path := terdut.WebhookPath(given)
 	if rest, isBelow := strings.CutPrefix(given, terdut.BaseURL(server)+"/"); isBelow {
@@ -152,10 +169,13 @@ func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]by
 	}
 }
 
-// keepSecret makes addresses and owner as they should be now, and leaves the key alone.
+// keepSecret updates the URLs and the ownership metadata of the webhook Secret to match the current specs. It does not
+// change the key.
 func (m *member) keepSecret(ctx context.Context) error {
 	secret, err := m.secret(ctx, m.secretName(), false)
-	if secrets.KeyOwnerOf(secret).ID != 0 { // else the cache lags behind
+	// The key has been stored by now, so a Secret without a key must come from a stale cache. Skip the update in that
+	// case.
+	if secrets.KeyOwnerOf(secret).ID != 0 {
 		_, err = m.outbox.Write(ctx, secret, m.withKeyOf(secret.Name, secret))
 	}
 	return err

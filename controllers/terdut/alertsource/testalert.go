@@ -13,16 +13,19 @@ import (
 )
 
 const (
-	// testWindow is how long the incident of a test alert is looked for, and testInterval the time between two looks.
+	// testWindow is how long the operator polls the server for the outcome of a test alert, and testInterval is the
+	// time between two polls.
 	testWindow   = 10 * time.Minute
 	testInterval = 5 * time.Second
-	// maxUsers and maxText are the bounds of the status.
+	// maxUsers and maxText limit the size of status.testAlert: the number of users in each list, and the length of each
+	// string in bytes.
 	maxUsers = 16
 	maxText  = 256
 )
 
-// observeTestAlert records what the server says about the test alert, until it has notified somebody. A look that fails
-// changes no condition: the source works all the same.
+// observeTestAlert polls the server for the outcome of a test alert, and records it in status.testAlert. Polling stops
+// when the server has notified a user, or after testWindow. A failed request is recorded in the same field and does not
+// affect any condition, because the alert source itself still works.
 func (m *member) observeTestAlert(ctx context.Context) {
 	is := &m.source.Status
 	begin, err := time.Parse(time.RFC3339, m.source.Annotations[v1alpha1.AnnotationTestAlert])
@@ -30,7 +33,8 @@ func (m *member) observeTestAlert(ctx context.Context) {
 		is.TestAlert = nil
 		return
 	}
-	begin = begin.Truncate(time.Second) // as the status stores it
+	// The status only stores whole seconds, so truncate the time before comparing it with the status.
+	begin = begin.Truncate(time.Second)
 	if is.TestAlert == nil || !is.TestAlert.Requested.Time.Equal(begin) {
 		is.TestAlert = &v1alpha1.TestAlertStatus{Requested: metav1.NewTime(begin)}
 	}
@@ -50,7 +54,9 @@ func (m *member) observeTestAlert(ctx context.Context) {
 	m.w.RequeueAfter(testInterval)
 }
 
-// readIncident finds the incident and its notifications. It leaves out their details, which may name a secret topic.
+// readIncident finds the incident that a test alert opened, and records which users were notified and which
+// notifications failed. It omits the details of the timeline events, because they may contain the name of a secret ntfy
+// topic.
 func (m *member) readIncident(ctx context.Context, test *v1alpha1.TestAlertStatus) error {
 	if test.IncidentID == 0 {
 		id, err := m.at.OpenIncident(ctx, m.at.TeamID, v1alpha1.TestAlertName(m.source.Name, test.Requested.Time))
@@ -68,7 +74,7 @@ func (m *member) readIncident(ctx context.Context, test *v1alpha1.TestAlertStatu
 	return nil
 }
 
-// usersOf returns the users of the events of a type, each once.
+// usersOf returns the distinct usernames in the timeline events of the given type, up to a limit of maxUsers.
 func usersOf(events []terdutapi.TimelineEvent, wanted terdutapi.EventType) (users []string) {
 	for i := range events {
 		if name := bounded(events[i].Username); events[i].Type == wanted && len(users) < maxUsers && !slices.Contains(users, name) {
@@ -78,4 +84,5 @@ func usersOf(events []terdutapi.TimelineEvent, wanted terdutapi.EventType) (user
 	return users
 }
 
+// bounded truncates text to maxText bytes, and removes any invalid UTF-8 that this leaves behind.
 func bounded(text string) string { return strings.ToValidUTF8(text[:min(len(text), maxText)], "") }

@@ -1,9 +1,13 @@
-// Package deadman keeps a dead man's switch of a team as its TerdutDeadmanSwitch asks.
+// Package deadman keeps a dead man's switch on a terdut-server in sync with a TerdutDeadmanSwitch.
 //
-// The server can create and delete switches, not change or rename them, and a name may have to be unique in
-// its team. So a switch is replaced by way of a stand-in under a provisional name, which is
-// created before the old switch is deleted, and deleted after the new one is recorded. Whatever
-// fails in between, the team has a switch.
+// The server can create and delete switches, but cannot update or rename them, and it may require names to be unique
+// within a team. To change a switch, the operator therefore takes these steps:
+//
+//   - It creates a temporary switch, called the stand-in, with the new settings and a temporary name.
+//   - It deletes the old switch, creates the new one, and records the new one in the status.
+//   - It deletes the stand-in.
+//
+// If any of these steps fails, the team still has a working switch.
 package deadman
 
 import (
@@ -30,18 +34,18 @@ import (
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutdeadmanswitches,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutdeadmanswitches/status,verbs=update
 
-// Kind is the lifecycle.Kind of TerdutDeadmanSwitches.
+// Kind implements lifecycle.Kind for TerdutDeadmanSwitches.
 type Kind struct{}
 
 // New implements lifecycle.Kind.
 func (*Kind) New() *v1alpha1.TerdutDeadmanSwitch { return &v1alpha1.TerdutDeadmanSwitch{} }
 
-// Prepare implements lifecycle.Kind. A switch has nothing to do without its server.
+// Prepare implements lifecycle.Kind. It does nothing, because all the work for a dead man's switch needs the server.
 func (*Kind) Prepare(context.Context, *status.Writer, *v1alpha1.TerdutDeadmanSwitch) error {
 	return nil
 }
 
-// Forget implements lifecycle.Kind. Nothing is kept in memory for a switch.
+// Forget implements lifecycle.Kind. It does nothing, because dead man's switches have no in-memory state.
 func (*Kind) Forget(types.NamespacedName) {}
 
 // Member implements lifecycle.Kind.
@@ -55,11 +59,13 @@ type member struct {
 	w  *status.Writer
 	sw *v1alpha1.TerdutDeadmanSwitch
 	at *access.Target
-	// standIn is the switch under the provisional name, or nil.
+	// standIn is the temporary dead man's switch that keeps the team covered while the real switch is being replaced.
+	// It is nil if there is none on the server.
 	standIn *terdutapi.DeadmanSwitch
 }
 
-// Sync makes the switch as the spec asks, and deletes what a replacement has left.
+// Sync creates or replaces the dead man's switch on the server so that it matches the spec. It then deletes any
+// switches that are left over from a replacement.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
 	err := remote.Reconcile(ctx, m.w, m.sw, m)
@@ -78,7 +84,8 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 	return []metav1.Condition{resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, message)}, nil
 }
 
-// Remove deletes the switch, and what a replacement has left.
+// Remove deletes the dead man's switch from the server, together with any switches that are left over from a
+// replacement.
 func (m *member) Remove(ctx context.Context) error {
 	if err := remote.Delete(ctx, m.w, m.sw, m); err != nil {
 		return err
@@ -86,12 +93,13 @@ func (m *member) Remove(ctx context.Context) error {
 	return m.deleteSurplus(ctx)
 }
 
-// RemoveFormer deletes the switch in a former team.
+// RemoveFormer deletes the dead man's switch that the resource left behind in a previous team when its teamRef changed.
 func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
 	return remote.DeleteRecorded(ctx, m.w, m, former)
 }
 
-// Grace returns 0: the switch in a former team would page in vain.
+// Grace returns 0, so that after a change of teamRef the dead man's switch in the previous team is deleted without
+// delay. If it were kept, it would page that team needlessly.
 func (*member) Grace() time.Duration { return 0 }
 
 func (m *member) Desired() remote.Desired {
@@ -116,7 +124,9 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 		if len(o.Differs) == 0 && m.hasOldSpelling(&switches[i]) {
 			o.Differs, o.Respelled = []string{wire.DeadmanSwitchMatcher}, true
 		}
-		if isNameInUse && o.Name != m.sw.Spec.Name { // its replacement could not get the name, so it stays as it is
+		// Another switch already uses the desired name, so a replacement for this switch could not be created. Report
+		// no differences, so that this switch is left unchanged.
+		if isNameInUse && o.Name != m.sw.Spec.Name {
 			o.Differs = nil
 		}
 		if o.Name == m.Provisional() {
@@ -127,7 +137,8 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 	return out, err
 }
 
-// object compares a switch with the spec. It returns the zero value for nil.
+// object converts a dead man's switch from the server into a remote.Object, which lists the fields that differ from the
+// spec. It returns the zero value if s is nil.
 func (m *member) object(s *terdutapi.DeadmanSwitch) remote.Object {
 	if s == nil {
 		return remote.Object{}
@@ -138,9 +149,13 @@ func (m *member) object(s *terdutapi.DeadmanSwitch) remote.Object {
 	return o
 }
 
-// hasOldSpelling reports whether the matcher of a switch was sent in another form than it would be now, such as with needless
-// quotes. The record decides: a server may show every matcher with quotes, and the switch would be replaced for ever. Only a switch
-// that is being adopted has no record, and its replacement has one.
+// hasOldSpelling reports whether a dead man's switch was created with a matcher in a different syntax than the operator
+// would send now, for example with unnecessary quotes.
+//
+// It checks the matcher in status.applied rather than the one that the server returns. A server might add quotes to
+// every matcher, which would make the operator replace the switch endlessly. The server's matcher is only used if
+// status.applied does not describe the switch, as is the case after an adoption. That causes at most one replacement,
+// because the replacement sets status.applied.
 func (m *member) hasOldSpelling(s *terdutapi.DeadmanSwitch) bool {
 	sent := s.Matcher
 	if recorded, applied := record.Of(m.sw), m.sw.Status.Applied; recorded != nil && recorded.ID == s.ID && applied != nil {
@@ -153,15 +168,16 @@ func request(s v1alpha1.AppliedSwitch) terdutapi.DeadmanSwitchRequest {
 	return terdutapi.DeadmanSwitchRequest{Name: s.Name, Matcher: s.Matcher, Timeout: string(s.Timeout), Severity: s.Severity}
 }
 
-// specOf returns the spec as it is sent to the server.
+// specOf returns the settings of a TerdutDeadmanSwitch in the form in which they are sent to the server.
 func specOf(sw *v1alpha1.TerdutDeadmanSwitch) v1alpha1.AppliedSwitch {
 	return v1alpha1.AppliedSwitch{
 		Name: sw.Spec.Name, Matcher: terdut.BareMatcher(sw.Spec.Matcher), Timeout: sw.Spec.Timeout, Severity: sw.Spec.Severity,
 	}
 }
 
-// Create creates the switch. If the server refuses it and nothing stands in, the previous one is
-// created again: a typo must not leave a team without its switch after a restore.
+// Create creates the dead man's switch on the server. If the server rejects the spec as invalid and no temporary
+// stand-in switch exists, Create recreates the switch with the last applied settings instead. Otherwise, a typo in the
+// spec would leave the team without a switch after the server has lost it in a restore.
 func (m *member) Create(ctx context.Context, _ string) (remote.Object, error) {
 	spec, previous := specOf(m.sw), m.sw.Status.Applied
 	made, err := m.at.CreateSwitch(ctx, m.at.TeamID, request(spec))
@@ -178,7 +194,8 @@ func (m *member) Create(ctx context.Context, _ string) (remote.Object, error) {
 	return m.object(made), err
 }
 
-// Update replaces the switch.
+// Update replaces a dead man's switch with a new one, because the server cannot modify an existing switch. A temporary
+// stand-in switch covers the time in between.
 func (m *member) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
 	if err := m.createStandIn(ctx); err != nil {
 		return remote.Object{}, err
@@ -189,8 +206,8 @@ func (m *member) Update(ctx context.Context, o remote.Object, name string) (remo
 	return m.Create(ctx, name)
 }
 
-// createStandIn makes sure that a stand-in with the values of the spec exists. That also shows
-// that the server accepts them.
+// createStandIn ensures that a temporary dead man's switch exists with the settings in the spec. Creating it also
+// proves that the server accepts those settings, before the old switch is deleted.
 func (m *member) createStandIn(ctx context.Context) (err error) {
 	want := request(specOf(m.sw))
 	want.Name = m.Provisional()
@@ -201,7 +218,9 @@ func (m *member) createStandIn(ctx context.Context) (err error) {
 		return err
 	}
 	m.standIn, err = m.at.CreateSwitch(ctx, m.at.TeamID, want)
-	if errors.Is(err, terdut.ErrNoEffect) { // with other values it would page in vain
+	// The server created the stand-in with different settings than requested. Delete it, because it could page the team
+	// needlessly.
+	if errors.Is(err, terdut.ErrNoEffect) {
 		return errors.Join(err, m.deleteStandIn(ctx))
 	}
 	return err
@@ -214,7 +233,8 @@ func (m *member) deleteStandIn(ctx context.Context) error {
 	return m.at.DeleteSwitch(ctx, m.at.TeamID, m.standIn.ID)
 }
 
-// deleteSurplus deletes the switches that a replacement has left.
+// deleteSurplus deletes the dead man's switches that are left over from a replacement: the temporary stand-in, and any
+// switches that operator version 0.1 replaced but did not delete.
 func (m *member) deleteSurplus(ctx context.Context) error {
 	return errors.Join(m.deleteStandIn(ctx), m.deleteRetiredOfFormat01(ctx))
 }
@@ -223,8 +243,8 @@ func (m *member) Delete(ctx context.Context, o remote.Object) error {
 	return m.at.DeleteSwitch(ctx, m.at.TeamID, o.ID)
 }
 
-// Adopt permits every switch of the team: the TerdutTeam has the team with everything on it.
-// Applied describes another switch, and must not stand for this one.
+// Adopt allows any existing dead man's switch in the team to be adopted, because the TerdutTeam owns the team and
+// everything in it. It clears status.applied, which describes an earlier switch rather than the adopted one.
 func (m *member) Adopt(context.Context, remote.Object) error {
 	m.sw.Status.Applied = nil
 	return nil

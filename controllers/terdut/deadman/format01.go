@@ -1,4 +1,4 @@
-// This file reads what format 0.1 has stored.
+// This file reads the status fields that operator version 0.1 wrote.
 
 //nolint:staticcheck // it reads what is deprecated
 package deadman
@@ -12,7 +12,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 )
 
-// deleteRetiredOfFormat01 deletes the switches that 0.1 has replaced and not deleted yet.
+// deleteRetiredOfFormat01 deletes the dead man's switches in status.retiring, which operator version 0.1 had replaced
+// but not yet deleted.
 func (m *member) deleteRetiredOfFormat01(ctx context.Context) error {
 	for _, old := range m.sw.Status.Retiring {
 		if err := m.deleteRetired(ctx, old); err != nil {
@@ -23,10 +24,12 @@ func (m *member) deleteRetiredOfFormat01(ctx context.Context) error {
 	return nil
 }
 
-// deleteRetired deletes a replaced switch, unless a resource holds it now.
+// deleteRetired deletes a replaced dead man's switch from the server, unless this or another TerdutDeadmanSwitch now
+// records it as its current switch.
 func (m *member) deleteRetired(ctx context.Context, old v1alpha1.RetiringObject) error {
 	all, err := m.List(ctx, true)
-	created, _ := time.Parse(time.RFC3339, old.CreatedAt) // zero if the server does not say
+	// If the server did not report a creation time, parsing yields the zero time, which matches any time.
+	created, _ := time.Parse(time.RFC3339, old.CreatedAt)
 	i := slices.IndexFunc(all, func(o remote.Object) bool { return o.ID == old.ID && remote.SameTime(o.CreatedAt, created) })
 	if err != nil || i < 0 || old.ID == m.sw.Status.SwitchID {
 		return err

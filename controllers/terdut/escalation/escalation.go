@@ -1,5 +1,6 @@
-// Package escalation keeps the escalation policy of a team as its TerdutEscalationRule asks. The policy is read, compared and
-// replaced as a whole.
+// Package escalation keeps a team's escalation policy on a terdut-server in sync with a TerdutEscalationRule. The
+// policy is always read, compared and replaced as a whole. A team has only one policy, so if several rules refer to the
+// same team, one is applied and the others wait.
 package escalation
 
 import (
@@ -22,18 +23,18 @@ import (
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutescalationrules,verbs=get;list;watch;patch
 // +kubebuilder:rbac:groups=terdut.ryuvia.com,resources=terdutescalationrules/status,verbs=update
 
-// Kind is the lifecycle.Kind of TerdutEscalationRules.
+// Kind implements lifecycle.Kind for TerdutEscalationRules.
 type Kind struct{}
 
 // New implements lifecycle.Kind.
 func (*Kind) New() *v1alpha1.TerdutEscalationRule { return &v1alpha1.TerdutEscalationRule{} }
 
-// Prepare implements lifecycle.Kind. A rule has nothing to do without its server.
+// Prepare implements lifecycle.Kind. It does nothing, because all the work for an escalation rule needs the server.
 func (*Kind) Prepare(context.Context, *status.Writer, *v1alpha1.TerdutEscalationRule) error {
 	return nil
 }
 
-// Forget implements lifecycle.Kind. Nothing is kept in memory for a rule.
+// Forget implements lifecycle.Kind. It does nothing, because escalation rules have no in-memory state.
 func (*Kind) Forget(types.NamespacedName) {}
 
 // Member implements lifecycle.Kind.
@@ -41,7 +42,8 @@ func (*Kind) Member(w *status.Writer, rule *v1alpha1.TerdutEscalationRule, at *a
 	return &member{Recorder: record.Recorder{Resource: rule, Place: at.Place(), Cache: w.Client}, w: w, rule: rule, at: at}
 }
 
-// member implements lifecycle.Member for one rule. The policy has no ID of its own, so the rule records the team.
+// member implements lifecycle.Member for one TerdutEscalationRule. An escalation policy has no ID of its own, so the
+// rule's status records the identity of the team instead.
 type member struct {
 	record.Recorder
 	w    *status.Writer
@@ -49,10 +51,11 @@ type member struct {
 	at   *access.Target
 }
 
-// Grace returns 0: the policy of a former team is cleared at once.
+// Grace returns 0, so that after a change of teamRef the previous team's escalation policy is cleared as soon as the
+// new team's policy is in sync.
 func (*member) Grace() time.Duration { return 0 }
 
-// Sync replaces the policy on the server if it differs from the spec.
+// Sync replaces the team's escalation policy on the server if it differs from the rule's spec.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 	if err := m.syncPolicy(ctx); err != nil {
 		resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
@@ -75,7 +78,8 @@ func (m *member) syncPolicy(ctx context.Context) error {
 	return err
 }
 
-// checkTurn returns an error if another rule of the team comes first. A rule that waits has no policy, so it drops its record.
+// checkTurn returns an error if another TerdutEscalationRule for the same team takes precedence over this one. In that
+// case this rule does not manage the team's escalation policy, so the policy is also removed from its status.remote.
 func (m *member) checkTurn(ctx context.Context) error {
 	rules, err := record.List(ctx, m.Cache, m.rule, record.InTeam(record.TeamOf(m.rule)))
 	for _, other := range rules {
@@ -88,10 +92,12 @@ func (m *member) checkTurn(ctx context.Context) error {
 	return err
 }
 
-// compare returns the desired policy, and whether the server has another one.
+// compare returns the escalation policy that the rule specifies, and reports whether the policy on the server differs
+// from it.
 func (m *member) compare(ctx context.Context, fresh bool) (desired terdutapi.EscalationPolicy, differs bool, err error) {
 	desired, err = m.desiredPolicy(ctx, fresh)
-	if !fresh && status.HasReason(err, v1alpha1.ReasonUserNotFound) { // the shared list may be older than the user
+	// The user may have been created after the list of users was cached, so try again with a fresh list.
+	if !fresh && status.HasReason(err, v1alpha1.ReasonUserNotFound) {
 		desired, err = m.desiredPolicy(ctx, true)
 	}
 	if err != nil {
@@ -107,7 +113,8 @@ func (m *member) compare(ctx context.Context, fresh bool) (desired terdutapi.Esc
 	return desired, len(terdut.PolicyDiff(&desired, observed)) > 0, nil
 }
 
-// desiredPolicy returns the policy that the spec asks for. It reads the users only if the rule names any.
+// desiredPolicy returns the escalation policy that the rule specifies. It only reads the server's users if the rule
+// targets a user by name.
 func (m *member) desiredPolicy(ctx context.Context, fresh bool) (policy terdutapi.EscalationPolicy, err error) {
 	var users []terdutapi.User
 	if namesUsers(m.rule) {
@@ -119,7 +126,8 @@ func (m *member) desiredPolicy(ctx context.Context, fresh bool) (policy terdutap
 	return render(m.rule, users, m.at.Object.Name)
 }
 
-// replace reads the rule and the policy again, records the team, and sets the policy if it still differs.
+// replace writes the rule's escalation policy to the server. It first reads the rule and the policy again without using
+// the cache, and records the team in the rule's status. It skips the write if the policy turns out to match already.
 func (m *member) replace(ctx context.Context) error {
 	m.w.OutOfSync()
 	if err := m.w.Refusal(v1alpha1.ConditionSynced); err != nil {
@@ -135,7 +143,8 @@ func (m *member) replace(ctx context.Context) error {
 	if err = m.w.AddFinalizer(ctx); err != nil {
 		return err
 	}
-	// The record is written before the policy, because the clean-up follows the record. A refusal takes it back.
+	// Record the team in the status before writing the policy, because the cleanup on deletion only clears the policy
+	// of a recorded team. If the server rejects the policy, the previous record is restored below.
 	before := m.rule.Status.Remote
 	team := &remote.Record{ID: m.at.TeamID, CreatedAt: record.Time(m.at.Team.CreatedAt), Name: m.rule.Spec.TeamRef.Name}
 	m.Store(remote.State{Current: team})

@@ -13,11 +13,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// userRetry is the time between two looks for an unknown user. Nothing announces a new user.
+// userRetry is the interval for checking again whether a user who is named in an escalation rule exists on the server.
+// Polling is needed because the operator is not notified of new users.
 const userRetry = time.Minute
 
-// render returns the policy that a rule asks for, with user IDs for usernames. An unknown user is an error, so that the policy
-// on the server stays as it is. server is the name of the TerdutServer.
+// render converts a TerdutEscalationRule into the escalation policy for the server, replacing usernames with user IDs.
+// It returns an error if a username is unknown, so that the existing policy on the server is left unchanged. The server
+// argument is the name of the TerdutServer, for use in that error.
 func render(rule *v1alpha1.TerdutEscalationRule, users []terdutapi.User, server string) (terdutapi.EscalationPolicy, error) {
 	policy := terdutapi.EscalationPolicy{
 		RepeatCount: int(rule.Spec.RepeatCount), FallbackTopic: rule.Spec.FallbackTopic, Levels: []terdutapi.EscalationLevel{},
@@ -41,7 +43,8 @@ func render(rule *v1alpha1.TerdutEscalationRule, users []terdutapi.User, server 
 	return policy, nil
 }
 
-// userNotFound returns the error for an unknown username. It suggests a similar name, so that nobody creates a second account.
+// userNotFound returns the status error for a username that does not exist on the server. If a user with a similar name
+// exists, the message suggests that name, so that no one creates a second account for the same person.
 func userNotFound(field, name string, users []terdutapi.User, server string) error {
 	advice := "the rule is not applied until you remove that target, the user signs in once, " +
 		"or an administrator creates the account; for a new server see spec.bootstrap.firstUser of TerdutServer " + server
@@ -53,8 +56,9 @@ func userNotFound(field, name string, users []terdutapi.User, server string) err
 	return status.RetryAfter(err, userRetry)
 }
 
-// checkReadable returns an error if a policy that a rule is about to take over has a level without a timeout. The server then has
-// another name for timeouts, and might replace the rule's by a default.
+// checkReadable checks an existing escalation policy before a rule overwrites it for the first time. It returns an
+// error if a level of the policy has no timeout. A missing timeout indicates that the server uses a different property
+// name than the operator assumes, so the server might replace the rule's timeouts with a default.
 func checkReadable(policy *terdutapi.EscalationPolicy) error {
 	if !slices.ContainsFunc(policy.Levels, func(level terdutapi.EscalationLevel) bool { return level.Timeout == "" }) {
 		return nil
@@ -64,23 +68,25 @@ func checkReadable(policy *terdutapi.EscalationPolicy) error {
 		wire.Masked(wire.GetEscalation), wire.EscalationLevelTimeout)
 }
 
-// namesUsers reports whether any target of a rule is a user.
+// namesUsers reports whether an escalation rule targets any user by name.
 func namesUsers(rule *v1alpha1.TerdutEscalationRule) bool {
 	isUser := func(target v1alpha1.EscalationTarget) bool { return target.Kind == v1alpha1.TargetUser }
 	hasUser := func(level v1alpha1.EscalationLevel) bool { return slices.ContainsFunc(level.Targets, isUser) }
 	return slices.ContainsFunc(rule.Spec.Levels, hasUser)
 }
 
-// claim is the right of a rule to the policy of the team that it refers to. The greater claim wins.
+// claim ranks how strongly a TerdutEscalationRule is entitled to manage its team's escalation policy. If several rules
+// refer to the same team, the one with the greatest claim wins.
 type claim int
 
 const (
 	noClaim claim = iota
-	// lost means that the rule had the policy before its team was created again.
+	// lost means that the rule managed the escalation policy before the team was recreated on the server.
 	lost
-	// changed means that the rule has recorded the policy, and was edited since. It may have left the team and returned.
+	// changed means that the rule's status records the team's escalation policy, but the rule has been edited since it
+	// was applied. For example, its teamRef may have been changed to another team and back.
 	changed
-	// holding means that the policy comes from the rule's present spec.
+	// holding means that the rule's current spec has been applied as the team's escalation policy.
 	holding
 )
 
@@ -97,7 +103,9 @@ func claimOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity)
 	return noClaim
 }
 
-// precedes reports whether another rule has the better right to the policy of a team. Of two equal claims, the older rule's wins.
+// precedes reports whether the escalation rule in the other argument takes precedence over rule for managing a team's
+// escalation policy. If both have the same claim, the older rule wins. A rule that is being deleted and has no claim
+// never takes precedence.
 func precedes(other, rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity) bool {
 	theirs, ours := claimOf(other, team), claimOf(rule, team)
 	switch {

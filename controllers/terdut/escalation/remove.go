@@ -16,7 +16,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Remove clears the policy, unless the rule has never recorded it or asks to keep it.
+// Remove clears the team's escalation policy when the TerdutEscalationRule is deleted. It does nothing if the rule's
+// status records no policy, or if its deletionPolicy is Orphan. It also keeps the policy if no TerdutTeam in the rule's
+// namespace manages the team any more, but another TerdutTeam or rule has recorded that team.
 func (m *member) Remove(ctx context.Context) error {
 	if record.Of(m.rule) == nil || m.rule.Spec.DeletionPolicy == v1alpha1.DeletionOrphan {
 		return nil
@@ -33,7 +35,8 @@ func (m *member) Remove(ctx context.Context) error {
 	return m.clear(ctx, teams)
 }
 
-// RemoveFormer clears the policy of a team that the rule has left, if that team still belongs to the rule's namespace.
+// RemoveFormer clears the escalation policy of the team that the rule referred to before its teamRef changed. It only
+// does so if a TerdutTeam in the rule's namespace still manages that team.
 func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
 	teams, err := m.ownTeams(ctx, former)
 	if err != nil || len(teams) == 0 {
@@ -42,7 +45,9 @@ func (m *member) RemoveFormer(ctx context.Context, former remote.Record) error {
 	return m.clear(ctx, teams)
 }
 
-// ownTeams returns the TerdutTeams of the rule's namespace that have recorded the team. There are two during a handover.
+// ownTeams returns the TerdutTeams in the rule's namespace whose status records the given server-side team, matching
+// both its ID and its creation time. There are two while a deleted TerdutTeam is handing the team over to its
+// replacement.
 func (m *member) ownTeams(ctx context.Context, recorded remote.Record) ([]*v1alpha1.TerdutTeam, error) {
 	teams, err := record.List(ctx, m.Cache, &v1alpha1.TerdutTeam{}, record.At(m.Place), client.InNamespace(m.rule.Namespace))
 	hasOnlyTheID := func(team *v1alpha1.TerdutTeam) bool {
@@ -51,9 +56,12 @@ func (m *member) ownTeams(ctx context.Context, recorded remote.Record) ([]*v1alp
 	return slices.DeleteFunc(teams, hasOnlyTheID), err
 }
 
-// clear removes the rule's own policy, unless another rule waits for one of the teams and will replace it.
+// clear removes the escalation policy that this rule set on the server. It leaves the policy in place if another rule
+// refers to one of the given TerdutTeams, because that rule is about to replace the policy.
 func (m *member) clear(ctx context.Context, teams []*v1alpha1.TerdutTeam) error {
-	if len(teams) > 0 { // after a restore of the server, another team may have the ID
+	// Check that the team still exists. After the server is restored from a backup, its ID may belong to a different
+	// team.
+	if len(teams) > 0 {
 		listed, err := m.at.Teams(ctx, true)
 		if err != nil || !record.IsListed(record.Of(teams[0]), listed) {
 			return err
@@ -72,8 +80,12 @@ func (m *member) clear(ctx context.Context, teams []*v1alpha1.TerdutTeam) error 
 	return nil
 }
 
-// hasOwnPolicy reports whether the team has a policy that comes from the rule. An Event says if another policy stays. A record
-// alone shows only an attempt: its answer may be lost, and releases before 0.8 kept it after a refusal.
+// hasOwnPolicy reports whether the team's escalation policy on the server was set by this rule. If the team has a
+// different policy, it emits an Event to explain that the policy is kept.
+//
+// The team being recorded in the rule's status only proves that the operator attempted to set the policy. The response
+// to that request may have been lost, and operator versions before 0.8 kept the record even if the server rejected the
+// request. If the rule was never in sync with the team, the policy is therefore compared with the spec.
 func (m *member) hasOwnPolicy(ctx context.Context) (bool, error) {
 	if m.wasAppliedHere() {
 		return true, nil
@@ -93,15 +105,18 @@ func (m *member) hasOwnPolicy(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
-// wasAppliedHere reports whether the rule was ever in sync with the team. After a change of teamRef, the former policy gets its
-// deleteAfter when the rule is applied to the new team.
+// wasAppliedHere reports whether the rule was ever applied successfully to this team. After a change of teamRef, an
+// earlier success may refer to the previous team. The previous team's entry in status.former only receives its
+// deleteAfter time once the rule is applied to the new team, so an entry without that time means that this has not
+// happened yet.
 func (m *member) wasAppliedHere() bool {
 	awaitsNewTeam := func(former v1alpha1.FormerObject) bool { return former.DeleteAfter == nil }
 	isArriving := record.PlaceOf(m.rule) == m.Place && slices.ContainsFunc(m.rule.Status.Former, awaitsNewTeam)
 	return m.w.WasEverApplied() && !isArriving
 }
 
-// isWanted reports whether another rule that stays refers to one of the TerdutTeams, or without any to the rule's teamRef.
+// isWanted reports whether another escalation rule that is not being deleted refers to one of the given TerdutTeams. If
+// no teams are given, it checks the TerdutTeam named in this rule's teamRef.
 func (m *member) isWanted(ctx context.Context, teams []*v1alpha1.TerdutTeam) (bool, error) {
 	var names []types.NamespacedName
 	for _, team := range teams {
@@ -122,7 +137,8 @@ func (m *member) isWanted(ctx context.Context, teams []*v1alpha1.TerdutTeam) (bo
 	return false, nil
 }
 
-// isHeldByOthers reports whether a TerdutTeam or another rule, in any namespace, has recorded the team.
+// isHeldByOthers reports whether this rule's server-side team is recorded in the status of a TerdutTeam or of another
+// escalation rule, in any namespace.
 func (m *member) isHeldByOthers(ctx context.Context) (bool, error) {
 	teams, teamsErr := record.List(ctx, m.Cache, &v1alpha1.TerdutTeam{}, record.At(m.Place))
 	rules, rulesErr := m.Holders(ctx, remote.Object{ID: m.Place.TeamID})

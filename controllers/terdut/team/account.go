@@ -15,7 +15,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// teamID returns the ID that a TerdutTeam has recorded, or -1.
+// teamID returns the ID of the server-side team that is recorded in a TerdutTeam's status. It returns -1 if no team is
+// recorded.
 func teamID(team *v1alpha1.TerdutTeam) int64 {
 	if recorded := record.Of(team); recorded != nil {
 		return recorded.ID
@@ -23,13 +24,15 @@ func teamID(team *v1alpha1.TerdutTeam) int64 {
 	return -1
 }
 
-// accountName returns the name of a team's service account. It contains the team's ID on the server: the
-// UID changes when a cluster is restored. Only one TerdutTeam can have recorded the team.
+// accountName returns the name of a team's service account on terdut-server. The name contains the team's ID on the
+// server rather than the TerdutTeam's UID, because the UID changes when a cluster is restored from a backup. The name
+// is still unique, because a team belongs to only one TerdutTeam.
 func accountName(team *v1alpha1.TerdutTeam) string {
 	return fmt.Sprintf("terdut-team-%d", teamID(team))
 }
 
-// accountsOf returns the service accounts that the operator has created for a team.
+// accountsOf filters a list of terdut-server service accounts, and returns those that the operator created for the
+// given team.
 func accountsOf(team *v1alpha1.TerdutTeam, all []terdutapi.ServiceAccount) (accounts []terdutapi.ServiceAccount) {
 	name := accountName(team)
 	for i := range all {
@@ -44,8 +47,8 @@ func teamSecretName(team *v1alpha1.TerdutTeam) types.NamespacedName {
 	return types.NamespacedName{Namespace: team.Namespace, Name: v1alpha1.TeamCredentialsSecretName(team.Name)}
 }
 
-// isTeamSecret reports whether a Secret belongs to the team. A Secret that was restored from a backup
-// has no owner.
+// isTeamSecret reports whether a Secret is the one in which the operator stores the TerdutTeam's API key. A Secret that
+// was restored from a backup has no owner reference, so it is recognized by its label instead.
 func isTeamSecret(secret *corev1.Secret, team *v1alpha1.TerdutTeam) bool {
 	return secret != nil && (metav1.IsControlledBy(secret, team) ||
 		metav1.GetControllerOf(secret) == nil && secret.Labels[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam)
@@ -61,7 +64,8 @@ func renderTeamKey(
 		WithData(secrets.APIKeyData(server, key))
 }
 
-// describeKey returns what the status says about the key of a team.
+// describeKey returns the value for a TerdutTeam's status.credentials, which names the Secret and the service account
+// of the team's API key.
 func describeKey(team *v1alpha1.TerdutTeam, account string, id int64) *v1alpha1.TeamCredentials {
 	return &v1alpha1.TeamCredentials{SecretName: teamSecretName(team).Name, Account: account, AccountID: id}
 }

@@ -1,4 +1,4 @@
-// This file reads what format 0.1 has stored.
+// This file recognizes the service accounts that operator version 0.1 created.
 
 package team
 
@@ -11,8 +11,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// isAccountOfFormat01 reports whether a service account has the name that 0.1 gave a team's account.
-// The name ends with a part of the UID, which a restore changes.
+// isAccountOfFormat01 reports whether a terdut-server service account belongs to the given team and has the name that
+// operator version 0.1 used for it. That name ends with eight characters of the TerdutTeam's UID. Any eight characters
+// are accepted, because the UID changes when a cluster is restored from a backup.
 func isAccountOfFormat01(team *v1alpha1.TerdutTeam, account *terdutapi.ServiceAccount) bool {
 	if ptr.Deref(account.TeamID, 0) != teamID(team) {
 		return false

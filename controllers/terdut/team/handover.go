@@ -15,20 +15,27 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/terdut/record"
 )
 
-// A TerdutTeam is renamed by creating another one with its displayName, and deleting it. The deleted one keeps its record
-// until its successor has recorded the same team, so that the team is never free for another namespace.
+// To rename a TerdutTeam resource, a user creates a new TerdutTeam with the same displayName in the same namespace, and
+// deletes the old one. The old resource (the predecessor) then hands its server-side team over to the new one (the
+// successor). The predecessor keeps its finalizer and status until the successor has recorded the same team. The team
+// therefore always has an owner, and cannot be adopted from another namespace in between.
 
-// handoverRetry is the time between two looks at the successor.
+// handoverRetry is the interval at which a deleted TerdutTeam checks whether the TerdutTeam that replaces it has
+// adopted its server-side team.
 const handoverRetry = 2 * time.Second
 
-// cleanUp deletes the team and its key, or leaves both to a successor.
+// cleanUp revokes the API key of a deleted TerdutTeam and deletes its team from the server. If another TerdutTeam in
+// the namespace is waiting to take over the team, cleanUp waits for that handover. It then leaves the team on the
+// server, and only revokes the deleted TerdutTeam's own key.
 func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) error {
 	defer at.Share()()
 	successor, err := record.Successor(ctx, w.Client, team)
 	if err != nil {
 		return err
 	}
-	if successor != nil && at.Object.DeletionTimestamp == nil { // a deleted server lets nobody adopt
+	// Do not wait for the handover if the TerdutServer is being deleted, because the successor can no longer adopt the
+	// team.
+	if successor != nil && at.Object.DeletionTimestamp == nil {
 		waiting := status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonWaitingForTeam,
 			"TerdutTeam %q has the same displayName, and takes the team over: if that lasts, see its status, or delete it too",
 			successor.Name)
@@ -52,7 +59,8 @@ func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alph
 	return remote.Delete(ctx, w, team, k)
 }
 
-// handedOver reports whether another TerdutTeam of the namespace has recorded the team, and stays.
+// handedOver reports whether this TerdutTeam's server-side team has been taken over by another TerdutTeam in the same
+// namespace. A TerdutTeam that is itself being deleted does not count.
 func (k *kind) handedOver(ctx context.Context) (bool, error) {
 	current := k.Load().Current
 	if current == nil {
@@ -62,18 +70,21 @@ func (k *kind) handedOver(ctx context.Context) (bool, error) {
 	return slices.ContainsFunc(holders, func(o client.Object) bool { return o.GetNamespace() == k.team.Namespace }), err
 }
 
-// Holders returns the other TerdutTeams that have recorded a team, without the predecessors that are handing it over.
+// Holders returns the other TerdutTeams whose status records the given server-side team. It omits those that are being
+// deleted in this TerdutTeam's namespace, because they are handing the team over.
 func (k *kind) Holders(ctx context.Context, o remote.Object) ([]client.Object, error) {
 	holders, err := k.Recorder.Holders(ctx, o)
 	return slices.DeleteFunc(holders, k.isPredecessor), err
 }
 
-// inherits reports whether a predecessor has recorded a team.
+// inherits reports whether the given server-side team belongs to a TerdutTeam that is being deleted in the same
+// namespace. This TerdutTeam may then take the team over.
 func (k *kind) inherits(ctx context.Context, o remote.Object) (bool, error) {
 	holders, err := k.Recorder.Holders(ctx, o)
 	return slices.ContainsFunc(holders, k.isPredecessor), err
 }
 
+// isPredecessor reports whether holder is in the same namespace as this TerdutTeam and is being deleted.
 func (k *kind) isPredecessor(holder client.Object) bool {
 	return holder.GetNamespace() == k.team.Namespace && holder.GetDeletionTimestamp() != nil
 }

@@ -26,20 +26,23 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// maxKeyLength is far more than a key has, and less than a server accepts in a header.
+// maxKeyLength is the length above which the API key in a team's Secret is treated as invalid without sending it to the
+// server. The limit is far above the length of a real key, and below the header size that a server accepts.
 const maxKeyLength = 1024
 
-// Keys keeps the API keys of teams: each reaches one team, and is in a Secret beside its
-// TerdutTeam.
+// Keys manages the API keys of teams. Each key belongs to a terdut-server service account that can only access one
+// team. The key is stored in a Secret in the namespace of the TerdutTeam.
 type Keys struct {
 	*secrets.Outbox
+	// Access checks whether a TerdutServer admits a team's namespace, and provides the API clients.
 	Access *access.Resolver
-	// Unlabeled reads the cached metadata of all Secrets.
+	// Unlabeled reads the cached metadata of all Secrets, including those without the operator's label.
 	Unlabeled client.Reader
 }
 
-// Ensure keeps the key of a team if the mode of the server is Scoped, and removes it in every
-// other mode. isNew says that this reconcile has created and recorded the team.
+// Ensure provides a team with an API key if the server's effective credentials mode is Scoped, and revokes the key in
+// every other mode. It returns the CredentialsReady condition, if there is one to set. The isNew argument is true if
+// the current reconcile created the team on the server and recorded it in the status.
 func (k Keys) Ensure(
 	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, isNew bool,
 ) ([]metav1.Condition, error) {
@@ -60,36 +63,45 @@ func (k Keys) Ensure(
 	if isRefusal(err) && access.RequestedMode(at.Object) == v1alpha1.CredentialsAuto {
 		return []metav1.Condition{noNewKey(err)}, nil
 	}
-	if err != nil && !status.IsStalled(err) { // the key is still to be tried
+	// Only a forced reconcile tests whether the server still accepts the key. That test may not have run because of the
+	// error, so keep the next reconcile forced.
+	if err != nil && !status.IsStalled(err) {
 		w.KeepForced()
 	}
-	if terdut.IsOutage(err) { // it concerns the server, and not the key
+	// An outage is a problem of the server, so do not report it in the CredentialsReady condition.
+	if terdut.IsOutage(err) {
 		return nil, err
 	}
 	return nil, status.On(err, v1alpha1.ConditionCredentialsReady)
 }
 
-// isRefusal reports whether a server that is up has answered a request about service accounts with 400 or 422, or lacks its route.
+// isRefusal reports whether a request about service accounts failed because the server rejected it with a 400 or 422,
+// or does not implement the endpoint. It returns false if the server is down.
 func isRefusal(err error) bool {
 	return (errors.Is(err, terdutapi.ErrInvalid) || terdut.NotOffered(err)) && !terdut.IsOutage(err)
 }
 
-// noNewKey returns the condition for a refusal in the mode Auto, which promises no key. The team stays Ready.
+// noNewKey returns the CredentialsReady condition for a team whose server rejected a service account request while the
+// credentials mode is Auto. The TerdutTeam stays Ready, because Auto does not guarantee that a team receives an API
+// key.
 func noNewKey(refusal error) metav1.Condition {
 	answer, _ := errors.AsType[*terdutapi.Error](refusal)
 	return status.False(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
 		fmt.Sprintf("the team works, but gets no new key of its own: %v. "+status.CheckServer, answer))
 }
 
-// MayHaveKey reports whether there is any sign of a key. The Secret alone is not enough: a
-// tenant can delete it.
+// MayHaveKey reports whether a team might have an API key on the server. It checks the TerdutTeam's status as well as
+// the Secret, because a tenant can delete the Secret while the key remains valid. It also returns true if the Secret
+// cannot be read.
 func (k Keys) MayHaveKey(ctx context.Context, team *v1alpha1.TerdutTeam) bool {
 	secret, err := secrets.Read(ctx, teamSecretName(team), k.Client)
 	return err != nil || isTeamSecret(secret, team) || team.Status.Credentials != nil ||
 		meta.FindStatusCondition(team.Status.Conditions, v1alpha1.ConditionCredentialsReady) != nil
 }
 
-// issue creates service account and Secret if one of them is missing, or the key is rejected.
+// issue ensures that a team has a service account on the server, and that the account's API key is stored in the team's
+// Secret. It creates a new account and key if the account or the Secret is missing, or if the server rejects the stored
+// key.
 func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server, isNew bool) error {
 	if err := k.Flush(ctx, team); err != nil {
 		return err
@@ -109,7 +121,9 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 		return k.replace(ctx, w, team, at, nil, nil, isNew)
 	}
 	var secret *corev1.Secret
-	for _, from := range []client.Reader{k.Client, k.Live} { // the cache may lag behind
+	// The cached Secret may be stale. If it does not contain a usable key, read it from the API server before replacing
+	// the key.
+	for _, from := range []client.Reader{k.Client, k.Live} {
 		if secret, err = secrets.Read(ctx, teamSecretName(team), from); err != nil {
 			return err
 		}
@@ -134,13 +148,15 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 	return k.replace(ctx, w, team, at, accounts, secret, isNew)
 }
 
-// isRejected reports whether the server rejects the key of a team. Only a forced reconcile asks: no shared list
-// shows keys, so each team would need a call at each resync.
+// isRejected reports whether the server rejects a team's API key. The key is only tested if a user has forced the
+// reconcile with the `reconcile` annotation, and is assumed to be valid otherwise. None of the cached lists shows
+// whether a key is valid, so testing it routinely would cost one request per team at every resync.
 func (k Keys) isRejected(ctx context.Context, w *status.Writer, at *terdut.Server, key string) (bool, error) {
 	if !w.Forced() {
 		return false, nil
 	}
-	// A tenant can write the Secret, and a request that cannot be sent counts against the server's circuit breaker.
+	// A tenant can write any value to the Secret. Do not try to send an unusable key, because the failed request would
+	// count against the circuit breaker that all tenants of the server share.
 	if len(key) > maxKeyLength || secrets.IsMalformed(key) {
 		return true, nil
 	}
@@ -151,27 +167,34 @@ func (k Keys) isRejected(ctx context.Context, w *status.Writer, at *terdut.Serve
 	switch {
 	case errors.Is(err, terdutapi.ErrUnauthorized):
 		return true, nil
-	case errors.Is(err, terdutapi.ErrForbidden): // the server knows the key
+	// A 403 means that the server recognized the key.
+	case errors.Is(err, terdutapi.ErrForbidden):
 		return false, nil
 	}
 	return false, terdut.Explain(err, "try the team's key")
 }
 
-// isNameFree reports whether the cache knows no Secret of a name. If it lags behind, the creation is refused and overwrites nothing.
+// isNameFree reports whether the cache contains no Secret with the given name. A stale result does no harm: if the
+// Secret does exist, the API server rejects the attempt to create it, so nothing is overwritten.
 func (k Keys) isNameFree(ctx context.Context, name types.NamespacedName) bool {
 	secret := &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"}}
 	return apierrors.IsNotFound(k.Unlabeled.Get(ctx, name, secret))
 }
 
-// confirm returns an error unless live reads show that the team may have a key. It may be missing because it was just revoked.
+// confirm checks, without using the cache, that a team is still entitled to an API key, and returns an error if it is
+// not. The key may be missing because the operator has just revoked it, and a stale cache must not cause a new one to
+// be issued.
 func (k Keys) confirm(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, server *v1alpha1.TerdutServer) error {
 	if err := k.Access.ConfirmConsent(ctx, team, server); err != nil {
 		return err
 	}
-	return w.CheckFresh(ctx) // the key may be gone because the team is being deleted
+	// The key may have been revoked because the TerdutTeam is being deleted.
+	return w.CheckFresh(ctx)
 }
 
-// replace creates the service account anew: its key is in the answer to the creation only.
+// replace issues a new API key for a team, and stores it in the team's Secret. It deletes the team's old service
+// accounts and creates a new one, because the server only returns an account's key in the response to the account's
+// creation.
 func (k Keys) replace(
 	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server,
 	old []terdutapi.ServiceAccount, secret *corev1.Secret, isNew bool,
@@ -179,8 +202,11 @@ func (k Keys) replace(
 	if err := w.Refusal(v1alpha1.ConditionCredentialsReady); err != nil {
 		return err
 	}
-	// A team that this reconcile has created had no key that could have been revoked on purpose. Its first key rests on the same
-	// consent as its creation, and the update that has recorded it has shown that the resource is current.
+	// The uncached checks in confirm are not needed for the first key of a team that this reconcile has created:
+	//
+	//   - The team had no earlier key that could have been revoked on purpose.
+	//   - The permission that allowed the team's creation also covers its first key.
+	//   - The status update that recorded the team succeeded, which proves that the TerdutTeam is not stale.
 	if first := isNew && secret == nil && len(old) == 0; !first {
 		if err := k.confirm(ctx, w, team, at.Object); err != nil {
 			return err
@@ -188,7 +214,9 @@ func (k Keys) replace(
 	}
 	err := deleteAccounts(ctx, at, old)
 	if cause := undeletable(err); cause != nil {
-		if secret != nil { // only a forced reconcile sees that the server rejects the key in the Secret
+		// The server may have rejected the key in the Secret, which only a forced reconcile detects. Keep the next
+		// reconcile forced, so that it does not report the key as valid.
+		if secret != nil {
 			w.KeepForced()
 		}
 		return cause.notReplaced(team)
@@ -197,10 +225,14 @@ func (k Keys) replace(
 		return err
 	}
 	made, err := at.CreateServiceAccount(ctx, accountName(team), teamID(team))
-	if errors.Is(err, terdutapi.ErrInvalid) { // a missing route is tried again sooner: it may be a proxy's answer in an outage
+	// If the server rejected the request as invalid, do not repeat it until the next resync. A missing endpoint is
+	// retried sooner, because that response may come from a proxy during an outage.
+	if errors.Is(err, terdutapi.ErrInvalid) {
 		w.RememberRefusal(v1alpha1.ConditionCredentialsReady, err)
 	}
-	if errors.Is(err, terdutapi.ErrConflict) { // the list lags behind, and is read again
+	// The account exists, but was not in the list of service accounts, so that list was out of date. The next attempt
+	// requests it again.
+	if errors.Is(err, terdutapi.ErrConflict) {
 		return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonProgressing,
 			"the server has a service account %q that %s has not listed", accountName(team), wire.ListServiceAccounts).Because(err)
 	}
@@ -215,7 +247,8 @@ func (k Keys) replace(
 	return k.WriteKey(ctx, team, secret, renderTeamKey(team, at.Object, owner, made.Key.Key))
 }
 
-// Revoke revokes the key of a team and deletes its Secret.
+// Revoke revokes a team's API key by deleting its service accounts from the server. It then deletes the team's Secret
+// and removes the key's details from the status.
 func (k Keys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
 	k.Forget(client.ObjectKeyFromObject(team))
 	accounts, err := ownAccounts(ctx, team, at)
@@ -223,7 +256,9 @@ func (k Keys) Revoke(ctx context.Context, w *status.Writer, team *v1alpha1.Terdu
 		return err
 	}
 	err = deleteAccounts(ctx, at, accounts)
-	if undeletable(err) != nil { // the namespace loses its copy of the key all the same
+	// The server cannot delete the service account, so the key stays valid. Delete the Secret anyway, so that the
+	// namespace loses its copy of the key.
+	if undeletable(err) != nil {
 		return cmp.Or(k.deleteSecret(ctx, team), err)
 	}
 	if err != nil {
@@ -248,7 +283,9 @@ func (k Keys) deleteSecret(ctx context.Context, team *v1alpha1.TerdutTeam) error
 	return err
 }
 
-// RevokeOwn revokes the key of a TerdutTeam that has handed its team over. An account that it has not recorded is its successor's.
+// RevokeOwn revokes the API key of a deleted TerdutTeam whose server-side team has been taken over by another
+// TerdutTeam. It only deletes a service account that the deleted TerdutTeam's status or Secret refers to, or that
+// operator version 0.1 named after that TerdutTeam. Any other account of the team belongs to the new TerdutTeam.
 func (k Keys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
 	secret, err := secrets.Read(ctx, teamSecretName(team), k.Client)
 	if err != nil {
@@ -278,11 +315,13 @@ func deleteAccounts(ctx context.Context, at *terdut.Server, accounts []terdutapi
 	return nil
 }
 
-// ownAccounts reads the service accounts of a team. There are none if a restored server has given the team's ID, and with it
-// the name of the account, to another team.
+// ownAccounts requests a team's service accounts from the server. It returns none if the team's ID now belongs to a
+// different team, which can happen after the server is restored from a backup. Account names are derived from the team
+// ID, so a matching account would belong to that other team.
 func ownAccounts(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) ([]terdutapi.ServiceAccount, error) {
 	all, err := at.ServiceAccounts(ctx, true)
-	if isRefusal(err) && team.Status.Credentials == nil { // such a server has given the team no key
+	// The server rejects requests about service accounts and the status records no key, so the team never received one.
+	if isRefusal(err) && team.Status.Credentials == nil {
 		return nil, nil
 	}
 	accounts := accountsOf(team, all)

@@ -22,9 +22,11 @@ type kind struct {
 	at   *access.Target
 	w    *status.Writer
 	team *v1alpha1.TerdutTeam
-	// isNew is true if this reconcile creates the first team of the resource on the server.
+	// isNew is true if this reconcile creates a team for a TerdutTeam that had none before. It is false if the
+	// reconcile recreates a team that the server has lost.
 	isNew bool
-	// created is the ID of the team that this reconcile has created, or 0. The server may not list it.
+	// created is the ID of the team that this reconcile has created, or 0 if it has created none. The ID is kept
+	// because the new team may be missing from the server's list of teams.
 	created int64
 }
 
@@ -49,20 +51,25 @@ func (k *kind) Store(s remote.State) {
 	}
 }
 
-// List returns the teams that have the recorded ID, the wanted name or the provisional name.
+// List returns the teams on the server that are relevant to this TerdutTeam: those with the ID in its status, with its
+// displayName, or with the temporary name under which it creates a team.
 func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	id, name, provisional := k.team.Status.TeamID, k.team.Spec.DisplayName, k.Provisional()
 	concerns := func(t *terdutapi.Team) bool { return t.ID == id || t.Name == name || t.Name == provisional }
-	// Nothing is sent before the finalizer is there, so no answer can be lost. A crowd of new teams needs no list for each.
+	// The finalizer is added before any write is sent to the server. Without the finalizer, there can be no team from
+	// an earlier request whose response was lost. A very recent list is then good enough, which saves one list request
+	// per team when many TerdutTeams are created together.
 	if !k.w.HasFinalizer() && k.at.HadNoTeamJustNow(concerns) {
 		fresh = false
 	}
 	teams, err := k.at.Teams(ctx, fresh)
 	if err == nil {
-		k.team.Status.Adoptable = nil // until Adopt finds one
+		// Adopt sets this field again if there is still a team that needs the server owner's permission to be adopted.
+		k.team.Status.Adoptable = nil
 	}
 	var out []remote.Object
-	for i := range teams { // there may be 10,000, and as many reconciles
+	// Keep this loop cheap: a server may have 10,000 teams, and the loop runs in the reconcile of each one.
+	for i := range teams {
 		if concerns(&teams[i]) {
 			out = append(out, k.object(&teams[i]))
 		}
@@ -74,7 +81,9 @@ func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
 	if refusal := k.w.Refusal(v1alpha1.ConditionSynced); status.HasReason(refusal, v1alpha1.ReasonNameConflict) {
 		return remote.Object{}, refusal
 	}
-	meta.RemoveStatusCondition(&k.team.Status.Conditions, v1alpha1.ConditionCannotPage) // it was about the team that is lost
+	// Any existing CannotPage condition describes the team that the server has lost, not the one that is about to be
+	// created.
+	meta.RemoveStatusCondition(&k.team.Status.Conditions, v1alpha1.ConditionCannotPage)
 	k.isNew = record.Of(k.team) == nil
 	made, err := k.answer(k.at.CreateTeam(ctx, name))
 	k.created = made.ID
@@ -85,7 +94,8 @@ func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote
 	if len(o.Differs) > 0 {
 		now, err := k.answer(k.at.SetTeamGroups(ctx, o.ID, k.groups()))
 		if status.HasReason(err, v1alpha1.ReasonUnexpectedAnswer, v1alpha1.ReasonInvalid) && !remote.SameName(o.Name, name) {
-			// The server may handle groups differently than assumed. The team gets its name all the same.
+			// The server may handle OIDC groups differently than the operator assumes. Rename the team even though its
+			// groups could not be set.
 			renamed, renameErr := k.answer(k.at.RenameTeam(ctx, o.ID, name))
 			return renamed, cmp.Or(renameErr, err)
 		}
@@ -98,8 +108,16 @@ func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote
 
 func (k *kind) Delete(ctx context.Context, o remote.Object) error { return k.at.DeleteTeam(ctx, o.ID) }
 
-// Adopt permits the server's own namespace, the namespaces that its owner has named, and the namespace of a predecessor.
-// Otherwise any tenant could take over a team by knowing its name.
+// Adopt checks whether this TerdutTeam may take over an existing team on the server, and returns an error if it may
+// not. Without this check, any tenant could take over a team by knowing its name. Unless spec.adoptionPolicy is Never,
+// adoption is allowed from these namespaces:
+//
+//   - the namespace of the TerdutServer
+//   - the namespaces that the TerdutServer lists in spec.allowedTeams.adopt
+//   - the namespace of a deleted TerdutTeam that is handing the team over
+//
+// In the first two cases, the adoption waits while any watched namespace is unreadable, because a TerdutTeam there
+// might own the team.
 func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	server, name := k.at.Object, k.team.Spec.DisplayName
 	if k.team.Spec.AdoptionPolicy == v1alpha1.AdoptionNever {
@@ -131,6 +149,7 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 		name, server.Namespace, server.Name, grant)
 }
 
+// answer converts the result of an API call that returns a team into a remote.Object.
 func (k *kind) answer(team *terdutapi.Team, err error) (remote.Object, error) {
 	if err != nil {
 		return remote.Object{}, err
@@ -138,7 +157,7 @@ func (k *kind) answer(team *terdutapi.Team, err error) (remote.Object, error) {
 	return k.object(team), nil
 }
 
-// object compares a team with the spec.
+// object converts a team from the server into a remote.Object, which lists the OIDC groups that differ from the spec.
 func (k *kind) object(team *terdutapi.Team) remote.Object {
 	o := remote.Object{ID: team.ID, Name: team.Name, CreatedAt: record.Created(team.CreatedAt)}
 	desired := k.groups()

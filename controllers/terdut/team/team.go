@@ -1,4 +1,17 @@
-// Package team keeps a team on a server as its TerdutTeam asks, with the team's own API key.
+// Package team reconciles TerdutTeams. It keeps a team on a terdut-server in sync with the spec, and manages the team's
+// own API key.
+//
+// Start reading at [Reconciler.Reconcile]. Package remote decides when to create, adopt, rename or delete the team,
+// using the operations in remote.go. [Keys] manages the API key and its Secret. The remaining files cover special
+// cases: handing a team over to another TerdutTeam, a server that omits teams from its list, and a server that cannot
+// delete service accounts.
+//
+// Several tenants share a server, so two rules must hold:
+//
+//   - A TerdutTeam only adopts an existing team with the permission of the server's owner, or from a deleted TerdutTeam
+//     in its own namespace.
+//   - When the server's owner withdraws access, the team's API key is revoked. A tenant cannot prevent this by pausing
+//     the TerdutTeam or deleting the Secret.
 package team
 
 import (
@@ -25,8 +38,11 @@ import (
 
 // Reconciler reconciles TerdutTeams. All fields are required.
 type Reconciler struct {
+	// Access resolves a team's serverRef and checks that the TerdutServer admits the team's namespace.
 	Access *access.Resolver
-	Keys   Keys
+	// Keys manages the API key of each team.
+	Keys Keys
+	// Status creates the status writer for each reconcile.
 	Status *status.Reporter
 }
 
@@ -68,13 +84,17 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return w.Finish(ctx, err, conditions...)
 	}
 	cannotPage := paging.Observe(ctx, w, team, at.Server)
-	if terdut.IsOutage(err) { // such as a rejected key: Finish would not write that the server is back
+	// The TerdutServer is reported as up, but a request still failed with an outage error, such as a rejected operator
+	// key. Finish may skip the status update after such an error. Save the status here, so that the CannotPage
+	// condition stops reporting that the server is down.
+	if terdut.IsOutage(err) {
 		err = errors.Join(err, w.Save(ctx))
 	}
 	return w.Finish(ctx, err, append(conditions, cannotPage...)...)
 }
 
-// sync makes the team and its key as the spec asks, and returns the conditions that hold.
+// sync brings the team on the server and its API key to the desired state. It returns the status conditions to set,
+// even if it also returns an error.
 func (r *Reconciler) sync(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) ([]metav1.Condition, error) {
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the TerdutServer admits this team")
 	k := newKind(w, team, at)
@@ -86,8 +106,9 @@ func (r *Reconciler) sync(ctx context.Context, w *status.Writer, team *v1alpha1.
 	return append(keys, resolved, synced), err
 }
 
-// withdrawKey revokes the team's key if the owner of the server does not grant it any more.
-// Nothing that a tenant controls holds this back, neither a pause nor a spec that is refused.
+// withdrawKey revokes a team's API key if the TerdutServer no longer admits the team's namespace, or if its credentials
+// mode no longer allows team keys. It runs before the other steps of a reconcile, so that a tenant cannot delay the
+// revocation by pausing the TerdutTeam or by writing a spec that the server rejects.
 func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam) error {
 	if record.Of(team) == nil || !r.Keys.MayHaveKey(ctx, team) {
 		return nil
@@ -100,7 +121,9 @@ func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1
 	if allowed && (mode == v1alpha1.CredentialsAuto || mode == v1alpha1.CredentialsScoped) {
 		return nil
 	}
-	var refusal error // a paused team reports it, too
+	// If the namespace is no longer admitted, Resolve returns the error that explains this. Obtain that error here, so
+	// that it is reported even for a paused TerdutTeam.
+	var refusal error
 	if !allowed {
 		_, refusal = r.Access.Resolve(ctx, team)
 	}
@@ -108,7 +131,9 @@ func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1
 	if err == nil {
 		err = r.Keys.Revoke(ctx, w, team, at)
 	}
-	if allowed && undeletable(err) != nil { // the team itself is still kept in sync
+	// The server cannot delete the service account, but the namespace is still admitted. Report the problem without
+	// failing the reconcile, so that the team itself is kept in sync.
+	if allowed && undeletable(err) != nil {
 		return w.SaveConditions(ctx, asCondition(err))
 	}
 	if err = errors.Join(refusal, status.On(err, v1alpha1.ConditionCredentialsReady)); err != nil {

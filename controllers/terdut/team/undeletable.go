@@ -17,15 +17,19 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// A server may have service accounts, and no route to delete them. A team's key then works until the team is deleted.
+// This file handles a terdut-server that can create service accounts, but has no endpoint to delete them. On such a
+// server, a team's API key stays valid until the team is deleted.
 
-// lacksDeletion reports whether a server that is up has no route to delete an account. If a missing route answers a JSON 404, the
-// deletion appears to have no effect.
+// lacksDeletion reports whether the deletion of a service account failed because the server has no endpoint for it. It
+// returns false if the server is down.
+//
+// A server may respond to an unknown endpoint with a JSON 404, which looks like a successful deletion. The account is
+// then still listed afterwards, which the client reports as ErrNoEffect.
 func lacksDeletion(err error) bool {
 	return (terdut.NotOffered(err) || errors.Is(err, terdut.ErrNoEffect)) && !terdut.IsOutage(err)
 }
 
-// undeletableError is the error for a service account that the server cannot delete.
+// undeletableError indicates that the terdut-server is unable to delete a service account.
 type undeletableError struct{ account terdutapi.ServiceAccount }
 
 // Error implements error.
@@ -33,20 +37,24 @@ func (e *undeletableError) Error() string {
 	return fmt.Sprintf("the server cannot delete service account %q (ID %d)", e.account.Name, e.account.ID)
 }
 
-// undeletable returns the undeletableError in err, or nil.
+// undeletable returns the undeletableError that err wraps. It returns nil if there is none.
 func undeletable(err error) *undeletableError {
 	found, _ := errors.AsType[*undeletableError](err)
 	return found
 }
 
-// notRevoked explains that a key which the team may no longer have still works.
+// notRevoked returns a status error which explains that the team's API key should have been revoked, but is still valid
+// because the server cannot delete its service account.
 func (e *undeletableError) notRevoked() error {
 	return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
 		"the team's key is not revoked, because %v: ask the server's administrator to remove that account", e).Because(e)
 }
 
-// notReplaced explains how a team that has lost its key gets another key. The operator adds no key to the account itself: people
-// delete the Secret to revoke a leaked key, and a new Secret would hide that the leaked key still works.
+// notReplaced returns a status error for a team that needs a new API key, but whose old service account cannot be
+// deleted. If the account is limited to this team, the message explains how to obtain a key manually.
+//
+// The operator does not add a key to the existing account itself. Users delete the Secret in order to revoke a leaked
+// key, and a new Secret would hide the fact that the leaked key still works.
 func (e *undeletableError) notReplaced(team *v1alpha1.TerdutTeam) error {
 	if ptr.Deref(e.account.TeamID, 0) != teamID(team) {
 		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
@@ -61,18 +69,22 @@ func (e *undeletableError) notReplaced(team *v1alpha1.TerdutTeam) error {
 		v1alpha1.AnnotationReconcile).Because(e)
 }
 
-// asCondition returns the error of notRevoked or notReplaced as a condition with which the team stays Ready.
+// asCondition converts an error from notRevoked or notReplaced into a False condition. Unlike the error, the condition
+// does not prevent the TerdutTeam from being Ready.
 func asCondition(err error) metav1.Condition {
 	explained, _ := errors.AsType[*status.Error](err)
 	return status.False(explained.Condition, explained.Reason, explained.Message)
 }
 
-// deleteWithAccount deletes a team whose account cannot be deleted first. It returns an error if the team stays on the server.
+// deleteWithAccount deletes a team from a server that was unable to delete the team's service account first. Deleting
+// the team is then the only way to invalidate its API key, so the function returns an error if the team remains on the
+// server. If only the account remains, it emits a warning Event.
 func (k *kind) deleteWithAccount(ctx context.Context, cause *undeletableError) error {
 	if err := remote.Delete(ctx, k.w, k.team, k); err != nil {
 		return err
 	}
-	teams, err := k.at.Teams(ctx, false) // remote.Delete has just read them
+	// The cached list is current, because remote.Delete has just refreshed it.
+	teams, err := k.at.Teams(ctx, false)
 	if err != nil {
 		return err
 	}

@@ -15,10 +15,14 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// A server may list only some of its teams. A team that is not listed looks deleted, until its replacement cannot get the name.
-// The replacement is then deleted, and the TerdutTeam gets its old record back.
+// This file handles a terdut-server that omits some teams from its list of teams. An unlisted team appears to have been
+// deleted, so the operator creates a replacement under a temporary name. Renaming the replacement then fails, because
+// the original team still uses the name. The operator deletes the replacement again, and restores the original team's
+// identity in the TerdutTeam's status.
 
-// reconcile is remote.Reconcile, and undoes the creation of a team whose name is taken.
+// reconcile synchronizes the team on the server by calling remote.Reconcile. A new team is created under a temporary
+// name. If it cannot be renamed because another team on the server uses the desired name, reconcile deletes the new
+// team again.
 func (k *kind) reconcile(ctx context.Context) error {
 	conflict := remote.Reconcile(ctx, k.w, k.team, k)
 	isRefused := errors.Is(conflict, terdutapi.ErrConflict)
@@ -34,7 +38,8 @@ func (k *kind) reconcile(ctx context.Context) error {
 	case isListed:
 	case isRefused:
 		conflict = k.explainTakenName(teams)
-	default: // the name is kept for another TerdutTeam
+	// No team on the server has the name, but it is reserved for another TerdutTeam.
+	default:
 		return conflict
 	}
 	undone, err := k.undoCreation(ctx, teams)
@@ -44,7 +49,8 @@ func (k *kind) reconcile(ctx context.Context) error {
 	return errors.Join(conflict, err)
 }
 
-// explainTakenName returns the error for a name that the server has refused, although no listed team has it.
+// explainTakenName returns the status error for a team name that the server rejected as already in use, although no
+// listed team has exactly that name.
 func (k *kind) explainTakenName(teams []terdutapi.Team) error {
 	name := k.team.Spec.DisplayName
 	if slices.ContainsFunc(teams, func(t terdutapi.Team) bool { return remote.SameName(t.Name, name) }) {
@@ -57,7 +63,9 @@ func (k *kind) explainTakenName(teams []terdutapi.Team) error {
 			"Otherwise choose another name", name, k.Place.Server)
 }
 
-// undoCreation deletes the recorded team if it has neither its name nor a member, and records the team that it was to replace.
+// undoCreation deletes a newly created team that could not be renamed from its temporary name. It keeps the team if an
+// escalation rule, a dead man's switch or an alert source already has an object in it. If the new team was meant to
+// replace a team that seemed lost, the lost team is recorded in the status again.
 func (k *kind) undoCreation(ctx context.Context, teams []terdutapi.Team) (undone bool, err error) {
 	if !record.IsUnnamed(k.team) {
 		return false, nil
@@ -67,7 +75,8 @@ func (k *kind) undoCreation(ctx context.Context, teams []terdutapi.Team) (undone
 	}
 	recorded := record.Of(k.team)
 	isListed := record.IsListed(recorded, teams)
-	if isListed && terdut.FindTeam(teams, recorded.ID).Name != recorded.Name { // another instance has renamed it
+	// Another operator instance has renamed the team in the meantime, so this reconcile is working with a stale status.
+	if isListed && terdut.FindTeam(teams, recorded.ID).Name != recorded.Name {
 		return false, status.ErrStale
 	}
 	if isListed || k.created == recorded.ID {
@@ -80,7 +89,9 @@ func (k *kind) undoCreation(ctx context.Context, teams []terdutapi.Team) (undone
 	return true, nil
 }
 
-// hasMembers reports whether a rule, a switch or a source is in the recorded team. Releases before 0.8 did not wait for its name.
+// hasMembers reports whether any escalation rule, dead man's switch or alert source has an object in this TerdutTeam's
+// server-side team. This can be true even while the team has its temporary name, because operator versions before 0.8
+// did not wait for the rename before creating such objects.
 func (k *kind) hasMembers(ctx context.Context) (bool, error) {
 	isInTeam := func(member record.Resource) bool { return record.IsIn(member, k.team) }
 	for _, memberKind := range record.MemberKinds() {
@@ -92,7 +103,10 @@ func (k *kind) hasMembers(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
-// keepLostRecord keeps the record of a lost team in status.former for as long as the next record has the provisional name.
+// keepLostRecord updates status.former before the TerdutTeam's status is changed to refer to the team next. If next is
+// a replacement for a team that seems lost, and still has its temporary name, the identity of the lost team is saved so
+// that undoCreation can restore it. The saved identity is removed once the replacement has been renamed, or if next is
+// nil.
 func (k *kind) keepLostRecord(next *remote.Record) {
 	switch lost := record.Of(k.team); {
 	case next == nil || next.Name != k.Provisional():
@@ -104,7 +118,8 @@ func (k *kind) keepLostRecord(next *remote.Record) {
 	}
 }
 
-// lostRecord returns what keepLostRecord has kept, or nil.
+// lostRecord returns the identity of the seemingly lost team that keepLostRecord saved in status.former. It returns nil
+// if none was saved.
 func (k *kind) lostRecord() *remote.Record {
 	for _, lost := range k.team.Status.Former {
 		if lost.OwnerUID == k.team.UID {

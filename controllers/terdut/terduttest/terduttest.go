@@ -1,4 +1,5 @@
-// Package terduttest is the fixture of the tests in module terdut: a cluster in memory, and a reference server.
+// Package terduttest provides the fixture for the unit tests of the terdut controllers. The fixture consists of a fake
+// Kubernetes client and the reference server, an in-memory implementation of terdut-server.
 package terduttest
 
 import (
@@ -30,24 +31,30 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/refserver"
 )
 
-// Fixture has the namespaces home and tenant, and the TerdutServer home/pager, which admits all namespaces.
+// Fixture is a test environment with a fake cluster and an in-memory terdut-server. The cluster contains the namespaces
+// "home" and "tenant", and the TerdutServer home/pager, which admits teams from all namespaces.
 type Fixture struct {
 	*gomega.WithT
+	// Cluster is the fake Kubernetes client, which serves as both the cached and the uncached client.
 	Cluster client.Client
-	// Server is the TerdutServer, and Remote the terdut-server behind it.
+	// Server is the TerdutServer resource home/pager.
 	Server *v1alpha1.TerdutServer
+	// Remote is the in-memory terdut-server that receives the operator's requests.
 	Remote *refserver.Server
 
+	// Resolver resolves references against the fake cluster and the in-memory server.
 	Resolver *access.Resolver
+	// Reporter writes the status of resources to the fake cluster.
 	Reporter *status.Reporter
-	Events   *events.FakeRecorder
-	// Now is the time that the Reporter sees.
+	// Events receives the Kubernetes Events that the code under test emits.
+	Events *events.FakeRecorder
+	// Now is the current time as seen by the Reporter and the terdut-server clients.
 	Now time.Time
 
 	t *testing.T
 }
 
-// New returns a fixture without any team.
+// New returns a Fixture that contains no teams yet.
 func New(t *testing.T) *Fixture {
 	t.Helper()
 	f := &Fixture{WithT: gomega.NewWithT(t), Events: events.NewFakeRecorder(100), Now: time.Now(), t: t}
@@ -74,7 +81,8 @@ func New(t *testing.T) *Fixture {
 	return f
 }
 
-// Run runs a subtest with a fixture and a fake clock, which the server sees too.
+// Run runs a subtest with a new Fixture inside a synctest bubble. The code under test and the in-memory server share
+// the bubble's fake clock.
 func Run(t *testing.T, name string, test func(*Fixture)) {
 	t.Helper()
 	t.Run(name, func(t *testing.T) {
@@ -82,13 +90,13 @@ func Run(t *testing.T, name string, test func(*Fixture)) {
 	})
 }
 
-// Sleep lets time pass in a test that Run has started.
+// Sleep advances the fake clock by d and updates f.Now. It is meant for tests that were started with Run.
 func (f *Fixture) Sleep(d time.Duration) { f.Now = <-time.After(d) }
 
 // Context returns the context of the test.
 func (f *Fixture) Context() context.Context { return f.t.Context() }
 
-// Backup returns the state of the server, for its Restore.
+// Backup returns a copy of the in-memory server's state, which can be passed to f.Remote.Restore.
 func (f *Fixture) Backup() []byte {
 	f.t.Helper()
 	backup, err := f.Remote.Backup()
@@ -96,7 +104,8 @@ func (f *Fixture) Backup() []byte {
 	return backup
 }
 
-// Fail lets a fault answer the requests for a route, in place of any earlier fault.
+// Fail injects a fault into the in-memory server, which then handles all requests for the given route. It replaces any
+// fault that was injected earlier.
 func (f *Fixture) Fail(route string, fault refserver.Fault) {
 	f.Remote.SetFault(func(_ *http.Request, called string) refserver.Fault {
 		if called == route {
@@ -106,7 +115,8 @@ func (f *Fixture) Fail(route string, fault refserver.Fault) {
 	})
 }
 
-// TakeEvents returns the Events since the last call, as "Type Reason message".
+// TakeEvents returns the Kubernetes Events that were emitted since the last call, each formatted as "Type Reason
+// message".
 func (f *Fixture) TakeEvents() (all []string) {
 	for len(f.Events.Events) > 0 {
 		all = append(all, <-f.Events.Events)
@@ -125,7 +135,7 @@ func (f *Fixture) newCluster() client.Client {
 	return cluster.Build()
 }
 
-// indexer adds indexes to a fake client before it is built.
+// indexer implements client.FieldIndexer by adding the indexes to a fake client's builder.
 type indexer struct{ *fake.ClientBuilder }
 
 func (i indexer) IndexField(_ context.Context, kind client.Object, name string, values client.IndexerFunc) error {
@@ -133,18 +143,18 @@ func (i indexer) IndexField(_ context.Context, kind client.Object, name string, 
 	return nil
 }
 
-// Meta returns the metadata of a new object, with a UID.
+// Meta returns the metadata for a new object, including a UID that is derived from its namespace and name.
 func Meta(namespace, name string) metav1.ObjectMeta {
 	return metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID(name + "." + namespace + ".uid"), Generation: 1}
 }
 
-// Must fails the test for an error.
+// Must fails the test if err is not nil.
 func (f *Fixture) Must(err error) {
 	f.t.Helper()
 	f.Expect(err).NotTo(gomega.HaveOccurred())
 }
 
-// Create creates objects, with their status.
+// Create creates objects in the fake cluster, including their status.
 func (f *Fixture) Create(objects ...client.Object) {
 	f.t.Helper()
 	for _, o := range objects {
@@ -152,20 +162,21 @@ func (f *Fixture) Create(objects ...client.Object) {
 	}
 }
 
-// Update writes an object, without its status.
+// Update updates an object in the fake cluster. It does not write the object's status.
 func (f *Fixture) Update(o client.Object) {
 	f.t.Helper()
 	f.Must(f.Cluster.Update(f.t.Context(), o))
 }
 
-// Delete deletes an object, and reads it again if a finalizer keeps it.
+// Delete deletes an object from the fake cluster. If a finalizer keeps the object from being removed, o is updated with
+// its new state.
 func (f *Fixture) Delete(o client.Object) {
 	f.t.Helper()
 	f.Must(f.Cluster.Delete(f.t.Context(), o))
 	f.Read(o)
 }
 
-// Read reads an object again, and reports whether it exists.
+// Read updates o with its current state in the fake cluster, and reports whether the object exists.
 func (f *Fixture) Read(o client.Object) bool {
 	f.t.Helper()
 	err := f.Cluster.Get(f.t.Context(), client.ObjectKeyFromObject(o), o)
@@ -173,13 +184,15 @@ func (f *Fixture) Read(o client.Object) bool {
 	return err == nil
 }
 
-// NewTeam returns a TerdutTeam of the server that is not created yet.
+// NewTeam returns a TerdutTeam that refers to the fixture's TerdutServer. It does not create the TerdutTeam in the
+// cluster.
 func NewTeam(namespace, name string) *v1alpha1.TerdutTeam {
 	ref := v1alpha1.ServerRef{Namespace: "home", Name: "pager"}
 	return &v1alpha1.TerdutTeam{ObjectMeta: Meta(namespace, name), Spec: v1alpha1.TerdutTeamSpec{ServerRef: ref, DisplayName: name}}
 }
 
-// Team creates a team on the server, and a TerdutTeam in namespace tenant that has recorded it.
+// Team creates a team on the in-memory server. It also creates and returns a TerdutTeam in the "tenant" namespace whose
+// status already records that team.
 func (f *Fixture) Team(name string) *v1alpha1.TerdutTeam {
 	f.t.Helper()
 	made, err := f.Remote.Admin().CreateTeam(f.t.Context(), name)
@@ -193,7 +206,8 @@ func (f *Fixture) Team(name string) *v1alpha1.TerdutTeam {
 	return team
 }
 
-// Reconcile reconciles a resource once, and reads it again. It returns Ready as "Status Reason", or "gone".
+// Reconcile reconciles a resource once, and then updates it from the fake cluster. It returns the status and reason of
+// the Ready condition, separated by a space, or "gone" if the resource no longer exists.
 func (f *Fixture) Reconcile(reconciler reconcile.Reconciler, resource record.Resource) string {
 	f.t.Helper()
 	_, err := reconciler.Reconcile(f.t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(resource)})
