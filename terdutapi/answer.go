@@ -16,11 +16,13 @@ import (
 )
 
 const (
-	maxMessage    = 200 // characters of a server's error
+	// maxMessage is the maximum number of characters that are kept from a server's error message.
+	maxMessage    = 200
 	maxRetryAfter = time.Minute
 )
 
-// check returns nil for a success, otherwise an *Error.
+// check returns nil if an HTTP response is a success with an acceptable content type, and an *Error otherwise. The key
+// argument is the request's API key, which is redacted from the server's error message.
 func check(op operation, resp *http.Response, body []byte, key string) error {
 	status := resp.StatusCode
 	media, _, err := mime.ParseMediaType(resp.Header.Get("Content-Type"))
@@ -50,8 +52,9 @@ func check(op operation, resp *http.Response, body []byte, key string) error {
 	return failure
 }
 
-// routeMissing reports whether the server has no such route or method. Go's routers answer a plain text; a server with
-// a web UI (v0.10.2 or later) may answer its page with 200.
+// routeMissing reports whether a response shows that the server does not implement the requested path or method. Go's
+// HTTP routers respond with a plain-text 404 or a 405. A terdut-server with a web UI (v0.10.2 or later) may instead
+// return the UI's HTML page with status 200.
 func routeMissing(status int, media string, body []byte) bool {
 	switch status {
 	case http.StatusOK:
@@ -62,7 +65,8 @@ func routeMissing(status int, media string, body []byte) bool {
 	return status == http.StatusMethodNotAllowed
 }
 
-// errorMessage returns the text of a JSON error and reports whether the body is one.
+// errorMessage extracts the message from a response body of the form {"error": "..."}. It returns false if the body
+// does not have that form.
 func errorMessage(media string, body []byte) (string, bool) {
 	var failure struct {
 		Error *string `json:"error"`
@@ -75,8 +79,9 @@ func errorMessage(media string, body []byte) (string, bool) {
 
 var keyLike = regexp.MustCompile(`[0-9A-Fa-f]{32,}`)
 
-// tidy returns a server's message without unprintable characters and keys, cut to maxMessage characters. Keys are
-// replaced before the cut, because half a key would not be recognised.
+// tidy makes a server's error message safe to display. It removes unprintable characters, redacts anything that looks
+// like a key, and truncates the result to maxMessage characters. Keys are redacted before truncating, because a partial
+// key would no longer be recognized.
 func tidy(message, key string) string {
 	message = strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) || r == unicode.ReplacementChar {
@@ -91,7 +96,8 @@ func tidy(message, key string) string {
 	return string(runes[:min(len(runes), maxMessage)])
 }
 
-// retryAfter returns the time to wait that the server asks for, in seconds or as a date.
+// retryAfter returns the delay in a response's Retry-After header, which contains either a number of seconds or a date.
+// The result is limited to maxRetryAfter, and is 0 if the header is missing or invalid.
 func retryAfter(header http.Header) time.Duration {
 	value := header.Get("Retry-After")
 	wait := time.Duration(0)
@@ -103,7 +109,7 @@ func retryAfter(header http.Header) time.Duration {
 	return min(max(wait, 0), maxRetryAfter)
 }
 
-// object decodes an answer with one object.
+// object decodes a response whose body is a single JSON object.
 func object[T any](resp *http.Response, err error) (*T, error) {
 	value := new(T)
 	if err = decode(resp, err, value, func() string { return missingIn(value) }); err != nil {
@@ -112,7 +118,8 @@ func object[T any](resp *http.Response, err error) (*T, error) {
 	return value, nil
 }
 
-// array decodes an answer with a list. An empty list may be null, as Go encodes a nil slice.
+// array decodes a response whose body is a JSON array. It accepts null as an empty list, because that is how a Go
+// server encodes a nil slice.
 func array[T any](resp *http.Response, err error) ([]T, error) {
 	var values []T
 	missing := func() (name string) {
@@ -127,11 +134,12 @@ func array[T any](resp *http.Response, err error) ([]T, error) {
 	return values, nil
 }
 
-// nothing ignores the body of a success.
+// nothing discards the response of a call that has no result, and returns only the error.
 func nothing(_ *http.Response, err error) error { return err }
 
-// decode reads the body of a success, and refuses it if a required property is missing then. It replaces the errors of
-// encoding/json, which quote the body.
+// decode unmarshals the JSON body of a successful response. It then calls the missing function, and returns an error if
+// that names a required property that has no value. Errors from encoding/json are replaced with fixed messages, because
+// they can quote the body, which may contain a key.
 func decode(resp *http.Response, err error, into any, missing func() string) error {
 	if err != nil {
 		return err

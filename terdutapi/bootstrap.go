@@ -5,15 +5,16 @@ import (
 	"encoding/json"
 )
 
-// Bootstrap creates the first user of a new installation and returns its admin key, which is in this answer only.
-// It sends no key. Once any user exists it returns ErrForbidden.
+// Bootstrap creates the first user of a new terdut-server, and returns that user's administrator API key. The key
+// cannot be retrieved again later. The request is sent without an API key, and fails with [ErrForbidden] once any user
+// exists.
 func (c *Client) Bootstrap(ctx context.Context, req BootstrapRequest) (*BootstrapResult, error) {
 	result, err := object[bootstrapAnswer](c.raw.Bootstrap(ctx, req))
 	return (*BootstrapResult)(result), err
 }
 
-// bootstrapAnswer is a BootstrapResult whose key may also be in api_key. A server gives this answer once, so its form cannot
-// be checked beforehand.
+// bootstrapAnswer decodes a BootstrapResult, but also accepts the API key in a property named api_key. The decoding is
+// lenient because a server can only be bootstrapped once, so the format of its response cannot be verified in advance.
 type bootstrapAnswer BootstrapResult
 
 // UnmarshalJSON implements json.Unmarshaler.
@@ -25,7 +26,8 @@ func (b *bootstrapAnswer) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// apiKeyIn returns the key in the property api_key, which is a string or the object of a new key. It returns "" if there is none.
+// apiKeyIn extracts an API key from the api_key property of a JSON object. The property may be either a string or an
+// object with a "key" property. It returns "" if no key is found.
 func apiKeyIn(data []byte) string {
 	var asString struct {
 		APIKey string `json:"api_key"`

@@ -1,8 +1,26 @@
-// Package terdutapi is a Go client of terdut-server's REST API.
+// Package terdutapi is a Go client for the REST API of terdut-server, an on-call and incident management server.
 //
-// [New] returns a [Client] with a method for each operation; [Client.Generated] gives raw answers. A key is sent to
-// the given server only, answers are bounded in size, and every failure is a typed error that contains no key. The
-// clients of the generated functions NewClient and NewClientWithResponses do none of this.
+// Start with [New], which returns a [Client] with one method for each API operation:
+//
+//	api, err := terdutapi.New("https://terdut.example.com", terdutapi.WithAPIKey(key))
+//	if err != nil {
+//		return err
+//	}
+//	teams, err := api.ListTeams(ctx)
+//
+// Use [errors.Is] with values such as [ErrNotFound] and [ErrConflict] to find out why a call failed. For more details,
+// use [errors.As] with [Error] or [TransportError].
+//
+// A Client provides these guarantees:
+//
+//   - The API key is only sent to the configured server, even if that server responds with a redirect.
+//   - The size of a response is limited to [MaxBody], or to [MaxList] for a list.
+//   - Errors are typed, and their messages never contain a key.
+//
+// The request and response types, [RawClient] and [ClientWithResponses] are generated from the OpenAPI document in
+// package openapi. Clients that are created directly with the generated functions [NewClient] and
+// [NewClientWithResponses] provide none of these guarantees. If you need the raw HTTP responses, use [Client.Generated]
+// instead.
 package terdutapi
 
 import (
@@ -16,34 +34,37 @@ import (
 )
 
 const (
-	// DefaultTimeout bounds a call, including reading the answer, unless the HTTP client has a timeout.
+	// DefaultTimeout is the time limit for a call, including reading the response. It applies unless the HTTP client
+	// passed to [WithHTTPClient] has its own timeout.
 	DefaultTimeout = 30 * time.Second
 
-	// DefaultUserAgent is sent without WithUserAgent.
+	// DefaultUserAgent is the User-Agent header that is sent unless [WithUserAgent] is used.
 	DefaultUserAgent = "terdutapi"
 
-	// MaxBody is the largest answer in bytes, except for lists.
+	// MaxBody is the maximum size in bytes of a response body that is not a JSON array.
 	MaxBody = 1 << 20
 
-	// MaxList is the largest list in bytes.
+	// MaxList is the maximum size in bytes of a response body that is a JSON array.
 	MaxList = 32 << 20
 )
 
-// ErrUnusableKey is returned for a key with characters that an HTTP header cannot contain.
+// ErrUnusableKey is returned if the API key contains characters that cannot be sent in the Authorization header.
 var ErrUnusableKey = errors.New("the API key contains control characters, spaces or non-ASCII characters")
 
-// KeyFunc returns the API key for a request, or "" for none. It is called for each request, possibly concurrently, so
-// that the key can change.
+// KeyFunc returns the API key for a request, or "" to send the request without a key. It is called for every request,
+// so the key can change over time. It must be safe for concurrent use.
 type KeyFunc func() string
 
-// Client calls one terdut-server. It is safe for concurrent use.
+// Client is a client for the REST API of one terdut-server. Create it with [New]. It is safe for concurrent use.
 type Client struct {
 	raw *RawClient
 }
 
-// New returns a client for the server at baseURL, an http or https URL without user, query and fragment; its path is the
-// prefix of all requests. Options are WithKey, WithAPIKey and WithUserAgent, and the generated WithHTTPClient (only an
-// *http.Client, which is copied) and WithRequestEditorFn.
+// New returns a client for the terdut-server at baseURL. The URL must use http or https, and must not contain user
+// information, a query or a fragment. If it has a path, that path is prepended to the path of every request.
+//
+// The supported options are [WithKey], [WithAPIKey], [WithUserAgent], [WithRequestEditorFn] and [WithHTTPClient]. The
+// argument of WithHTTPClient must be an *http.Client, which New copies rather than modifies.
 func New(baseURL string, opts ...ClientOption) (*Client, error) {
 	base, err := parseBase(baseURL)
 	if err != nil {
@@ -66,7 +87,8 @@ func New(baseURL string, opts ...ClientOption) (*Client, error) {
 	return &Client{raw: raw}, nil
 }
 
-// WithKey calls f for the key of each request.
+// WithKey returns an option that calls f before each request to obtain the API key. Use it if the key can change during
+// the lifetime of the client.
 func WithKey(f KeyFunc) ClientOption {
 	return WithRequestEditorFn(func(_ context.Context, req *http.Request) error {
 		req.Header.Del("Authorization")
@@ -82,12 +104,12 @@ func WithKey(f KeyFunc) ClientOption {
 	})
 }
 
-// WithAPIKey uses one key for every request.
+// WithAPIKey returns an option that authenticates every request with the same API key.
 func WithAPIKey(key string) ClientOption {
 	return WithKey(func() string { return key })
 }
 
-// WithUserAgent sets the User-Agent header, such as "terdut-operator/v1.2.0".
+// WithUserAgent returns an option that sets the User-Agent header, for example to "terdut-operator/v1.2.0".
 func WithUserAgent(agent string) ClientOption {
 	return WithRequestEditorFn(func(_ context.Context, req *http.Request) error {
 		req.Header.Set("User-Agent", agent)
@@ -95,13 +117,17 @@ func WithUserAgent(agent string) ClientOption {
 	})
 }
 
-// Generated returns a client with a method for every operation, which returns the same errors. Its results and its
-// decoding errors can contain the answer's bytes, and so keys: do not log them.
+// Generated returns the underlying generated client, whose methods give access to the raw HTTP response of every
+// operation. Failed requests return the same errors as the methods of Client.
+//
+// Do not log the results or the decoding errors of the generated client. They can contain the response body, which may
+// include keys.
 func (c *Client) Generated() *ClientWithResponses {
 	return &ClientWithResponses{ClientInterface: c.raw}
 }
 
-// parseBase checks the URL given to New. Its errors do not quote the URL, which may contain a password.
+// parseBase parses and validates the server URL that is passed to New. Its errors do not quote the URL, because the URL
+// may contain a password.
 func parseBase(raw string) (*url.URL, error) {
 	base, err := url.Parse(raw)
 	switch {

@@ -8,56 +8,69 @@ import (
 	"time"
 )
 
-// Targets for errors.Is. Every error of a call matches one of them; a [TransportError] also matches its cause.
+// These errors classify a failed call, and are meant to be used with [errors.Is]. Every [Error] and [TransportError]
+// matches one of them. A TransportError also matches its underlying cause.
 var (
-	// ErrNotFound is a JSON 404: the object does not exist.
+	// ErrNotFound indicates that the requested object does not exist. The server returned a 404 with a JSON error.
 	ErrNotFound = errors.New("not found")
-	// ErrRouteMissing is the answer of a server that does not have this route: a plain-text 404, a 405, or the page of its
-	// web UI with status 200.
+	// ErrRouteMissing indicates that the server does not implement the endpoint. The server returned a plain-text 404,
+	// a 405, or the HTML page of its web UI with status 200.
 	ErrRouteMissing = errors.New("the server does not have this route")
-	// ErrUnauthorized is a JSON 401: the key is not accepted.
+	// ErrUnauthorized indicates that the server does not accept the key. The server returned a 401 with a JSON error.
 	ErrUnauthorized = errors.New("the key is not accepted")
-	// ErrForbidden is a JSON 403: the owner of the key may not do this.
+	// ErrForbidden indicates that the owner of the key is not allowed to perform the operation. The server returned a
+	// 403 with a JSON error.
 	ErrForbidden = errors.New("forbidden")
-	// ErrConflict is a JSON 409, such as a name that is taken.
+	// ErrConflict indicates a conflict with the server's state, such as a name that is already in use. The server
+	// returned a 409 with a JSON error.
 	ErrConflict = errors.New("conflict")
-	// ErrInvalid is a JSON 400 or 422.
+	// ErrInvalid indicates that the server rejected the request as invalid. The server returned a 400 or 422 with a
+	// JSON error.
 	ErrInvalid = errors.New("invalid request")
-	// ErrRateLimited is a 429; see Error.RetryAfter.
+	// ErrRateLimited indicates that the server returned a 429. Error.RetryAfter contains the requested delay, if any.
 	ErrRateLimited = errors.New("rate limited")
-	// ErrUnavailable is any 5xx; see Error.RetryAfter.
+	// ErrUnavailable indicates that the server returned a 5xx status. Error.RetryAfter contains the requested delay, if
+	// any.
 	ErrUnavailable = errors.New("the server is unavailable")
-	// ErrUnexpectedAnswer is an answer that does not follow the API, such as an error page of a proxy, JSON of another
-	// shape, an object without its ID, name or key, a redirect to another host, or a body that is too large.
+	// ErrUnexpectedAnswer indicates a response that does not conform to the API. Examples are an error page from a
+	// proxy, JSON with a different structure, an object that lacks its ID, name or key, a redirect to another host, and
+	// a body that is too large.
 	ErrUnexpectedAnswer = errors.New("unexpected answer")
-	// ErrRefused is any other 4xx with a JSON error.
+	// ErrRefused indicates that the server returned a JSON error with a 4xx status that no other error in this list
+	// covers.
 	ErrRefused = errors.New("refused")
-	// ErrNoAnswer is a call without a complete answer.
+	// ErrNoAnswer indicates that no complete response was received, for example because of a timeout or a connection
+	// failure.
 	ErrNoAnswer = errors.New("no answer")
 )
 
-// Error is an answer that is not a success. Its text contains no key, no query and, except for Message, nothing of the
-// answer.
+// Error describes an HTTP response that reports a failure or that the client cannot use. The error text contains
+// neither keys nor the request's query string. The only part of the response body that it includes is Message.
 type Error struct {
-	// Method and Path are the operation; ids and keys in the path are replaced by {}.
+	// Method and Path identify the API operation. IDs and keys in the path are replaced with {}.
 	Method, Path string
-	// Status is the HTTP status.
+	// Status is the HTTP status code of the response.
 	Status int
-	// Message is the text of a JSON error: at most 200 printable characters, without keys.
+	// Message is the message from the server's JSON error. It is limited to 200 printable characters, and keys are
+	// redacted.
 	Message string
-	// RouteMissing is true if the route is missing, not the object.
+	// RouteMissing is true if the server does not implement the endpoint, as opposed to not finding the requested
+	// object.
 	RouteMissing bool
-	// RetryAfter is the time to wait that the server asked for, at most a minute.
+	// RetryAfter is the delay that the server requested in the Retry-After header, limited to one minute. It is 0 if
+	// the server requested none.
 	RetryAfter time.Duration
 
-	// unexpected says how the answer breaks the API.
+	// unexpected describes how the response violates the API. It is empty for a regular error response.
 	unexpected string
-	// bootstrap is a pointer, so that package fmt does not print the text.
+	// bootstrap is the body of a bootstrap response that could not be decoded. It is a pointer so that package fmt
+	// prints an address rather than the body, which contains an API key.
 	bootstrap *string
 }
 
-// BootstrapAnswer returns the body of a successful bootstrap that could not be read, or nil for any other error. It is
-// the only copy of the first administrator's key: keep it, and do not log it.
+// BootstrapAnswer returns the response body if [Client.Bootstrap] succeeded on the server, but its response could not
+// be decoded. It returns nil for any other error. The body contains the only copy of the first administrator's API key,
+// so store it safely and do not log it.
 func (e *Error) BootstrapAnswer() []byte {
 	if e.bootstrap == nil {
 		return nil
@@ -81,7 +94,8 @@ func (e *Error) Error() string {
 	return b.String()
 }
 
-// Is implements the interface of errors.Is.
+// Is reports whether target is the error value, such as [ErrNotFound], that classifies this response. It is called by
+// [errors.Is].
 func (e *Error) Is(target error) bool { return target == e.kind() }
 
 func (e *Error) kind() error {
@@ -112,12 +126,13 @@ var kinds = map[int]error{
 	http.StatusTooManyRequests:     ErrRateLimited,
 }
 
-// TransportError is a call without a complete answer. It matches ErrNoAnswer and its cause: a context error, a system
-// error or an error of the dialer.
+// TransportError describes a call that did not receive a complete response. With [errors.Is], it matches both
+// [ErrNoAnswer] and its cause, such as a context error, a system call error or a dial error.
 type TransportError struct {
-	// Method and Path are the operation; ids and keys in the path are replaced by {}.
+	// Method and Path identify the API operation. IDs and keys in the path are replaced with {}.
 	Method, Path string
-	// Sent is false if the server cannot have received the request. If true, the server may have executed it.
+	// Sent is true if the server may have received and executed the request. It is false if the request cannot have
+	// reached the server.
 	Sent bool
 
 	cause error
@@ -128,8 +143,8 @@ func (e *TransportError) Error() string {
 	return fmt.Sprintf("%s %s: %v: %v", e.Method, e.Path, ErrNoAnswer, e.cause)
 }
 
-// Is implements the interface of errors.Is.
+// Is reports whether target is [ErrNoAnswer]. It is called by [errors.Is].
 func (e *TransportError) Is(target error) bool { return target == ErrNoAnswer }
 
-// Unwrap returns the cause.
+// Unwrap returns the underlying cause of the failure.
 func (e *TransportError) Unwrap() error { return e.cause }

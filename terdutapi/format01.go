@@ -1,6 +1,6 @@
 package terdutapi
 
-// This file serves programs that were written against version 0.1.
+// This file keeps the package compatible with programs that were written for version 0.1.
 
 import (
 	"cmp"
@@ -8,15 +8,16 @@ import (
 	"errors"
 )
 
-// ErrBadArgument is a call that was not sent, because an argument can name nothing, such as the id 0.
+// ErrBadArgument indicates that a request was not sent because an argument cannot identify any object, such as an ID of
+// 0.
 var ErrBadArgument = errors.New("unusable argument")
 
-// Archived is the parameter that selects archived alerts or incidents.
+// Archived is the type of the query parameter that selects archived alerts or incidents.
 //
 // Deprecated: use bool.
 type Archived = bool
 
-// UnmarshalJSON also fills CreatedAt, from TriggeredAt.
+// UnmarshalJSON implements json.Unmarshaler. If the deprecated CreatedAt field is absent, it is set to TriggeredAt.
 func (i *Incident) UnmarshalJSON(data []byte) error {
 	type plain Incident
 	err := json.Unmarshal(data, (*plain)(i))
@@ -24,7 +25,7 @@ func (i *Incident) UnmarshalJSON(data []byte) error {
 	return err
 }
 
-// UnmarshalJSON also fills Content, from Detail.
+// UnmarshalJSON implements json.Unmarshaler. If the deprecated Content field is absent, it is set to Detail.
 func (e *TimelineEvent) UnmarshalJSON(data []byte) error {
 	type plain TimelineEvent
 	err := json.Unmarshal(data, (*plain)(e))

@@ -6,10 +6,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/openapi/wire"
 )
 
-// checked is an answer that is of no use without some of its properties. encoding/json leaves a property that is missing,
-// or has another name, at its zero value.
+// checked is implemented by the response types that are unusable without certain properties, such as an ID. These must
+// be checked after decoding, because encoding/json silently leaves a field at its zero value if the property is absent
+// or has a different name.
 type checked interface {
-	// missing returns the name of the first such property that has no value, or "".
+	// missing returns the JSON name of the first required property that has no value. It returns "" if all required
+	// properties are set.
 	missing() string
 }
 
@@ -20,7 +22,7 @@ func missingIn(value any) string {
 	return ""
 }
 
-// require returns the name of a property if it has no value.
+// require returns name if value is the zero value, and "" otherwise.
 func require[T comparable](name string, value T) string {
 	var zero T
 	if value == zero {

@@ -2,17 +2,19 @@ package terdutapi
 
 import "context"
 
-// GetIncidentStats returns the counts of incidents, and the mean times to acknowledge and to resolve.
+// GetIncidentStats returns the number of incidents in each status, and the mean times to acknowledge and to resolve an
+// incident.
 func (c *Client) GetIncidentStats(ctx context.Context) (*IncidentStats, error) {
 	return object[IncidentStats](c.raw.GetIncidentStats(ctx))
 }
 
-// GetAlertStats returns the counts of alerts.
+// GetAlertStats returns the total number of alerts, and the numbers of firing and resolved alerts.
 func (c *Client) GetAlertStats(ctx context.Context) (*AlertStats, error) {
 	return object[AlertStats](c.raw.GetAlertStats(ctx))
 }
 
-// GetTopAlerts returns the names of alerts, most frequent first; nil parameters select the server's limit.
+// GetTopAlerts returns the most frequent alert names and their counts, in descending order. If params is nil, the
+// server's default limit applies.
 func (c *Client) GetTopAlerts(ctx context.Context, params *GetTopAlertsParams) ([]NameCount, error) {
 	return array[NameCount](c.raw.GetTopAlerts(ctx, params))
 }

@@ -29,7 +29,7 @@ var (
 	badID = regexp.MustCompile(`/(0|-\d+)(/|$)`)
 )
 
-// operation is a call as errors show it: without ids and keys.
+// operation identifies an API call in error messages. IDs and keys in its path are replaced with {}.
 type operation struct{ method, path string }
 
 func operationOf(req *http.Request, prefix string) operation {
@@ -42,7 +42,8 @@ func operationOf(req *http.Request, prefix string) operation {
 
 func (o operation) route() string { return o.method + " " + o.path }
 
-// public reports whether the call is sent without the API key.
+// public reports whether the operation is sent without the API key. That applies to the health check, the bootstrap
+// request and alerts posted to a webhook.
 func (o operation) public() bool {
 	return o.path == pathHealth || o.path == pathBootstrap || o.path == pathWebhook && o.method != http.MethodGet
 }
@@ -51,7 +52,8 @@ func (o operation) fail(status int, unexpected string) *Error {
 	return &Error{Method: o.method, Path: o.path, Status: status, unexpected: unexpected}
 }
 
-// unreadable is the error for a success whose body cannot be used.
+// unreadable returns the error for a successful response whose body cannot be used. For a bootstrap response, the error
+// keeps the body, because it contains the only copy of the administrator's API key.
 func (o operation) unreadable(status int, body []byte, why string) *Error {
 	failure := o.fail(status, why)
 	if o.path == pathBootstrap {
@@ -60,13 +62,16 @@ func (o operation) unreadable(status int, body []byte, why string) *Error {
 	return failure
 }
 
-// guard sends the requests of all methods and checks the answers.
+// guard wraps the HTTP client that the generated code uses. It validates every request, limits the size of the
+// response, and converts failures into this package's error types.
 type guard struct {
-	http   *http.Client
-	prefix string // path of the base URL, without a trailing slash
+	http *http.Client
+	// prefix is the path of the server's base URL, without a trailing slash.
+	prefix string
 }
 
-// answer is the body of a success, read completely.
+// answer is the body of a successful response, which has been read into memory. It also carries the operation, so that
+// decoding errors can name it.
 type answer struct {
 	*bytes.Reader
 	op operation
@@ -75,7 +80,8 @@ type answer struct {
 // Close implements io.Closer.
 func (*answer) Close() error { return nil }
 
-// Do sends a request. It returns an error for every answer that is not a success.
+// Do sends a request and reads the complete response. Unlike http.Client.Do, it returns an error for every response
+// that is not a success.
 func (g *guard) Do(req *http.Request) (*http.Response, error) {
 	op := operationOf(req, g.prefix)
 	if path := strings.TrimPrefix(req.URL.EscapedPath(), g.prefix); badID.MatchString(path) && !op.public() {
@@ -114,7 +120,8 @@ func (g *guard) Do(req *http.Request) (*http.Response, error) {
 	return resp, nil
 }
 
-// encodeTimeouts converts the timeouts in a request to the unit of the server.
+// encodeTimeouts rewrites the timeouts in a request body from duration strings to numbers, if wire.TimeoutUnit
+// specifies that the server expects numbers.
 func encodeTimeouts(op operation, req *http.Request) error {
 	if wire.TimeoutUnit == 0 || req.Body == nil || req.Body == http.NoBody {
 		return nil
@@ -132,7 +139,8 @@ func encodeTimeouts(op operation, req *http.Request) error {
 
 var errTooLarge = errors.New("the body is too large")
 
-// read returns at most MaxList bytes of a JSON list and MaxBody bytes of any other body, and closes it.
+// read reads and closes a response body. It returns errTooLarge if a JSON array exceeds MaxList bytes, or if any other
+// body exceeds MaxBody bytes.
 func read(from io.ReadCloser) ([]byte, error) {
 	limit := MaxBody
 	buffered := bufio.NewReader(from)
@@ -147,8 +155,9 @@ func read(from io.ReadCloser) ([]byte, error) {
 	return body, err
 }
 
-// checkRedirect follows redirects of GET requests to the same scheme, host and port, so that the key is sent to no other
-// server. Any other redirect is returned as the answer.
+// checkRedirect is the client's redirect policy. It only follows redirects of GET requests to the same scheme, host and
+// port, so that the API key is never sent to another server. It follows at most three redirects. A redirect that is not
+// followed is returned as the response.
 func checkRedirect(req *http.Request, via []*http.Request) error {
 	first := via[0]
 	if len(via) > 3 || first.Method != http.MethodGet || !sameOrigin(req.URL, first.URL) || req.URL.User != nil {
@@ -172,7 +181,7 @@ func port(u *url.URL) string {
 }
 
 var (
-	// ErrCertificate is the cause of a TransportError if the server's certificate is not trusted.
+	// ErrCertificate is the cause of a [TransportError] if the server's TLS certificate is not trusted.
 	ErrCertificate = errors.New("the server's certificate is not trusted for this host")
 
 	errTLS    = errors.New("the TLS handshake failed")
@@ -180,7 +189,8 @@ var (
 	errBroken = errors.New("the connection failed, or the answer is not HTTP")
 )
 
-// transportError replaces an error of net/http, which may quote the URL and the answer, by one of a fixed text.
+// transportError converts an error from net/http into a TransportError. The original error may quote the URL or the
+// response, which can contain a key, so it is replaced with a cause that contains neither.
 func transportError(op operation, err error) *TransportError {
 	failure := &TransportError{Method: op.method, Path: op.path, Sent: true}
 	var (

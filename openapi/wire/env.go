@@ -1,6 +1,7 @@
 package wire
 
-// The assumed environment variables of the container. controllers/terdut/server/env.go gives them their values.
+// Names of the environment variables that the terdut-server container is assumed to read. The operator sets their
+// values in controllers/terdut/server/env.go.
 const (
 	EnvDatabaseURL = "TERDUT_DATABASE_URL"
 	EnvListenAddr  = "TERDUT_LISTEN_ADDR"

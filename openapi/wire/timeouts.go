@@ -9,11 +9,13 @@ import (
 	"time"
 )
 
-// TimeoutUnit is the unit in which the server counts the timeouts of levels and switches, such as time.Second. With 0, it takes
-// text such as "5m". The Go types have text in either case.
+// TimeoutUnit specifies how terdut-server represents the timeouts of escalation levels and dead man's switches in JSON.
+// If it is 0, timeouts are duration strings such as "5m". Otherwise they are numbers in this unit, such as time.Second.
+// The Go types in package terdutapi use duration strings in both cases.
 var TimeoutUnit = time.Duration(0)
 
-// timeouts matches the name and the value of each timeout in the JSON of a route.
+// timeouts maps each route whose JSON bodies contain timeouts to a regular expression that matches the name and the
+// value of those properties.
 var timeouts = map[string]*regexp.Regexp{
 	Masked(GetEscalation):       property(EscalationLevelTimeout),
 	Masked(PutEscalation):       property(EscalationLevelTimeout),
@@ -25,7 +27,8 @@ func property(names ...string) *regexp.Regexp {
 	return regexp.MustCompile(`("(?:` + strings.Join(names, "|") + `)"\s*:\s*)("[^"]*"|[-+.\deE]+)`)
 }
 
-// EncodeTimeouts converts the timeouts in a request or an answer from text to TimeoutUnit. It does not round.
+// EncodeTimeouts converts the timeouts in a JSON request or response body from duration strings to numbers in
+// TimeoutUnit, without rounding. It returns the body unchanged if TimeoutUnit is 0.
 func EncodeTimeouts(route string, body []byte) []byte {
 	return replaceTimeouts(route, body, func(value string) string {
 		timeout, err := time.ParseDuration(strings.Trim(value, `"`))
@@ -36,7 +39,8 @@ func EncodeTimeouts(route string, body []byte) []byte {
 	})
 }
 
-// DecodeTimeouts converts the timeouts in a request or an answer from TimeoutUnit to text.
+// DecodeTimeouts converts the timeouts in a JSON request or response body from numbers in TimeoutUnit to duration
+// strings. It returns the body unchanged if TimeoutUnit is 0.
 func DecodeTimeouts(route string, body []byte) []byte {
 	return replaceTimeouts(route, body, func(value string) string {
 		units, err := strconv.ParseFloat(value, 64)

@@ -1,4 +1,4 @@
-// Command list-teams prints the teams of a terdut-server and where each gets its alerts from.
+// Command list-teams prints the teams of a terdut-server, and the integrations through which each team receives alerts.
 //
 //	TERDUT_URL=https://terdut.example.com TERDUT_KEY=... list-teams
 package main
