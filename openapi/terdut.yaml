@@ -1,14 +1,16 @@
-# The REST API of terdut-server, written by hand, because the server's source is not available.
+# This document describes the REST API of terdut-server. It is written manually, because the server's source code is
+# not available.
 #
-# x-source is the origin of an operation, schema or property:
-#   client    used by the public terminal client (server v0.10.2)
-#   design    from a written description of the server, and not seen in a client
-#   proposed  asked of the server, not implemented yet
-#   assumed   a guess, listed in docs/development/wire-assumptions.md
-# A part without x-source has that of the operation or schema around it.
+# The x-source extension records where the information about an operation, schema or property comes from:
+#   client    The public terminal client uses it (server v0.10.2).
+#   design    A written description of the server mentions it, but it has not been seen in a client.
+#   proposed  It has been requested as a server feature, but is not implemented yet.
+#   assumed   It is a guess, and is listed in docs/development/wire-assumptions.md.
+# An element without x-source inherits the value of the enclosing operation or schema.
 #
-# To correct a path or the name of a property, edit it here and run make generate: see docs/on-call/real-server.md.
-# operationId, x-go-name, x-go-type and the names of schemas and parameters pin the Go API, so leave them as they are.
+# To correct a path or a property name, edit it here and run `make generate`. See docs/on-call/real-server.md.
+# Do not change operationId, x-go-name, x-go-type, or the names of schemas and parameters. They determine the names and
+# types of the public Go API.
 openapi: 3.0.3
 info:
   title: terdut-server
@@ -17,35 +19,41 @@ info:
     name: Apache-2.0
     url: https://www.apache.org/licenses/LICENSE-2.0
   description: |
-    JSON in snake_case, int64 ids, RFC 3339 times, durations as Go duration strings ("90m", answered as
-    "1h30m0s"), lists as bare arrays, newest first; an empty list may be `null`. Optional values are omitted.
-    Times have nanoseconds in the answer to a create call and microseconds afterwards.
-    An error is `{"error": "..."}`. A missing object answers a JSON 404; a missing route answers the plain text
-    `404 page not found` or, from v0.10.2, the web UI's page with 200.
+    The REST API of terdut-server uses these conventions:
+
+    - Bodies are JSON with snake_case property names. Optional properties are omitted if they have no value.
+    - IDs are 64-bit integers.
+    - Times use RFC 3339. They have nanosecond precision in the response to a create request, and microsecond
+      precision in later responses.
+    - Durations are Go duration strings. The server normalizes them, so "90m" is returned as "1h30m0s".
+    - Lists are plain JSON arrays, sorted newest first. An empty list may be `null`.
+    - Errors have the form `{"error": "..."}`.
+    - If an object does not exist, the server returns a 404 with a JSON error. If a route does not exist, it returns
+      the plain text `404 page not found`. Since v0.10.2, it may instead return the web UI's page with status 200.
 servers:
   - url: /
 security:
   - key: []
 tags:
-  - {name: meta, description: "Health, version, identity, bootstrap"}
-  - {name: users, description: "People, their topics, passwords and API keys"}
-  - {name: service-accounts, description: "Identities of machines"}
-  - {name: teams, description: "Teams and what stands on them"}
-  - {name: alerts, description: "Alerts and their ingestion"}
-  - {name: incidents, description: "Incidents and their timeline"}
-  - {name: schedule, description: "Who is on call"}
-  - {name: stats, description: "Counts"}
+  - {name: meta, description: "Health, version, caller identity and bootstrap"}
+  - {name: users, description: "Users and their ntfy topics, passwords and API keys"}
+  - {name: service-accounts, description: "Accounts for programs rather than people"}
+  - {name: teams, description: "Teams and their escalation policies, dead man's switches and integrations"}
+  - {name: alerts, description: "Receiving and listing alerts"}
+  - {name: incidents, description: "Incidents and their timelines"}
+  - {name: schedule, description: "The on-call schedule"}
+  - {name: stats, description: "Statistics about incidents and alerts"}
 paths:
   /healthz:
     get:
       operationId: GetHealth
       tags: [meta]
       x-source: client
-      summary: Reports that the server is up; needs no key.
+      summary: Checks that the server is up. No API key is required.
       security: []
       responses:
         "200":
-          description: The server is up. The body is not part of the contract.
+          description: The server is up. The format of the body is unspecified.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Health"}}
             text/plain: {schema: {type: string}}
@@ -55,7 +63,7 @@ paths:
       operationId: GetVersion
       tags: [meta]
       x-source: proposed
-      summary: The server's version and the capabilities that it offers.
+      summary: Returns the server's version and capabilities.
       responses:
         "200":
           description: The version.
@@ -67,7 +75,7 @@ paths:
       operationId: Bootstrap
       tags: [meta]
       x-source: design
-      summary: Creates the first user and returns its admin key; works once per installation, 403 afterwards.
+      summary: Creates the first user and returns that user's administrator API key. Works only once per installation, and returns 403 afterwards.
       security: []
       requestBody:
         required: true
@@ -75,7 +83,7 @@ paths:
           application/json: {schema: {$ref: "#/components/schemas/BootstrapRequest"}}
       responses:
         "201":
-          description: The first user and its key, which is shown in this answer only.
+          description: The first user and its API key. The key cannot be retrieved again later.
           content:
             application/json: {schema: {$ref: "#/components/schemas/BootstrapResult"}}
         default: {$ref: "#/components/responses/Failure"}
@@ -84,10 +92,10 @@ paths:
       operationId: GetMe
       tags: [meta]
       x-source: client
-      summary: Returns the owner of the key (server v0.10.2 or later).
+      summary: Returns the user who owns the API key. Requires server v0.10.2 or later.
       responses:
         "200":
-          description: The caller.
+          description: The authenticated user.
           content:
             application/json: {schema: {$ref: "#/components/schemas/Me"}}
         default: {$ref: "#/components/responses/Failure"}
@@ -96,7 +104,7 @@ paths:
       operationId: ListUsers
       tags: [users]
       x-source: client
-      summary: All users.
+      summary: Lists all users.
       responses:
         "200":
           description: The users.
@@ -124,7 +132,7 @@ paths:
       operationId: DeleteUser
       tags: [users]
       x-source: client
-      summary: Deletes a user and its keys.
+      summary: Deletes a user and all of the user's API keys.
       responses:
         "204": {description: Deleted.}
         default: {$ref: "#/components/responses/Failure"}
@@ -134,14 +142,14 @@ paths:
       operationId: SetUserNotify
       tags: [users]
       x-source: client
-      summary: Sets the user's ntfy topic; an empty topic clears it.
+      summary: Sets the ntfy topic for a user's notifications. An empty topic clears the setting.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/NotifyRequest"}}
       responses:
         "200":
-          description: The user as it is now.
+          description: The updated user.
           x-source: assumed
           content:
             application/json: {schema: {$ref: "#/components/schemas/User"}}
@@ -152,13 +160,13 @@ paths:
       operationId: SetUserPassword
       tags: [users]
       x-source: client
-      summary: Sets the user's password (server v0.10.2 or later); administrators may set anybody's.
+      summary: Sets a user's password. Administrators may set the password of any user. Requires server v0.10.2 or later.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/PasswordRequest"}}
       responses:
-        "204": {description: Set.}
+        "204": {description: "The password was set."}
         default: {$ref: "#/components/responses/Failure"}
   /api/users/{userID}/api-keys:
     parameters: [{$ref: "#/components/parameters/UserID"}]
@@ -166,7 +174,7 @@ paths:
       operationId: ListAPIKeys
       tags: [users]
       x-source: assumed
-      summary: The user's keys, never the key material.
+      summary: Lists a user's API keys, without their secret values.
       responses:
         "200":
           description: The keys.
@@ -177,14 +185,14 @@ paths:
       operationId: CreateAPIKey
       tags: [users]
       x-source: client
-      summary: Creates a key; its material is in this answer only.
+      summary: Creates an API key for a user. The key's secret value is only returned in this response.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/CreateKeyRequest"}}
       responses:
         "201":
-          description: The key.
+          description: The new API key, including its secret value.
           content:
             application/json: {schema: {$ref: "#/components/schemas/CreatedAPIKey"}}
         default: {$ref: "#/components/responses/Failure"}
@@ -194,7 +202,7 @@ paths:
       operationId: DeleteAPIKey
       tags: [users]
       x-source: client
-      summary: Revokes a key at once.
+      summary: Revokes one of a user's API keys, with immediate effect.
       responses:
         "204": {description: Revoked.}
         default: {$ref: "#/components/responses/Failure"}
@@ -203,11 +211,11 @@ paths:
       operationId: ListServiceAccounts
       tags: [service-accounts]
       x-source: proposed
-      summary: The service accounts, or the one of that name.
+      summary: Lists the service accounts, optionally filtered by name.
       parameters:
         - name: name
           in: query
-          description: Exact name.
+          description: If set, only the service account with exactly this name is returned.
           schema: {type: string}
       responses:
         "200":
@@ -219,14 +227,14 @@ paths:
       operationId: CreateServiceAccount
       tags: [service-accounts]
       x-source: proposed
-      summary: Creates a service account with its first key; admin only, repeatable, 409 on a name in use.
+      summary: Creates a service account with its first API key. Requires an administrator, and can be called repeatedly, unlike the bootstrap. Returns 409 if the name is already in use.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/CreateServiceAccountRequest"}}
       responses:
         "201":
-          description: The account and its first key, whose material is in this answer only.
+          description: The new service account and its first API key. The key's secret value cannot be retrieved again later.
           content:
             application/json: {schema: {$ref: "#/components/schemas/CreatedServiceAccount"}}
         default: {$ref: "#/components/responses/Failure"}
@@ -236,7 +244,7 @@ paths:
       operationId: DeleteServiceAccount
       tags: [service-accounts]
       x-source: assumed
-      summary: Deletes a service account and its keys.
+      summary: Deletes a service account and all of its API keys.
       responses:
         "204": {description: Deleted.}
         default: {$ref: "#/components/responses/Failure"}
@@ -246,7 +254,7 @@ paths:
       operationId: ListServiceAccountKeys
       tags: [service-accounts]
       x-source: assumed
-      summary: The account's keys, never the key material.
+      summary: Lists a service account's API keys, without their secret values.
       responses:
         "200":
           description: The keys.
@@ -257,14 +265,14 @@ paths:
       operationId: CreateServiceAccountKey
       tags: [service-accounts]
       x-source: proposed
-      summary: Creates one more key, for rotation without a new account.
+      summary: Creates an additional API key for a service account, so that keys can be rotated without creating a new account.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/CreateKeyRequest"}}
       responses:
         "201":
-          description: The key, whose material is in this answer only.
+          description: The new API key. Its secret value cannot be retrieved again later.
           content:
             application/json: {schema: {$ref: "#/components/schemas/CreatedServiceAccountKey"}}
         default: {$ref: "#/components/responses/Failure"}
@@ -274,7 +282,7 @@ paths:
       operationId: DeleteServiceAccountKey
       tags: [service-accounts]
       x-source: assumed
-      summary: Revokes a key at once.
+      summary: Revokes one of a service account's API keys, with immediate effect.
       responses:
         "204": {description: Revoked.}
         default: {$ref: "#/components/responses/Failure"}
@@ -283,7 +291,7 @@ paths:
       operationId: ListTeams
       tags: [teams]
       x-source: design
-      summary: All teams that the caller may see.
+      summary: Lists the teams that the caller has access to.
       responses:
         "200":
           description: The teams.
@@ -294,7 +302,7 @@ paths:
       operationId: CreateTeam
       tags: [teams]
       x-source: design
-      summary: Creates a team; the server assigns the id, 409 on a name in use.
+      summary: Creates a team, whose ID is assigned by the server. Returns 409 if the name is already in use.
       requestBody:
         required: true
         content:
@@ -318,7 +326,7 @@ paths:
           application/json: {schema: {$ref: "#/components/schemas/TeamRequest"}}
       responses:
         "200":
-          description: The team as it is now.
+          description: The updated team.
           x-source: assumed
           content:
             application/json: {schema: {$ref: "#/components/schemas/Team"}}
@@ -327,7 +335,7 @@ paths:
       operationId: DeleteTeam
       tags: [teams]
       x-source: design
-      summary: Deletes a team and everything on it.
+      summary: Deletes a team and all objects that belong to it.
       responses:
         "204": {description: Deleted.}
         default: {$ref: "#/components/responses/Failure"}
@@ -337,14 +345,14 @@ paths:
       operationId: SetTeamOIDCGroups
       tags: [teams]
       x-source: design
-      summary: Sets the single sign-on groups whose members and owners belong to the team; empty clears.
+      summary: Sets the single sign-on groups for a team's members and owners. An empty group name clears the corresponding setting.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/OIDCGroups"}}
       responses:
         "200":
-          description: The team as it is now.
+          description: The updated team.
           x-source: assumed
           content:
             application/json: {schema: {$ref: "#/components/schemas/Team"}}
@@ -355,7 +363,7 @@ paths:
       operationId: GetEscalation
       tags: [teams]
       x-source: design
-      summary: The team's whole escalation policy; one without levels where none is set.
+      summary: Returns a team's complete escalation policy. If no policy is set, the result has no levels.
       responses:
         "200":
           description: The policy.
@@ -366,14 +374,14 @@ paths:
       operationId: PutEscalation
       tags: [teams]
       x-source: design
-      summary: Replaces the team's whole escalation policy; one without levels clears it.
+      summary: Replaces a team's complete escalation policy. A policy without levels clears it.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/EscalationPolicy"}}
       responses:
         "200":
-          description: The policy as it is now.
+          description: The updated policy.
           x-source: assumed
           content:
             application/json: {schema: {$ref: "#/components/schemas/EscalationPolicy"}}
@@ -384,7 +392,7 @@ paths:
       operationId: ListDeadmanSwitches
       tags: [teams]
       x-source: design
-      summary: The team's dead man's switches.
+      summary: Lists a team's dead man's switches.
       responses:
         "200":
           description: The switches.
@@ -395,7 +403,7 @@ paths:
       operationId: CreateDeadmanSwitch
       tags: [teams]
       x-source: design
-      summary: Creates a switch; 409 on a name in use. There is no update.
+      summary: Creates a dead man's switch. Returns 409 if the name is already in use. A switch cannot be updated afterwards.
       requestBody:
         required: true
         content:
@@ -412,7 +420,7 @@ paths:
       operationId: DeleteDeadmanSwitch
       tags: [teams]
       x-source: design
-      summary: Deletes a switch.
+      summary: Deletes a dead man's switch.
       responses:
         "204": {description: Deleted.}
         default: {$ref: "#/components/responses/Failure"}
@@ -422,7 +430,7 @@ paths:
       operationId: ListIntegrations
       tags: [teams]
       x-source: design
-      summary: The team's integrations, without key and url.
+      summary: Lists a team's integrations, without their webhook keys and URLs.
       responses:
         "200":
           description: The integrations.
@@ -433,14 +441,14 @@ paths:
       operationId: CreateIntegration
       tags: [teams]
       x-source: design
-      summary: Creates an integration; key and url are in this answer only, 409 on a name in use.
+      summary: Creates an integration. Its webhook key and URL are only returned in this response. Returns 409 if the name is already in use.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/CreateIntegrationRequest"}}
       responses:
         "201":
-          description: The integration with its key and url.
+          description: The new integration, including its webhook key and URL.
           content:
             application/json: {schema: {$ref: "#/components/schemas/CreatedIntegration"}}
         default: {$ref: "#/components/responses/Failure"}
@@ -450,14 +458,14 @@ paths:
       operationId: RenameIntegration
       tags: [teams]
       x-source: design
-      summary: Renames an integration; key and url stay.
+      summary: Renames an integration. Its webhook key and URL do not change.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/RenameIntegrationRequest"}}
       responses:
         "200":
-          description: The integration as it is now, without key and url.
+          description: The updated integration, without its webhook key and URL.
           x-source: assumed
           content:
             application/json: {schema: {$ref: "#/components/schemas/Integration"}}
@@ -466,7 +474,7 @@ paths:
       operationId: DeleteIntegration
       tags: [teams]
       x-source: design
-      summary: Deletes an integration; its key stops working.
+      summary: Deletes an integration and revokes its webhook key.
       responses:
         "204": {description: Deleted.}
         default: {$ref: "#/components/responses/Failure"}
@@ -481,7 +489,7 @@ paths:
       operationId: ReceiveAlertmanager
       tags: [alerts]
       x-source: assumed
-      summary: Receives an Alertmanager webhook (version 4); the integration's key in the path is the credential.
+      summary: Receives an Alertmanager webhook notification (payload version 4). The integration key in the path authenticates the request.
       security: []
       requestBody:
         required: true
@@ -495,15 +503,15 @@ paths:
       operationId: ListAlerts
       tags: [alerts]
       x-source: client
-      summary: Alerts, newest first.
+      summary: Lists alerts, newest first.
       parameters:
         - name: status
           in: query
-          description: Only alerts of this status.
+          description: If set, only alerts with this status are returned.
           schema: {$ref: "#/components/schemas/AlertStatus"}
         - name: archived
           in: query
-          description: Only archived (true) or only other (false) alerts; false when absent.
+          description: If true, only archived alerts are returned. If false, only unarchived alerts are returned. Defaults to false.
           schema: {type: boolean}
         - {$ref: "#/components/parameters/Limit"}
       responses:
@@ -518,7 +526,7 @@ paths:
       operationId: GetAlert
       tags: [alerts]
       x-source: client
-      summary: One alert.
+      summary: Returns an alert.
       responses:
         "200":
           description: The alert.
@@ -530,19 +538,19 @@ paths:
       operationId: ListIncidents
       tags: [incidents]
       x-source: client
-      summary: Incidents, newest first (server v0.4.0 or later).
+      summary: Lists incidents, newest first. Requires server v0.4.0 or later.
       parameters:
         - name: status
           in: query
-          description: Only incidents of this status; open ones that are not snoozed when absent.
+          description: If set, only incidents with this status are returned. By default, the open incidents that are not snoozed are returned.
           schema: {$ref: "#/components/schemas/IncidentStatus"}
         - name: archived
           in: query
-          description: Only archived incidents; needs status=resolved.
+          description: If true, only archived incidents are returned. Must be combined with status=resolved.
           schema: {type: boolean}
         - name: snoozed
           in: query
-          description: Only snoozed (true) or only other (false) incidents.
+          description: If true, only snoozed incidents are returned. If false, only incidents that are not snoozed are returned.
           schema: {type: boolean}
         - {$ref: "#/components/parameters/Limit"}
       responses:
@@ -557,7 +565,7 @@ paths:
       operationId: GetIncident
       tags: [incidents]
       x-source: client
-      summary: One incident with its alerts.
+      summary: Returns an incident, including its alerts.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
         default: {$ref: "#/components/responses/Failure"}
@@ -567,7 +575,7 @@ paths:
       operationId: GetIncidentTimeline
       tags: [incidents]
       x-source: client
-      summary: Events of the incident, oldest first; deliveries are events from server v0.7.0.
+      summary: Lists the events of an incident, oldest first. Since server v0.7.0, the delivery of a notification is also an event.
       responses:
         "200":
           description: The events.
@@ -580,7 +588,7 @@ paths:
       operationId: AcknowledgeIncident
       tags: [incidents]
       x-source: client
-      summary: Acknowledges the incident for the caller.
+      summary: Acknowledges an incident on behalf of the caller.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
         default: {$ref: "#/components/responses/Failure"}
@@ -588,10 +596,10 @@ paths:
       operationId: UnacknowledgeIncident
       tags: [incidents]
       x-source: client
-      summary: Removes the acknowledgement.
+      summary: Removes the acknowledgement of an incident.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
-        "204": {description: "Done. The client reads no body, so either status is possible."}
+        "204": {description: "The operation succeeded. The terminal client does not read the body, so it is unknown whether the server returns 200 or 204."}
         default: {$ref: "#/components/responses/Failure"}
   /api/incidents/{incidentID}/resolve:
     parameters: [{$ref: "#/components/parameters/IncidentID"}]
@@ -599,7 +607,7 @@ paths:
       operationId: ResolveIncident
       tags: [incidents]
       x-source: client
-      summary: Resolves the incident for good; 409 `incident is resolved` on the second call.
+      summary: Permanently resolves an incident. Returns 409 `incident is resolved` if it is already resolved.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
         default: {$ref: "#/components/responses/Failure"}
@@ -609,7 +617,7 @@ paths:
       operationId: AssignIncident
       tags: [incidents]
       x-source: client
-      summary: Assigns the incident to a user.
+      summary: Assigns an incident to a user.
       requestBody:
         required: true
         content:
@@ -623,7 +631,7 @@ paths:
       operationId: SnoozeIncident
       tags: [incidents]
       x-source: client
-      summary: Silences the incident for a while; a snooze expires by itself.
+      summary: Silences an incident for the given duration, after which the snooze ends automatically.
       requestBody:
         required: true
         content:
@@ -635,10 +643,10 @@ paths:
       operationId: UnsnoozeIncident
       tags: [incidents]
       x-source: client
-      summary: Ends a snooze.
+      summary: Ends the snooze of an incident before it expires.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
-        "204": {description: "Done. The client reads no body, so either status is possible."}
+        "204": {description: "The operation succeeded. The terminal client does not read the body, so it is unknown whether the server returns 200 or 204."}
         default: {$ref: "#/components/responses/Failure"}
   /api/incidents/{incidentID}/archive:
     parameters: [{$ref: "#/components/parameters/IncidentID"}]
@@ -646,7 +654,7 @@ paths:
       operationId: ArchiveIncident
       tags: [incidents]
       x-source: client
-      summary: Archives the incident.
+      summary: Archives an incident.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
         default: {$ref: "#/components/responses/Failure"}
@@ -654,10 +662,10 @@ paths:
       operationId: UnarchiveIncident
       tags: [incidents]
       x-source: client
-      summary: Removes the incident from the archive.
+      summary: Removes an incident from the archive.
       responses:
         "200": {$ref: "#/components/responses/Incident"}
-        "204": {description: "Done. The client reads no body, so either status is possible."}
+        "204": {description: "The operation succeeded. The terminal client does not read the body, so it is unknown whether the server returns 200 or 204."}
         default: {$ref: "#/components/responses/Failure"}
   /api/incidents/{incidentID}/notes:
     parameters: [{$ref: "#/components/parameters/IncidentID"}]
@@ -665,14 +673,14 @@ paths:
       operationId: AddIncidentNote
       tags: [incidents]
       x-source: client
-      summary: Adds a note to the timeline.
+      summary: Adds a note to the timeline of an incident.
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/NoteRequest"}}
       responses:
         "201":
-          description: The note as an event.
+          description: The timeline event that contains the new note.
           x-source: assumed
           content:
             application/json: {schema: {$ref: "#/components/schemas/TimelineEvent"}}
@@ -683,7 +691,7 @@ paths:
       operationId: DeleteIncidentNote
       tags: [incidents]
       x-source: client
-      summary: Deletes a note; only its author may.
+      summary: Deletes a note from the timeline of an incident. Only the note's author may delete it.
       responses:
         "204": {description: Removed.}
         default: {$ref: "#/components/responses/Failure"}
@@ -692,19 +700,19 @@ paths:
       operationId: GetSchedule
       tags: [schedule]
       x-source: client
-      summary: Who is on call on which date.
+      summary: Lists the entries of the on-call schedule, which show who is on call on each date.
       parameters:
         - name: from
           in: query
-          description: First date, YYYY-MM-DD; today when absent.
+          description: The first date to include, in the format YYYY-MM-DD. Defaults to today.
           schema: {type: string}
         - name: to
           in: query
-          description: Last date, YYYY-MM-DD; open when absent.
+          description: The last date to include, in the format YYYY-MM-DD. By default, there is no end date.
           schema: {type: string}
       responses:
         "200":
-          description: The entries, by date.
+          description: The schedule entries, sorted by date.
           x-source: assumed
           content:
             application/json: {schema: {type: array, items: {$ref: "#/components/schemas/ScheduleEntry"}}}
@@ -713,14 +721,14 @@ paths:
       operationId: AssignSchedule
       tags: [schedule]
       x-source: client
-      summary: Puts a user on call on dates; 409 `date already assigned` unless replace is set (server v0.8.0 or later).
+      summary: Puts a user on call for the given dates. If a date is already assigned, returns 409 `date already assigned` unless `replace` is set (server v0.8.0 or later).
       requestBody:
         required: true
         content:
           application/json: {schema: {$ref: "#/components/schemas/AssignScheduleRequest"}}
       responses:
         "201":
-          description: The entries, by date.
+          description: The schedule entries, sorted by date.
           x-source: assumed
           content:
             application/json: {schema: {type: array, items: {$ref: "#/components/schemas/ScheduleEntry"}}}
@@ -730,10 +738,10 @@ paths:
       operationId: GetCurrentOnCall
       tags: [schedule]
       x-source: client
-      summary: Who is on call today; a JSON 404 when nobody is.
+      summary: Returns today's entry of the on-call schedule. Returns a 404 with a JSON error if no one is on call.
       responses:
         "200":
-          description: The entry of today.
+          description: Today's schedule entry.
           content:
             application/json: {schema: {$ref: "#/components/schemas/ScheduleEntry"}}
         default: {$ref: "#/components/responses/Failure"}
@@ -743,7 +751,7 @@ paths:
       operationId: DeleteSchedule
       tags: [schedule]
       x-source: client
-      summary: Deletes a schedule entry.
+      summary: Deletes an entry from the on-call schedule.
       responses:
         "204": {description: Deleted.}
         default: {$ref: "#/components/responses/Failure"}
@@ -752,7 +760,7 @@ paths:
       operationId: GetIncidentStats
       tags: [stats]
       x-source: client
-      summary: Counts of incidents.
+      summary: Returns the number of incidents in each status, and the mean times to acknowledge and to resolve them.
       responses:
         "200":
           description: The counts.
@@ -764,7 +772,7 @@ paths:
       operationId: GetAlertStats
       tags: [stats]
       x-source: client
-      summary: Counts of alerts.
+      summary: Returns the total number of alerts, and the numbers of firing and resolved alerts.
       responses:
         "200":
           description: The counts.
@@ -776,11 +784,11 @@ paths:
       operationId: GetTopAlerts
       tags: [stats]
       x-source: client
-      summary: The most frequent alert names.
+      summary: Lists the most frequent alert names.
       parameters: [{$ref: "#/components/parameters/Limit"}]
       responses:
         "200":
-          description: Names and counts, most frequent first.
+          description: The alert names and their counts, most frequent first.
           content:
             application/json: {schema: {type: array, items: {$ref: "#/components/schemas/NameCount"}}}
         default: {$ref: "#/components/responses/Failure"}
@@ -789,10 +797,10 @@ paths:
       operationId: GetAlertsByHour
       tags: [stats]
       x-source: client
-      summary: Alerts per hour of the day, UTC.
+      summary: Returns the number of alerts for each hour of the day, in UTC.
       responses:
         "200":
-          description: Hours and counts.
+          description: The number of alerts for each hour.
           content:
             application/json: {schema: {type: array, items: {$ref: "#/components/schemas/HourCount"}}}
         default: {$ref: "#/components/responses/Failure"}
@@ -801,10 +809,10 @@ paths:
       operationId: GetAlertsByDay
       tags: [stats]
       x-source: client
-      summary: Alerts per day of the week, UTC.
+      summary: Returns the number of alerts for each day of the week, in UTC.
       responses:
         "200":
-          description: Days and counts.
+          description: The number of alerts for each day of the week.
           content:
             application/json: {schema: {type: array, items: {$ref: "#/components/schemas/DayCount"}}}
         default: {$ref: "#/components/responses/Failure"}
@@ -813,7 +821,7 @@ components:
     key:
       type: http
       scheme: bearer
-      description: An API key, 64 hexadecimal characters. Keys do not expire.
+      description: An API key, which consists of 64 hexadecimal characters. Keys do not expire.
   parameters:
     UserID: {name: userID, in: path, required: true, schema: {type: integer, format: int64}}
     KeyID: {name: keyID, in: path, required: true, schema: {type: integer, format: int64}}
@@ -828,7 +836,7 @@ components:
     Limit:
       name: limit
       in: query
-      description: The largest number of results; the server has a default.
+      description: The maximum number of results to return. If omitted, the server applies a default limit.
       schema: {type: integer}
   responses:
     Failure:
@@ -836,7 +844,7 @@ components:
       content:
         application/json: {schema: {$ref: "#/components/schemas/ErrorBody"}}
     Incident:
-      description: The incident as it is now.
+      description: The current state of the incident.
       x-source: assumed
       content:
         application/json: {schema: {$ref: "#/components/schemas/Incident"}}
@@ -846,7 +854,7 @@ components:
       x-source: client
       required: [error]
       properties:
-        error: {type: string, description: What went wrong.}
+        error: {type: string, description: "A message that describes the error."}
     Health:
       type: object
       x-source: assumed
@@ -857,13 +865,13 @@ components:
       x-source: assumed
       required: [version]
       properties:
-        version: {x-go-name: Version, type: string, description: "Semantic version with a leading v."}
+        version: {x-go-name: Version, type: string, description: "The server's semantic version, with a leading v."}
         capabilities:
           x-go-name: Capabilities
           x-go-type-skip-optional-pointer: true
           x-omitempty: false
           type: array
-          description: Names of optional parts that this server offers.
+          description: The names of the optional features that this server supports.
           items: {type: string}
     BootstrapRequest:
       type: object
@@ -872,14 +880,14 @@ components:
       properties:
         username: {x-go-name: Username, type: string}
         email: {x-go-name: Email, type: string}
-        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
+        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key that the caller has chosen, consisting of 64 hexadecimal digits. The server may ignore it, so always use the key from the response."}
     BootstrapResult:
       type: object
       x-source: assumed
       required: [user, key]
       properties:
         user: {x-go-name: User, allOf: [{$ref: "#/components/schemas/User"}]}
-        key: {x-go-name: Key, type: string, description: The admin key of the first user.}
+        key: {x-go-name: Key, type: string, description: "The administrator API key of the first user."}
     Me:
       type: object
       x-source: client
@@ -896,7 +904,7 @@ components:
         username: {type: string}
         email: {type: string}
         created_at: {type: string, format: date-time}
-        ntfy_topic: {type: string, x-go-type-skip-optional-pointer: true, description: "The user's topic; the shared topic is used when absent."}
+        ntfy_topic: {type: string, x-go-type-skip-optional-pointer: true, description: "The ntfy topic for the user's notifications. If absent, the server's shared topic is used."}
     CreateUserRequest:
       type: object
       x-source: client
@@ -909,13 +917,13 @@ components:
       x-source: client
       required: [ntfy_topic]
       properties:
-        ntfy_topic: {type: string, description: Empty clears the topic.}
+        ntfy_topic: {type: string, description: "The ntfy topic for the user's notifications. An empty string clears the setting."}
     PasswordRequest:
       type: object
       x-source: client
       required: [password]
       properties:
-        current_password: {type: string, x-go-type-skip-optional-pointer: true, description: Needed to change one's own password.}
+        current_password: {type: string, x-go-type-skip-optional-pointer: true, description: "The current password, which is required when users change their own password."}
         password: {type: string, minLength: 10, maxLength: 72}
     CreateKeyRequest:
       type: object
@@ -923,7 +931,7 @@ components:
       required: [name]
       properties:
         name: {type: string}
-        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
+        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key that the caller has chosen, consisting of 64 hexadecimal digits. The server may ignore it, so always use the key from the response."}
     APIKey:
       type: object
       x-source: client
@@ -942,7 +950,7 @@ components:
         id: {type: integer, format: int64}
         user_id: {type: integer, format: int64}
         name: {type: string}
-        key: {type: string, description: The key material.}
+        key: {type: string, description: "The secret value of the API key."}
         created_at: {type: string, format: date-time}
         last_used_at: {type: string, format: date-time, nullable: true}
     ServiceAccount:
@@ -950,9 +958,9 @@ components:
       x-source: assumed
       required: [id, name, created_at]
       properties:
-        id: {x-go-name: ID, type: integer, format: int64, description: "Also the id of the account's user row."}
+        id: {x-go-name: ID, type: integer, format: int64, description: "The ID of the service account, which is also the ID of the user record that represents the account on the server."}
         name: {x-go-name: Name, type: string}
-        team_id: {x-go-name: TeamID, type: integer, format: int64, description: The only team that the account can use; the whole server when absent.}
+        team_id: {x-go-name: TeamID, type: integer, format: int64, description: "The ID of the only team that the service account can access. If absent, the account can access the whole server."}
         created_at: {x-go-name: CreatedAt, type: string, format: date-time}
     CreateServiceAccountRequest:
       type: object
@@ -960,8 +968,8 @@ components:
       required: [name]
       properties:
         name: {x-go-name: Name, type: string}
-        team_id: {x-go-name: TeamID, type: integer, format: int64, description: The only team that the account can use; the whole server when absent.}
-        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
+        team_id: {x-go-name: TeamID, type: integer, format: int64, description: "The ID of the only team that the service account can access. If absent, the account can access the whole server."}
+        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key that the caller has chosen, consisting of 64 hexadecimal digits. The server may ignore it, so always use the key from the response."}
     CreatedServiceAccount:
       type: object
       x-source: assumed
@@ -987,7 +995,7 @@ components:
       properties:
         id: {x-go-name: ID, type: integer, format: int64}
         name: {x-go-name: Name, type: string}
-        key: {x-go-name: Key, type: string, description: The key material.}
+        key: {x-go-name: Key, type: string, description: "The secret value of the API key."}
     Team:
       type: object
       x-source: design
@@ -996,8 +1004,8 @@ components:
         id: {x-go-name: ID, type: integer, format: int64}
         name: {x-go-name: Name, type: string}
         created_at: {x-go-name: CreatedAt, type: string, format: date-time, x-source: assumed}
-        member_group: {x-go-name: MemberGroup, type: string, x-source: assumed, x-go-type-skip-optional-pointer: true, description: Single sign-on group of the members.}
-        owner_group: {x-go-name: OwnerGroup, type: string, x-source: assumed, x-go-type-skip-optional-pointer: true, description: Single sign-on group of the owners.}
+        member_group: {x-go-name: MemberGroup, type: string, x-source: assumed, x-go-type-skip-optional-pointer: true, description: "The single sign-on group whose users are members of the team."}
+        owner_group: {x-go-name: OwnerGroup, type: string, x-source: assumed, x-go-type-skip-optional-pointer: true, description: "The single sign-on group whose users are owners of the team."}
     TeamRequest:
       type: object
       x-source: design
@@ -1009,26 +1017,26 @@ components:
       x-source: assumed
       required: [member_group, owner_group]
       properties:
-        member_group: {x-go-name: MemberGroup, type: string, description: Empty clears it.}
-        owner_group: {x-go-name: OwnerGroup, type: string, description: Empty clears it.}
+        member_group: {x-go-name: MemberGroup, type: string, description: "The single sign-on group whose users are members of the team. An empty string clears the setting."}
+        owner_group: {x-go-name: OwnerGroup, type: string, description: "The single sign-on group whose users are owners of the team. An empty string clears the setting."}
     EscalationPolicy:
       type: object
       x-source: assumed
       required: [repeat_count, levels]
       properties:
-        repeat_count: {x-go-name: RepeatCount, type: integer, description: How many times the levels are repeated.}
-        fallback_topic: {x-go-name: FallbackTopic, type: string, x-go-type-skip-optional-pointer: true, description: The ntfy topic used when no target can be reached.}
+        repeat_count: {x-go-name: RepeatCount, type: integer, description: "The number of times that the sequence of escalation levels is repeated."}
+        fallback_topic: {x-go-name: FallbackTopic, type: string, x-go-type-skip-optional-pointer: true, description: "The ntfy topic that is notified if none of the targets can be reached."}
         levels:
           x-go-name: Levels
           type: array
-          description: In order of paging.
+          description: The escalation levels, in the order in which they are paged.
           items: {$ref: "#/components/schemas/EscalationLevel"}
     EscalationLevel:
       type: object
       x-source: assumed
       required: [timeout, targets]
       properties:
-        timeout: {x-go-name: Timeout, x-go-type: string, type: string, description: "Time until the next level is paged, a Go duration such as 5m."}
+        timeout: {x-go-name: Timeout, x-go-type: string, type: string, description: "The time to wait before paging the next level, as a Go duration such as 5m."}
         targets:
           x-go-name: Targets
           type: array
@@ -1039,7 +1047,7 @@ components:
       required: [kind]
       properties:
         kind: {x-go-name: Kind, allOf: [{$ref: "#/components/schemas/TargetKind"}]}
-        user_id: {x-go-name: UserID, type: integer, format: int64, description: Present when and only when kind is user.}
+        user_id: {x-go-name: UserID, type: integer, format: int64, description: "The ID of the user to page. It is set if and only if `kind` is `user`."}
     TargetKind:
       type: string
       x-source: assumed
@@ -1053,9 +1061,9 @@ components:
         id: {x-go-name: ID, type: integer, format: int64}
         team_id: {x-go-name: TeamID, type: integer, format: int64}
         name: {x-go-name: Name, type: string}
-        matcher: {x-go-name: Matcher, type: string, description: "Comma separated label=value pairs; an alert must have all of them."}
-        timeout: {x-go-name: Timeout, x-go-type: string, type: string, description: "The switch fires after this time without an alert, a Go duration such as 15m."}
-        severity: {x-go-name: Severity, type: string, description: Severity of the incident that the switch opens.}
+        matcher: {x-go-name: Matcher, type: string, description: "A comma-separated list of label=value pairs. An alert matches if it has all of these labels."}
+        timeout: {x-go-name: Timeout, x-go-type: string, type: string, description: "How long the switch waits for a matching alert before it fires, as a Go duration such as 15m."}
+        severity: {x-go-name: Severity, type: string, description: "The severity of the incident that the switch opens."}
         created_at: {x-go-name: CreatedAt, type: string, format: date-time}
     DeadmanSwitchRequest:
       type: object
@@ -1073,7 +1081,7 @@ components:
       properties:
         id: {x-go-name: ID, type: integer, format: int64}
         team_id: {x-go-name: TeamID, type: integer, format: int64}
-        kind: {x-go-name: Kind, type: string, description: "The sender; only alertmanager today."}
+        kind: {x-go-name: Kind, type: string, description: "The type of system that sends the alerts. Currently, the only value is `alertmanager`."}
         name: {x-go-name: Name, type: string}
         created_at: {x-go-name: CreatedAt, type: string, format: date-time}
     CreateIntegrationRequest:
@@ -1083,7 +1091,7 @@ components:
       properties:
         kind: {x-go-name: Kind, type: string}
         name: {x-go-name: Name, type: string}
-        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key chosen by the caller, 64 hexadecimal digits. A server may ignore it: use the key of the answer."}
+        key: {x-go-name: Key, type: string, x-source: proposed, x-go-type-skip-optional-pointer: true, description: "A key that the caller has chosen, consisting of 64 hexadecimal digits. The server may ignore it, so always use the key from the response."}
     CreatedIntegration:
       type: object
       x-source: assumed
@@ -1094,8 +1102,8 @@ components:
         kind: {x-go-name: Kind, type: string}
         name: {x-go-name: Name, type: string}
         created_at: {x-go-name: CreatedAt, type: string, format: date-time}
-        key: {x-go-name: Key, type: string, description: The integration's key.}
-        url: {x-go-name: URL, type: string, description: "The address for alerts; only a path if the server does not know its public address."}
+        key: {x-go-name: Key, type: string, description: "The key that authenticates requests to the integration's webhook."}
+        url: {x-go-name: URL, type: string, description: "The webhook URL to send alerts to. It is only a path if the server does not know its own public URL."}
     RenameIntegrationRequest:
       type: object
       x-source: assumed
@@ -1149,12 +1157,12 @@ components:
         labels: {type: object, additionalProperties: {type: string}}
         annotations: {type: object, additionalProperties: {type: string}}
         starts_at: {type: string, format: date-time}
-        ends_at: {type: string, format: date-time, nullable: true, description: "null while the alert fires."}
+        ends_at: {type: string, format: date-time, nullable: true, description: "The time at which the alert ended. It is null while the alert is firing."}
         generator_url: {type: string}
         received_at: {type: string, format: date-time}
         archived_at: {type: string, format: date-time}
         incident_id: {type: integer, format: int64}
-        resolution_source: {type: string, x-go-type-skip-optional-pointer: true, description: The cause of the resolution.}
+        resolution_source: {type: string, x-go-type-skip-optional-pointer: true, description: "What caused the alert to be resolved."}
     IncidentStatus:
       type: string
       x-source: client
@@ -1169,22 +1177,22 @@ components:
         team_id: {x-go-name: TeamID, type: integer, format: int64, x-source: assumed}
         title: {type: string}
         status: {$ref: "#/components/schemas/IncidentStatus"}
-        severity: {type: string, x-go-type-skip-optional-pointer: true, description: The highest severity so far.}
-        group_key: {type: string, description: The groupKey of Alertmanager.}
+        severity: {type: string, x-go-type-skip-optional-pointer: true, description: "The highest severity that the incident has had so far."}
+        group_key: {type: string, description: "The groupKey from the Alertmanager notification."}
         group_labels: {type: object, additionalProperties: {type: string}, x-go-type-skip-optional-pointer: true}
         triggered_at: {type: string, format: date-time}
         acknowledged_at: {type: string, format: date-time}
-        acknowledged_by: {type: string, x-go-type-skip-optional-pointer: true, description: Username.}
+        acknowledged_by: {type: string, x-go-type-skip-optional-pointer: true, description: "The username of the user who acknowledged the incident."}
         acknowledged_by_id: {type: integer, format: int64}
-        assigned_to: {type: string, x-go-type-skip-optional-pointer: true, description: Username.}
+        assigned_to: {type: string, x-go-type-skip-optional-pointer: true, description: "The username of the user to whom the incident is assigned."}
         assigned_to_id: {type: integer, format: int64}
         snoozed_until: {type: string, format: date-time}
         resolved_at: {type: string, format: date-time}
-        resolution_source: {type: string, x-go-type-skip-optional-pointer: true, description: "alerts or manual."}
+        resolution_source: {type: string, x-go-type-skip-optional-pointer: true, description: "How the incident was resolved, either `alerts` or `manual`."}
         archived_at: {type: string, format: date-time}
         alerts:
           type: array
-          description: Only in the answer for one incident.
+          description: The alerts of the incident. They are only included when a single incident is requested.
           x-go-type-skip-optional-pointer: true
           items: {$ref: "#/components/schemas/Alert"}
         created_at: {type: string, format: date-time, x-omitzero: true, x-go-type-skip-optional-pointer: true, deprecated: true, x-deprecated-reason: "the server does not send it; use TriggeredAt."}
@@ -1227,7 +1235,7 @@ components:
         type: {$ref: "#/components/schemas/EventType"}
         username: {type: string, x-go-type-skip-optional-pointer: true}
         alert_id: {type: integer, format: int64}
-        detail: {type: string, x-go-type-skip-optional-pointer: true, description: "The text of a note, the kind of a notification and so on."}
+        detail: {type: string, x-go-type-skip-optional-pointer: true, description: "Details that depend on the type of the event, such as the text of a note or the kind of a notification."}
         created_at: {type: string, format: date-time}
         content: {type: string, x-go-type-skip-optional-pointer: true, deprecated: true, x-deprecated-reason: "the server does not send it; use Detail."}
         user_id: {type: integer, format: int64, deprecated: true, x-deprecated-reason: use Username.}
@@ -1242,7 +1250,7 @@ components:
       x-source: client
       required: [duration]
       properties:
-        duration: {type: string, description: "A Go duration such as 90m."}
+        duration: {type: string, description: "How long to snooze the incident, as a Go duration such as 90m."}
     NoteRequest:
       type: object
       x-source: client
@@ -1255,7 +1263,7 @@ components:
       required: [id, date, user_id, created_at]
       properties:
         id: {type: integer, format: int64}
-        date: {type: string, description: YYYY-MM-DD.}
+        date: {type: string, description: "The date, in the format YYYY-MM-DD."}
         user_id: {type: integer, format: int64}
         username: {type: string, x-go-type-skip-optional-pointer: true}
         created_at: {type: string, format: date-time}
@@ -1267,9 +1275,9 @@ components:
         user_id: {type: integer, format: int64}
         dates:
           type: array
-          description: YYYY-MM-DD.
+          description: The dates on which the user is on call, in the format YYYY-MM-DD.
           items: {type: string}
-        replace: {type: boolean, x-go-type-skip-optional-pointer: true, description: Replaces the person of a date that is assigned.}
+        replace: {type: boolean, x-go-type-skip-optional-pointer: true, description: "If true, the user replaces anyone who is already on call on one of the dates."}
     IncidentStats:
       type: object
       x-source: client
@@ -1279,8 +1287,8 @@ components:
         triggered: {type: integer, format: int64}
         acknowledged: {type: integer, format: int64}
         resolved: {type: integer, format: int64}
-        mtta_seconds: {type: number, format: double, nullable: true, description: Mean time to acknowledge; null without data.}
-        mttr_seconds: {type: number, format: double, nullable: true, description: Mean time to resolve; null without data.}
+        mtta_seconds: {type: number, format: double, nullable: true, description: "The mean time to acknowledge an incident, in seconds. It is null if there is no data."}
+        mttr_seconds: {type: number, format: double, nullable: true, description: "The mean time to resolve an incident, in seconds. It is null if there is no data."}
     AlertStats:
       type: object
       x-source: client
@@ -1301,14 +1309,14 @@ components:
       x-source: client
       required: [hour, count]
       properties:
-        hour: {type: integer, description: 0 to 23.}
+        hour: {type: integer, description: "The hour of the day, from 0 to 23."}
         count: {type: integer, format: int64}
     DayCount:
       type: object
       x-source: client
       required: [day, day_name, count]
       properties:
-        day: {type: integer, description: "0 to 6, 0 is Sunday."}
+        day: {type: integer, description: "The day of the week, from 0 (Sunday) to 6 (Saturday)."}
         day_name: {type: string}
         count: {type: integer, format: int64}
         date: {type: string, x-go-type-skip-optional-pointer: true, deprecated: true, x-deprecated-reason: "the server does not send it; use Day."}
