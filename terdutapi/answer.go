@@ -45,7 +45,7 @@ func check(op operation, resp *http.Response, body []byte, key string) error {
 	}
 	message, isJSON := errorMessage(media, body)
 	failure := op.fail(status, "")
-	failure.Message, failure.RetryAfter = tidy(message, key), retryAfter(resp.Header)
+	failure.Message, failure.RetryAfter = sanitizeMessage(message, key), retryAfter(resp.Header)
 	if !isJSON && status < 500 && status != http.StatusTooManyRequests {
 		failure.unexpected = "the body is not the JSON error of a terdut-server"
 	}
@@ -79,10 +79,10 @@ func errorMessage(media string, body []byte) (string, bool) {
 
 var keyLike = regexp.MustCompile(`[0-9A-Fa-f]{32,}`)
 
-// tidy makes a server's error message safe to display. It removes unprintable characters, redacts anything that looks
-// like a key, and truncates the result to maxMessage characters. Keys are redacted before truncating, because a partial
-// key would no longer be recognized.
-func tidy(message, key string) string {
+// sanitizeMessage makes a server's error message safe to display. It removes unprintable characters, redacts anything
+// that looks like a key, and truncates the result to maxMessage characters. Keys are redacted before truncating,
+// because a partial key would no longer be recognized.
+func sanitizeMessage(message, key string) string {
 	message = strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) || r == unicode.ReplacementChar {
 			return -1
@@ -145,7 +145,7 @@ func decode(resp *http.Response, err error, into any, missing func() string) err
 		return err
 	}
 	var op operation
-	if read, ok := resp.Body.(*answer); ok {
+	if read, ok := resp.Body.(*responseBody); ok {
 		op = read.op
 	}
 	body, err := io.ReadAll(resp.Body)

@@ -9,16 +9,17 @@ import (
 // cannot be retrieved again later. The request is sent without an API key, and fails with [ErrForbidden] once any user
 // exists.
 func (c *Client) Bootstrap(ctx context.Context, req BootstrapRequest) (*BootstrapResult, error) {
-	result, err := object[bootstrapAnswer](c.raw.Bootstrap(ctx, req))
+	result, err := object[bootstrapResponse](c.raw.Bootstrap(ctx, req))
 	return (*BootstrapResult)(result), err
 }
 
-// bootstrapAnswer decodes a BootstrapResult, but also accepts the API key in a property named api_key. The decoding is
-// lenient because a server can only be bootstrapped once, so the format of its response cannot be verified in advance.
-type bootstrapAnswer BootstrapResult
+// bootstrapResponse decodes a BootstrapResult, but also accepts the API key in a property named api_key. The decoding
+// is lenient because a server can only be bootstrapped once, so the format of its response cannot be verified in
+// advance.
+type bootstrapResponse BootstrapResult
 
 // UnmarshalJSON implements json.Unmarshaler.
-func (b *bootstrapAnswer) UnmarshalJSON(data []byte) error {
+func (b *bootstrapResponse) UnmarshalJSON(data []byte) error {
 	err := json.Unmarshal(data, (*BootstrapResult)(b))
 	if b.Key == "" {
 		b.Key = apiKeyIn(data)

@@ -16,8 +16,8 @@ type checked interface {
 }
 
 func missingIn(value any) string {
-	if answer, ok := value.(checked); ok {
-		return answer.missing()
+	if response, ok := value.(checked); ok {
+		return response.missing()
 	}
 	return ""
 }
@@ -31,7 +31,7 @@ func require[T comparable](name string, value T) string {
 	return ""
 }
 
-func (b *bootstrapAnswer) missing() string { return require(wire.BootstrapResultKey, b.Key) }
+func (b *bootstrapResponse) missing() string { return require(wire.BootstrapResultKey, b.Key) }
 
 func (m *Me) missing() string { return require("user.id", m.User.ID) }
 

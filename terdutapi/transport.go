@@ -45,7 +45,7 @@ func (o operation) route() string { return o.method + " " + o.path }
 // public reports whether the operation is sent without the API key. That applies to the health check, the bootstrap
 // request and alerts posted to a webhook.
 func (o operation) public() bool {
-	return o.path == pathHealth || o.path == pathBootstrap || o.path == pathWebhook && o.method != http.MethodGet
+	return o.path == pathHealth || o.path == pathBootstrap || (o.path == pathWebhook && o.method != http.MethodGet)
 }
 
 func (o operation) fail(status int, unexpected string) *Error {
@@ -70,15 +70,15 @@ type guard struct {
 	prefix string
 }
 
-// answer is the body of a successful response, which has been read into memory. It also carries the operation, so that
-// decoding errors can name it.
-type answer struct {
+// responseBody is the body of a successful response, which has been read into memory. It also carries the operation, so
+// that decoding errors can name it.
+type responseBody struct {
 	*bytes.Reader
 	op operation
 }
 
 // Close implements io.Closer.
-func (*answer) Close() error { return nil }
+func (*responseBody) Close() error { return nil }
 
 // Do sends a request and reads the complete response. Unlike http.Client.Do, it returns an error for every response
 // that is not a success.
@@ -116,7 +116,7 @@ func (g *guard) Do(req *http.Request) (*http.Response, error) {
 	if wire.TimeoutUnit != 0 {
 		body = wire.DecodeTimeouts(op.route(), body)
 	}
-	resp.Body = &answer{Reader: bytes.NewReader(body), op: op}
+	resp.Body = &responseBody{Reader: bytes.NewReader(body), op: op}
 	return resp, nil
 }
 

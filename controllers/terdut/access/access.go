@@ -128,7 +128,7 @@ func (r *Resolver) resolveTeam(ctx context.Context, member record.Resource) (*Ta
 	// A new team is created under a temporary name, and is deleted again if its final name turns out to be taken. Wait
 	// for the rename before creating any object in the team. A resource whose object is already in the team does not
 	// have to wait.
-	if recorded == nil || record.IsUnnamed(team) && !record.IsIn(member, team) {
+	if recorded == nil || (record.IsUnnamed(team) && !record.IsIn(member, team)) {
 		return nil, waiting(v1alpha1.ReasonWaitingForTeam, "TerdutTeam %q has no team on the server yet", key.Name)
 	}
 	at.TeamID, at.Team = recorded.ID, recorded

@@ -84,6 +84,7 @@ func (m *member) tryExistingKey(ctx context.Context, name, address, key string) 
 			"spec.existingKeySecretRef: the server rejects the key in Secret %q: copy URL and key again, "+
 				"or delete the integration on the server to get a new key", name)
 	case terdut.WebhookUnknown:
+		// The test was inconclusive, so check below whether the server is up.
 	}
 	if err := m.at.Probe(ctx, true); err != nil {
 		return err

@@ -61,7 +61,7 @@ func TestKeyIsTriedBeforeItIsAdopted(t *testing.T) {
 	} {
 		terduttest.Run(t, name, func(base *terduttest.Fixture) {
 			f := newFixture(base)
-			existing := f.byHand("alerts")
+			existing := f.createManually("alerts")
 			fill := strings.NewReplacer("KEY", existing.Key, "SHORT", existing.Key[:len(existing.Key)-1]).Replace
 			f.offer(fill(c.url), fill(c.key))
 			f.Remote.SetFault(refserver.On(wire.ReceiveAlertmanager, c.fault))
@@ -79,7 +79,7 @@ func TestKeyIsTriedBeforeItIsAdopted(t *testing.T) {
 
 func TestTrialGoesToTheServerWithoutTheOperatorsKey(t *testing.T) {
 	f := newFixture(terduttest.New(t))
-	existing := f.byHand("alerts")
+	existing := f.createManually("alerts")
 	f.offer(webhookURL(existing.Key), existing.Key)
 	var trials []string
 	f.Remote.SetFault(refserver.On(wire.ReceiveAlertmanager, func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
@@ -93,7 +93,7 @@ func TestTrialGoesToTheServerWithoutTheOperatorsKey(t *testing.T) {
 
 func TestWrongKeyIsNotAdoptedDuringAnOutage(t *testing.T) {
 	f := newFixture(terduttest.New(t))
-	existing := f.byHand("alerts")
+	existing := f.createManually("alerts")
 	kept := f.offer(webhookURL("wrong"), "wrong")
 	isDown := false
 	f.Remote.SetFault(func(r *http.Request, _ string) refserver.Fault {
@@ -115,7 +115,7 @@ func TestWrongKeyIsNotAdoptedDuringAnOutage(t *testing.T) {
 
 func TestIntegrationWithoutItsKeyIsLeftAlone(t *testing.T) {
 	f := newFixture(terduttest.New(t))
-	f.byHand("alerts")
+	f.createManually("alerts")
 	f.Create(f.source)
 	f.Expect(f.sync()).To(Equal("False KeyUnknown"))
 	f.source.Spec.ExistingKeySecretRef = &v1alpha1.LocalRef{Name: "nosuch"}

@@ -63,12 +63,12 @@ type member struct {
 	w      *status.Writer
 	source *v1alpha1.TerdutAlertSource
 	at     *access.Target
-	// keyOf is the ID of the integration whose key was in the webhook Secret when List last ran, or of the integration
-	// that Create has created since. It is 0 if the Secret contained no key.
-	keyOf int64
-	// unguarded is true if the webhook URL in the Secret does not have the format that the operator expects, so that
+	// keyOwnerID is the ID of the integration whose key was in the webhook Secret when List last ran, or of the
+	// integration that Create has created since. It is 0 if the Secret contained no key.
+	keyOwnerID int64
+	// isUntestable is true if the webhook URL in the Secret does not have the format that the operator expects, so that
 	// the operator cannot test the webhook.
-	unguarded bool
+	isUntestable bool
 }
 
 // Sync brings the integration on the server and its webhook Secret to the desired state. It also updates the status
@@ -88,7 +88,7 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 // warnOfWebhookForm adds a warning to the Synced condition if the operator cannot test the webhook because its URL has
 // an unexpected format. The warning is only a hint, because the webhook still receives alerts.
 func (m *member) warnOfWebhookForm() {
-	if !m.unguarded {
+	if !m.isUntestable {
 		return
 	}
 	checksAreOff := warning.Hint("the webhook's URL has an unexpected form, so two checks are off: the operator notices neither " +
@@ -119,20 +119,20 @@ func (m *member) syncIntegration(ctx context.Context) error {
 	if err := remote.Reconcile(ctx, m.w, m.source, m); err != nil {
 		return err
 	}
-	return m.keepSecret(ctx)
+	return m.updateSecret(ctx)
 }
 
 // endGrace handles a pending key rotation for an alert source that has recently moved between teams. It ends the grace
 // period of the integrations in the previous teams, so that they are deleted without further delay. The rotation may
 // have been requested because one of their keys has leaked.
 func (m *member) endGrace(ctx context.Context) error {
-	is := &m.source.Status
-	if m.Desired().Rotate == is.Rotated {
+	sourceStatus := &m.source.Status
+	if m.Desired().Rotate == sourceStatus.Rotated {
 		return nil
 	}
-	for i := range is.Former {
-		if record.Time(is.Former[i].DeleteAfter).After(m.w.Now()) {
-			is.Former[i].DeleteAfter = record.MetaTime(m.w.Now())
+	for i := range sourceStatus.Former {
+		if record.Time(sourceStatus.Former[i].DeleteAfter).After(m.w.Now()) {
+			sourceStatus.Former[i].DeleteAfter = record.MetaTime(m.w.Now())
 		}
 	}
 	return m.w.Save(ctx)
@@ -189,20 +189,20 @@ func (m *member) Load() remote.State {
 // it onto the stack, and a state without one pops the newest.
 func (m *member) Store(state remote.State) {
 	m.Recorder.Store(state)
-	is := &m.source.Status
-	is.Rotated = state.Rotated
-	is.IntegrationID = 0
+	sourceStatus := &m.source.Status
+	sourceStatus.Rotated = state.Rotated
+	sourceStatus.IntegrationID = 0
 	if state.Current != nil {
-		is.IntegrationID = state.Current.ID
-		is.WebhookURLSecretRef = &v1alpha1.LocalRef{Name: m.secretName()}
+		sourceStatus.IntegrationID = state.Current.ID
+		sourceStatus.WebhookURLSecretRef = &v1alpha1.LocalRef{Name: m.secretName()}
 	}
 	switch retiring := state.Retiring; {
-	case retiring == nil && is.Retiring != nil:
-		is.Retiring = is.Retiring.Earlier
-	case retiring != nil && (is.Retiring == nil || is.Retiring.ID != retiring.ID):
-		is.Retiring = &v1alpha1.RetiringIntegration{
+	case retiring == nil && sourceStatus.Retiring != nil:
+		sourceStatus.Retiring = sourceStatus.Retiring.Earlier
+	case retiring != nil && (sourceStatus.Retiring == nil || sourceStatus.Retiring.ID != retiring.ID):
+		sourceStatus.Retiring = &v1alpha1.RetiringIntegration{
 			ID: retiring.ID, CreatedAt: record.MetaTime(retiring.CreatedAt),
-			DeleteAfter: metav1.NewTime(state.DeleteAfter), Earlier: is.Retiring,
+			DeleteAfter: metav1.NewTime(state.DeleteAfter), Earlier: sourceStatus.Retiring,
 		}
 	}
 }
@@ -220,7 +220,7 @@ func (m *member) List(ctx context.Context, fresh bool) ([]remote.Object, error) 
 		return nil, err
 	}
 	owner := secrets.KeyOwnerOf(secret)
-	m.keyOf = owner.ID
+	m.keyOwnerID = owner.ID
 	out := make([]remote.Object, 0, len(integrations))
 	for i := range integrations {
 		o := remote.Object{ID: integrations[i].ID, Name: integrations[i].Name, CreatedAt: record.Created(integrations[i].CreatedAt)}
@@ -243,7 +243,7 @@ func (m *member) Create(ctx context.Context, name string) (remote.Object, error)
 	}
 	// The Secret contains the key of a different integration than it did when List ran, so another operator instance
 	// has created an integration in the meantime.
-	if now := secrets.KeyOwnerOf(secret).ID; now != 0 && now != m.keyOf {
+	if now := secrets.KeyOwnerOf(secret).ID; now != 0 && now != m.keyOwnerID {
 		return remote.Object{}, status.ErrStale
 	}
 	made, err := m.at.CreateIntegration(ctx, m.at.TeamID, string(m.source.Spec.Kind), name)
@@ -251,7 +251,7 @@ func (m *member) Create(ctx context.Context, name string) (remote.Object, error)
 		return remote.Object{}, err
 	}
 	o := remote.Object{ID: made.ID, Name: made.Name, CreatedAt: record.Created(made.CreatedAt)}
-	m.keyOf = o.ID
+	m.keyOwnerID = o.ID
 	return o, errors.Join(m.publish(ctx, secret, o, made.URL, made.Key), terdut.CheckKind(made.Kind, string(m.source.Spec.Kind)))
 }
 

@@ -88,8 +88,8 @@ func (f *fixture) syncedMessage() string {
 	return meta.FindStatusCondition(f.source.Status.Conditions, v1alpha1.ConditionSynced).Message
 }
 
-// byHand creates an integration behind the operator's back.
-func (f *fixture) byHand(name string) *terdutapi.CreatedIntegration {
+// createManually creates an integration behind the operator's back.
+func (f *fixture) createManually(name string) *terdutapi.CreatedIntegration {
 	made, err := f.Remote.Admin().CreateIntegration(f.Context(), f.team, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: name})
 	f.Must(err)
 	return made

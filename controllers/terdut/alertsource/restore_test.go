@@ -104,7 +104,7 @@ func TestNewerIntegrationIsNoRestore(t *testing.T) {
 		f := withSource(base)
 		f.Sleep(time.Minute)
 		f.Must(f.Remote.Admin().DeleteIntegration(f.Context(), f.team, f.source.Status.IntegrationID))
-		f.byHand("alerts")
+		f.createManually("alerts")
 		f.Expect(f.resync()).To(Equal("False KeyUnknown"))
 		f.Expect(f.names()).To(ConsistOf("alerts"))
 	})

@@ -88,9 +88,9 @@ func (m *member) withKeyOf(name string, from *corev1.Secret) *corev1ac.SecretApp
 }
 
 // withKey returns the apply configuration for a webhook Secret that contains an integration's URLs and key. As a side
-// effect, it sets m.unguarded if the operator cannot test a webhook with this URL.
+// effect, it sets m.isUntestable if the operator cannot test a webhook with this URL.
 func (m *member) withKey(name string, owner secrets.KeyOwner, address, key string) *corev1ac.SecretApplyConfiguration {
-	m.unguarded = !terdut.CanTryWebhook(address, key)
+	m.isUntestable = !terdut.CanTryWebhook(address, key)
 	return m.emptySecret(name).WithAnnotations(owner.Annotations()).WithData(addresses(m.at.Object, address, key))
 }
 
@@ -169,9 +169,9 @@ func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]by
 	}
 }
 
-// keepSecret updates the URLs and the ownership metadata of the webhook Secret to match the current specs. It does not
-// change the key.
-func (m *member) keepSecret(ctx context.Context) error {
+// updateSecret updates the URLs and the ownership metadata of the webhook Secret to match the current specs. It does
+// not change the key.
+func (m *member) updateSecret(ctx context.Context) error {
 	secret, err := m.secret(ctx, m.secretName(), false)
 	// The key has been stored by now, so a Secret without a key must come from a stale cache. Skip the update in that
 	// case.

@@ -27,18 +27,18 @@ const (
 // when the server has notified a user, or after testWindow. A failed request is recorded in the same field and does not
 // affect any condition, because the alert source itself still works.
 func (m *member) observeTestAlert(ctx context.Context) {
-	is := &m.source.Status
+	sourceStatus := &m.source.Status
 	begin, err := time.Parse(time.RFC3339, m.source.Annotations[v1alpha1.AnnotationTestAlert])
 	if err != nil {
-		is.TestAlert = nil
+		sourceStatus.TestAlert = nil
 		return
 	}
 	// The status only stores whole seconds, so truncate the time before comparing it with the status.
 	begin = begin.Truncate(time.Second)
-	if is.TestAlert == nil || !is.TestAlert.Requested.Time.Equal(begin) {
-		is.TestAlert = &v1alpha1.TestAlertStatus{Requested: metav1.NewTime(begin)}
+	if sourceStatus.TestAlert == nil || !sourceStatus.TestAlert.Requested.Time.Equal(begin) {
+		sourceStatus.TestAlert = &v1alpha1.TestAlertStatus{Requested: metav1.NewTime(begin)}
 	}
-	test := is.TestAlert
+	test := sourceStatus.TestAlert
 	age := m.w.Now().Sub(begin)
 	switch {
 	case len(test.Notified) > 0, age > testWindow:

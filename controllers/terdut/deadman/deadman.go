@@ -236,7 +236,7 @@ func (m *member) deleteStandIn(ctx context.Context) error {
 // deleteSurplus deletes the dead man's switches that are left over from a replacement: the temporary stand-in, and any
 // switches that operator version 0.1 replaced but did not delete.
 func (m *member) deleteSurplus(ctx context.Context) error {
-	return errors.Join(m.deleteStandIn(ctx), m.deleteRetiredOfFormat01(ctx))
+	return errors.Join(m.deleteStandIn(ctx), m.deleteLegacyRetired(ctx))
 }
 
 func (m *member) Delete(ctx context.Context, o remote.Object) error {

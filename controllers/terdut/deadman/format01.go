@@ -12,9 +12,9 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/remote"
 )
 
-// deleteRetiredOfFormat01 deletes the dead man's switches in status.retiring, which operator version 0.1 had replaced
+// deleteLegacyRetired deletes the dead man's switches in status.retiring, which operator version 0.1 had replaced
 // but not yet deleted.
-func (m *member) deleteRetiredOfFormat01(ctx context.Context) error {
+func (m *member) deleteLegacyRetired(ctx context.Context) error {
 	for _, old := range m.sw.Status.Retiring {
 		if err := m.deleteRetired(ctx, old); err != nil {
 			return err

@@ -68,7 +68,7 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 }
 
 func (m *member) syncPolicy(ctx context.Context) error {
-	if err := m.checkTurn(ctx); err != nil {
+	if err := m.checkPrecedence(ctx); err != nil {
 		return err
 	}
 	_, differs, err := m.compare(ctx, m.w.Forced())
@@ -78,9 +78,10 @@ func (m *member) syncPolicy(ctx context.Context) error {
 	return err
 }
 
-// checkTurn returns an error if another TerdutEscalationRule for the same team takes precedence over this one. In that
-// case this rule does not manage the team's escalation policy, so the policy is also removed from its status.remote.
-func (m *member) checkTurn(ctx context.Context) error {
+// checkPrecedence returns an error if another TerdutEscalationRule for the same team takes precedence over this one. In
+// that case this rule does not manage the team's escalation policy, so the policy is also removed from its
+// status.remote.
+func (m *member) checkPrecedence(ctx context.Context) error {
 	rules, err := record.List(ctx, m.Cache, m.rule, record.InTeam(record.TeamOf(m.rule)))
 	for _, other := range rules {
 		if other.UID != m.rule.UID && precedes(other, m.rule, m.at.Team) {

@@ -185,12 +185,12 @@ func TestDeletedRuleLeavesATeamThatHasItsID(t *testing.T) {
 		ops, rule := f.Team("ops"), newRule("policy")
 		f.Create(rule)
 		f.Reconcile(rules, rule)
-		byHand := f.Remote.Escalation(ops.Status.TeamID)
+		manualPolicy := f.Remote.Escalation(ops.Status.TeamID)
 		deleteTeam(f, ops)
 		f.Must(f.Remote.Restore(backup))
 		f.Sleep(time.Hour)
 		dev := f.Team("dev").Status.TeamID
-		f.Expect(f.Remote.Admin().PutEscalation(f.Context(), dev, byHand)).Error().NotTo(HaveOccurred())
+		f.Expect(f.Remote.Admin().PutEscalation(f.Context(), dev, manualPolicy)).Error().NotTo(HaveOccurred())
 
 		f.Delete(rule)
 		f.Expect(f.Reconcile(rules, rule)).To(Equal("gone"))

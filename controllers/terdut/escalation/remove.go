@@ -67,7 +67,7 @@ func (m *member) clear(ctx context.Context, teams []*v1alpha1.TerdutTeam) error 
 			return err
 		}
 	}
-	if wanted, err := m.isWanted(ctx, teams); err != nil || wanted {
+	if hasOther, err := m.hasOtherRule(ctx, teams); err != nil || hasOther {
 		return err
 	}
 	if own, err := m.hasOwnPolicy(ctx); err != nil || !own {
@@ -115,9 +115,9 @@ func (m *member) wasAppliedHere() bool {
 	return m.w.WasEverApplied() && !isArriving
 }
 
-// isWanted reports whether another escalation rule that is not being deleted refers to one of the given TerdutTeams. If
-// no teams are given, it checks the TerdutTeam named in this rule's teamRef.
-func (m *member) isWanted(ctx context.Context, teams []*v1alpha1.TerdutTeam) (bool, error) {
+// hasOtherRule reports whether another escalation rule that is not being deleted refers to one of the given
+// TerdutTeams. If no teams are given, it checks the TerdutTeam named in this rule's teamRef.
+func (m *member) hasOtherRule(ctx context.Context, teams []*v1alpha1.TerdutTeam) (bool, error) {
 	var names []types.NamespacedName
 	for _, team := range teams {
 		names = append(names, client.ObjectKeyFromObject(team))
@@ -125,12 +125,12 @@ func (m *member) isWanted(ctx context.Context, teams []*v1alpha1.TerdutTeam) (bo
 	if len(names) == 0 {
 		names = append(names, record.TeamOf(m.rule))
 	}
-	stays := func(other *v1alpha1.TerdutEscalationRule) bool {
+	isOtherActiveRule := func(other *v1alpha1.TerdutEscalationRule) bool {
 		return other.UID != m.rule.UID && other.DeletionTimestamp == nil
 	}
 	for _, name := range names {
 		rules, err := record.List(ctx, m.Cache, m.rule, record.InTeam(name))
-		if err != nil || slices.ContainsFunc(rules, stays) {
+		if err != nil || slices.ContainsFunc(rules, isOtherActiveRule) {
 			return err == nil, err
 		}
 	}

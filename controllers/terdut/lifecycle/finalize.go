@@ -61,7 +61,7 @@ func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, 
 	if !w.HasFinalizer() {
 		return nil
 	}
-	definitionDeleted, err := w.DefinitionDeleted(ctx)
+	isCRDDeleted, err := w.DefinitionDeleted(ctx)
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, 
 	switch recorded := record.Of(resource); {
 	case v1alpha1.IsOn(resource, v1alpha1.AnnotationForceOrphan):
 		orphaned = forceOrphan
-	case definitionDeleted:
+	case isCRDDeleted:
 		orphaned = crdDeleted
 	case recorded == nil:
 		err = cleanUpUnrecorded(ctx, resolver, resource, cleanUp)

@@ -60,9 +60,9 @@ func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, 
 // leave transfers all the server-side objects that a resource has recorded to status.former. The current object is
 // appended last, so that returnTo, which searches backwards, finds it first.
 func leave(resource record.Resource, member Member, from record.Place) {
-	is := resource.RemoteStatus()
+	remoteStatus := resource.RemoteStatus()
 	add := func(object *remote.Record, deleteAfter time.Time) {
-		is.Former = append(is.Former, v1alpha1.FormerObject{
+		remoteStatus.Former = append(remoteStatus.Former, v1alpha1.FormerObject{
 			Server: from.Server, TeamID: from.TeamID, OwnerUID: resource.GetUID(),
 			ID: object.ID, CreatedAt: record.MetaTime(object.CreatedAt), Name: object.Name, DeleteAfter: record.MetaTime(deleteAfter),
 		})
@@ -90,13 +90,13 @@ func forget(member Member) {
 // returnTo handles a resource that moves back to a team that it had left. If status.former still lists objects in that
 // team, the most recently added one becomes the resource's current object again.
 func returnTo(resource record.Resource, member Member, to record.Place) {
-	is := resource.RemoteStatus()
-	for i, former := range slices.Backward(is.Former) {
+	remoteStatus := resource.RemoteStatus()
+	for i, former := range slices.Backward(remoteStatus.Former) {
 		if former.OwnerUID == resource.GetUID() && record.FormerPlace(&former) == to {
 			state := member.Load()
 			state.Current = new(objectOf(&former))
 			member.Store(state)
-			is.Former = slices.Delete(is.Former, i, i+1)
+			remoteStatus.Former = slices.Delete(remoteStatus.Former, i, i+1)
 			return
 		}
 	}
@@ -112,9 +112,9 @@ func objectOf(former *v1alpha1.FormerObject) remote.Record {
 // A failed deletion is logged and retried, but does not prevent the resource from being Ready. The previous team may be
 // on a server that is down, which does not affect the object in the new team.
 func (r *Reconciler[T]) expireFormer(ctx context.Context, w *status.Writer, resource T, grace time.Duration) {
-	is := resource.RemoteStatus()
+	remoteStatus := resource.RemoteStatus()
 	var kept []v1alpha1.FormerObject
-	for _, former := range is.Former {
+	for _, former := range remoteStatus.Former {
 		if former.DeleteAfter == nil {
 			former.DeleteAfter = record.MetaTime(w.Now().Add(grace))
 		}
@@ -130,7 +130,7 @@ func (r *Reconciler[T]) expireFormer(ctx context.Context, w *status.Writer, reso
 		w.RequeueAfter(wait)
 		kept = append(kept, former)
 	}
-	is.Former = kept
+	remoteStatus.Former = kept
 }
 
 // removeAllFormer deletes all the objects that a resource left behind in previous teams, without waiting for their
@@ -141,7 +141,7 @@ func (r *Reconciler[T]) removeAllFormer(ctx context.Context, w *status.Writer, r
 	if len(all) == 0 || !w.HasFinalizer() || v1alpha1.IsOn(resource, v1alpha1.AnnotationForceOrphan) {
 		return nil
 	}
-	if definitionDeleted, err := w.DefinitionDeleted(ctx); definitionDeleted || err != nil {
+	if isCRDDeleted, err := w.DefinitionDeleted(ctx); isCRDDeleted || err != nil {
 		return err
 	}
 	var errs error

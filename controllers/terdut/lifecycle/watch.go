@@ -56,7 +56,7 @@ func (w *Watches) ForTeams(mgr ctrl.Manager) *builder.Builder {
 	inNamespace := func(ctx context.Context, namespace client.Object) []reconcile.Request {
 		return w.find(ctx, teams, client.InNamespace(namespace.GetName()))
 	}
-	b := w.begin(mgr, teams).
+	b := w.newBuilder(mgr, teams).
 		Watches(&v1alpha1.TerdutServer{}, handler.EnqueueRequestsFromMapFunc(ofServer), onChange(serverState)).
 		Watches(&v1alpha1.TerdutEscalationRule{}, handler.EnqueueRequestsFromMapFunc(ofMember), onChange(ruleState)).
 		Watches(&v1alpha1.TerdutAlertSource{}, handler.EnqueueRequestsFromMapFunc(ofMember), onChange(sourceState))
@@ -81,15 +81,15 @@ func (w *Watches) ForMembers(mgr ctrl.Manager, kind record.Resource) *builder.Bu
 		}
 		return members
 	}
-	return w.begin(mgr, kind).
+	return w.newBuilder(mgr, kind).
 		Watches(&v1alpha1.TerdutTeam{}, handler.EnqueueRequestsFromMapFunc(ofTeam), OnTeamChange()).
 		Watches(&v1alpha1.TerdutServer{}, handler.EnqueueRequestsFromMapFunc(ofServer), onChange(serverState))
 }
 
-// begin returns a controller builder with the watches that all kinds share. A resource can be blocked by another
+// newBuilder returns a controller builder with the watches that all kinds share. A resource can be blocked by another
 // resource of the same kind, which uses its name or manages its team's escalation policy. The blocked resources are
 // reconciled whenever a resource of that kind is created, is deleted, or records a different server-side object.
-func (w *Watches) begin(mgr ctrl.Manager, kind record.Resource) *builder.Builder {
+func (w *Watches) newBuilder(mgr ctrl.Manager, kind record.Resource) *builder.Builder {
 	keepQueue := source.Func(func(_ context.Context, q queue) error {
 		w.queues.Store(kind, q)
 		return nil

@@ -23,13 +23,13 @@ const outageGrace = 15 * time.Second
 // down.
 const rateLimitGrace = 2 * time.Minute
 
-// answering lists the reasons for which a TerdutServer's Available condition can be False while the server keeps
+// nonOutageReasons lists the reasons for which a TerdutServer's Available condition can be False while the server keeps
 // running normally. These reasons do not count as an outage. If the server also stops responding, the condition changes
 // to a different reason.
 //
 // AlertsRefused is included because a server that rejects the alerts sent to one webhook may still accept those sent to
 // another.
-var answering = []string{
+var nonOutageReasons = []string{
 	v1alpha1.ReasonSecretNotFound, v1alpha1.ReasonSecretKeyMissing, v1alpha1.ReasonInvalid, v1alpha1.ReasonApplyFailed,
 	v1alpha1.ReasonNameConflict, v1alpha1.ReasonAlertsRefused,
 }
@@ -42,7 +42,7 @@ func DownSince(server *v1alpha1.TerdutServer) time.Time {
 		return time.Time{}
 	}
 	c := meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionAvailable)
-	if c == nil || c.Status == metav1.ConditionTrue || slices.Contains(answering, c.Reason) {
+	if c == nil || c.Status == metav1.ConditionTrue || slices.Contains(nonOutageReasons, c.Reason) {
 		return time.Time{}
 	}
 	if c.Reason == v1alpha1.ReasonRateLimited {

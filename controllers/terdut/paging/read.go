@@ -49,7 +49,7 @@ func read(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *
 		w.RequeueAfter(policyRetry)
 	}
 	if f.needsPolicy() {
-		fresh := w.Forced() || Current(team) == nil && !f.ruleIsLeaving
+		fresh := w.Forced() || (Current(team) == nil && !f.ruleIsLeaving)
 		f.policy, err = at.Policy(ctx, record.Of(team).ID, fresh)
 		if err != nil {
 			logf.FromContext(ctx).Error(err, "read the policy of the team")

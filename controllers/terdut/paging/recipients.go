@@ -70,7 +70,8 @@ func (f *facts) recipients() recipients {
 
 // needsUsers reports whether the server's list of users is needed to compute the team's CannotPage condition.
 func (f *facts) needsUsers() bool {
-	if f.isPending() || f.appliedRule() == nil && (f.policy == nil || len(f.policy.Levels) == 0) {
+	hasNoPolicy := f.policy == nil || len(f.policy.Levels) == 0
+	if f.isPending() || (f.appliedRule() == nil && hasNoPolicy) {
 		return false
 	}
 	return !f.hasFallback() && (notifySettings(f.server) != nil || f.appliedRule() == nil)
@@ -80,7 +81,7 @@ func (f *facts) needsUsers() bool {
 // TerdutServer's spec. The fallback topic receives the pages that reach no one else.
 func (f *facts) hasFallback() bool {
 	notify := notifySettings(f.server)
-	return f.recipients().hasFallback || notify != nil && notify.FallbackTopic != ""
+	return f.recipients().hasFallback || (notify != nil && notify.FallbackTopic != "")
 }
 
 // reach determines whether a page for the team can reach a person.
@@ -101,11 +102,14 @@ func (f *facts) reach() reachability {
 func (r recipients) among(users []terdutapi.User) reachability {
 	reached := nobody
 	for i := range users {
-		switch user := &users[i]; {
-		case user.NtfyTopic == "":
-		case slices.Contains(r.usernames, user.Username), slices.Contains(r.userIDs, user.ID):
+		user := &users[i]
+		if user.NtfyTopic == "" {
+			continue
+		}
+		if slices.Contains(r.usernames, user.Username) || slices.Contains(r.userIDs, user.ID) {
 			return somebody
-		case r.hasOnCall:
+		}
+		if r.hasOnCall {
 			reached = unknown
 		}
 	}

@@ -36,7 +36,7 @@ func accountName(team *v1alpha1.TerdutTeam) string {
 func accountsOf(team *v1alpha1.TerdutTeam, all []terdutapi.ServiceAccount) (accounts []terdutapi.ServiceAccount) {
 	name := accountName(team)
 	for i := range all {
-		if all[i].Name == name || isAccountOfFormat01(team, &all[i]) {
+		if all[i].Name == name || isLegacyAccount(team, &all[i]) {
 			accounts = append(accounts, all[i])
 		}
 	}
@@ -50,8 +50,11 @@ func teamSecretName(team *v1alpha1.TerdutTeam) types.NamespacedName {
 // isTeamSecret reports whether a Secret is the one in which the operator stores the TerdutTeam's API key. A Secret that
 // was restored from a backup has no owner reference, so it is recognized by its label instead.
 func isTeamSecret(secret *corev1.Secret, team *v1alpha1.TerdutTeam) bool {
-	return secret != nil && (metav1.IsControlledBy(secret, team) ||
-		metav1.GetControllerOf(secret) == nil && secret.Labels[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam)
+	if secret == nil {
+		return false
+	}
+	hasTeamLabel := secret.Labels[v1alpha1.LabelCredentials] == v1alpha1.CredentialsOfTeam
+	return metav1.IsControlledBy(secret, team) || (metav1.GetControllerOf(secret) == nil && hasTeamLabel)
 }
 
 func renderTeamKey(

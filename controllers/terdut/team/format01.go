@@ -11,10 +11,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// isAccountOfFormat01 reports whether a terdut-server service account belongs to the given team and has the name that
+// isLegacyAccount reports whether a terdut-server service account belongs to the given team and has the name that
 // operator version 0.1 used for it. That name ends with eight characters of the TerdutTeam's UID. Any eight characters
 // are accepted, because the UID changes when a cluster is restored from a backup.
-func isAccountOfFormat01(team *v1alpha1.TerdutTeam, account *terdutapi.ServiceAccount) bool {
+func isLegacyAccount(team *v1alpha1.TerdutTeam, account *terdutapi.ServiceAccount) bool {
 	if ptr.Deref(account.TeamID, 0) != teamID(team) {
 		return false
 	}

@@ -28,7 +28,8 @@ const handoverRetry = 2 * time.Second
 // the namespace is waiting to take over the team, cleanUp waits for that handover. It then leaves the team on the
 // server, and only revokes the deleted TerdutTeam's own key.
 func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) error {
-	defer at.Share()()
+	stopSharing := at.Share()
+	defer stopSharing()
 	successor, err := record.Successor(ctx, w.Client, team)
 	if err != nil {
 		return err
@@ -43,11 +44,12 @@ func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alph
 	}
 	k := newKind(w, team, at)
 	handedOver, err := k.handedOver(ctx)
-	switch {
-	case err != nil:
-	case handedOver:
+	if err != nil {
+		return err
+	}
+	if handedOver {
 		err = r.Keys.RevokeOwn(ctx, team, at.Server)
-	default:
+	} else {
 		err = r.Keys.Revoke(ctx, w, team, at.Server)
 	}
 	if cause := undeletable(err); cause != nil {

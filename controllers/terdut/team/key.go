@@ -48,19 +48,18 @@ func (k Keys) Ensure(
 ) ([]metav1.Condition, error) {
 	mode, err := access.EffectiveMode(ctx, at)
 	switch {
-	case err != nil:
-	case mode == v1alpha1.CredentialsScoped:
+	case err == nil && mode == v1alpha1.CredentialsScoped:
 		if err = k.issue(ctx, w, team, at, isNew); err == nil {
 			return []metav1.Condition{status.True(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonInSync,
 				fmt.Sprintf("the team's own key is in Secret %q", teamSecretName(team).Name))}, nil
 		}
-	case k.MayHaveKey(ctx, team):
+	case err == nil && k.MayHaveKey(ctx, team):
 		err = k.Revoke(ctx, w, team, at)
 	}
 	if undeletable(err) != nil && access.RequestedMode(at.Object) != v1alpha1.CredentialsScoped {
 		return []metav1.Condition{asCondition(err)}, nil
 	}
-	if isRefusal(err) && access.RequestedMode(at.Object) == v1alpha1.CredentialsAuto {
+	if isAccountRequestRejected(err) && access.RequestedMode(at.Object) == v1alpha1.CredentialsAuto {
 		return []metav1.Condition{noNewKey(err)}, nil
 	}
 	// Only a forced reconcile tests whether the server still accepts the key. That test may not have run because of the
@@ -75,19 +74,19 @@ func (k Keys) Ensure(
 	return nil, status.On(err, v1alpha1.ConditionCredentialsReady)
 }
 
-// isRefusal reports whether a request about service accounts failed because the server rejected it with a 400 or 422,
-// or does not implement the endpoint. It returns false if the server is down.
-func isRefusal(err error) bool {
+// isAccountRequestRejected reports whether a request about service accounts failed because the server rejected it with
+// a 400 or 422, or does not implement the endpoint. It returns false if the server is down.
+func isAccountRequestRejected(err error) bool {
 	return (errors.Is(err, terdutapi.ErrInvalid) || terdut.NotOffered(err)) && !terdut.IsOutage(err)
 }
 
 // noNewKey returns the CredentialsReady condition for a team whose server rejected a service account request while the
 // credentials mode is Auto. The TerdutTeam stays Ready, because Auto does not guarantee that a team receives an API
 // key.
-func noNewKey(refusal error) metav1.Condition {
-	answer, _ := errors.AsType[*terdutapi.Error](refusal)
+func noNewKey(rejection error) metav1.Condition {
+	response, _ := errors.AsType[*terdutapi.Error](rejection)
 	return status.False(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-		fmt.Sprintf("the team works, but gets no new key of its own: %v. "+status.CheckServer, answer))
+		fmt.Sprintf("the team works, but gets no new key of its own: %v. "+status.CheckServer, response))
 }
 
 // MayHaveKey reports whether a team might have an API key on the server. It checks the TerdutTeam's status as well as
@@ -127,7 +126,8 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 		if secret, err = secrets.Read(ctx, teamSecretName(team), from); err != nil {
 			return err
 		}
-		i := slices.IndexFunc(accounts, func(a terdutapi.ServiceAccount) bool { return secrets.KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) })
+		ownsKey := func(a terdutapi.ServiceAccount) bool { return secrets.KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) }
+		i := slices.IndexFunc(accounts, ownsKey)
 		if i < 0 || !isTeamSecret(secret, team) {
 			continue
 		}
@@ -297,7 +297,7 @@ func (k Keys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *terd
 	}
 	recorded := ptr.Deref(team.Status.Credentials, v1alpha1.TeamCredentials{}).AccountID
 	return deleteAccounts(ctx, at, slices.DeleteFunc(accounts, func(a terdutapi.ServiceAccount) bool {
-		return a.ID != recorded && !secrets.KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) && !isAccountOfFormat01(team, &a)
+		return a.ID != recorded && !secrets.KeyOwnerOf(secret).Is(a.ID, a.CreatedAt) && !isLegacyAccount(team, &a)
 	}))
 }
 
@@ -321,7 +321,7 @@ func deleteAccounts(ctx context.Context, at *terdut.Server, accounts []terdutapi
 func ownAccounts(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) ([]terdutapi.ServiceAccount, error) {
 	all, err := at.ServiceAccounts(ctx, true)
 	// The server rejects requests about service accounts and the status records no key, so the team never received one.
-	if isRefusal(err) && team.Status.Credentials == nil {
+	if isAccountRequestRejected(err) && team.Status.Credentials == nil {
 		return nil, nil
 	}
 	accounts := accountsOf(team, all)
@@ -329,8 +329,12 @@ func ownAccounts(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Serv
 		return nil, err
 	}
 	teams, err := at.Teams(ctx, false)
-	if err != nil || terdut.FindTeam(teams, teamID(team)) != nil && !record.IsListed(record.Of(team), teams) {
+	if err != nil {
 		return nil, err
+	}
+	isIDReused := terdut.FindTeam(teams, teamID(team)) != nil && !record.IsListed(record.Of(team), teams)
+	if isIDReused {
+		return nil, nil
 	}
 	return accounts, nil
 }

@@ -55,11 +55,11 @@ func (k *kind) Store(s remote.State) {
 // displayName, or with the temporary name under which it creates a team.
 func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	id, name, provisional := k.team.Status.TeamID, k.team.Spec.DisplayName, k.Provisional()
-	concerns := func(t *terdutapi.Team) bool { return t.ID == id || t.Name == name || t.Name == provisional }
+	isRelevant := func(t *terdutapi.Team) bool { return t.ID == id || t.Name == name || t.Name == provisional }
 	// The finalizer is added before any write is sent to the server. Without the finalizer, there can be no team from
 	// an earlier request whose response was lost. A very recent list is then good enough, which saves one list request
 	// per team when many TerdutTeams are created together.
-	if !k.w.HasFinalizer() && k.at.HadNoTeamJustNow(concerns) {
+	if !k.w.HasFinalizer() && k.at.HadNoTeamJustNow(isRelevant) {
 		fresh = false
 	}
 	teams, err := k.at.Teams(ctx, fresh)
@@ -70,7 +70,7 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	var out []remote.Object
 	// Keep this loop cheap: a server may have 10,000 teams, and the loop runs in the reconcile of each one.
 	for i := range teams {
-		if concerns(&teams[i]) {
+		if isRelevant(&teams[i]) {
 			out = append(out, k.object(&teams[i]))
 		}
 	}
@@ -78,32 +78,32 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 }
 
 func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
-	if refusal := k.w.Refusal(v1alpha1.ConditionSynced); status.HasReason(refusal, v1alpha1.ReasonNameConflict) {
-		return remote.Object{}, refusal
+	if rejection := k.w.Refusal(v1alpha1.ConditionSynced); status.HasReason(rejection, v1alpha1.ReasonNameConflict) {
+		return remote.Object{}, rejection
 	}
 	// Any existing CannotPage condition describes the team that the server has lost, not the one that is about to be
 	// created.
 	meta.RemoveStatusCondition(&k.team.Status.Conditions, v1alpha1.ConditionCannotPage)
 	k.isNew = record.Of(k.team) == nil
-	made, err := k.answer(k.at.CreateTeam(ctx, name))
+	made, err := k.objectFromResponse(k.at.CreateTeam(ctx, name))
 	k.created = made.ID
 	return made, err
 }
 
 func (k *kind) Update(ctx context.Context, o remote.Object, name string) (remote.Object, error) {
 	if len(o.Differs) > 0 {
-		now, err := k.answer(k.at.SetTeamGroups(ctx, o.ID, k.groups()))
+		now, err := k.objectFromResponse(k.at.SetTeamGroups(ctx, o.ID, k.groups()))
 		if status.HasReason(err, v1alpha1.ReasonUnexpectedAnswer, v1alpha1.ReasonInvalid) && !remote.SameName(o.Name, name) {
 			// The server may handle OIDC groups differently than the operator assumes. Rename the team even though its
 			// groups could not be set.
-			renamed, renameErr := k.answer(k.at.RenameTeam(ctx, o.ID, name))
+			renamed, renameErr := k.objectFromResponse(k.at.RenameTeam(ctx, o.ID, name))
 			return renamed, cmp.Or(renameErr, err)
 		}
 		if err != nil || now.Name == name {
 			return now, err
 		}
 	}
-	return k.answer(k.at.RenameTeam(ctx, o.ID, name))
+	return k.objectFromResponse(k.at.RenameTeam(ctx, o.ID, name))
 }
 
 func (k *kind) Delete(ctx context.Context, o remote.Object) error { return k.at.DeleteTeam(ctx, o.ID) }
@@ -149,8 +149,8 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 		name, server.Namespace, server.Name, grant)
 }
 
-// answer converts the result of an API call that returns a team into a remote.Object.
-func (k *kind) answer(team *terdutapi.Team, err error) (remote.Object, error) {
+// objectFromResponse converts the result of an API call that returns a team into a remote.Object.
+func (k *kind) objectFromResponse(team *terdutapi.Team, err error) (remote.Object, error) {
 	if err != nil {
 		return remote.Object{}, err
 	}

@@ -78,7 +78,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return w.Finish(ctx, err)
 	}
-	defer at.Share()()
+	stopSharing := at.Share()
+	defer stopSharing()
 	conditions, err := r.sync(ctx, w, team, at)
 	if down {
 		return w.Finish(ctx, err, conditions...)
@@ -95,7 +96,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 // sync brings the team on the server and its API key to the desired state. It returns the status conditions to set,
 // even if it also returns an error.
-func (r *Reconciler) sync(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target) ([]metav1.Condition, error) {
+func (r *Reconciler) sync(
+	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *access.Target,
+) ([]metav1.Condition, error) {
 	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the TerdutServer admits this team")
 	k := newKind(w, team, at)
 	if err := k.reconcile(ctx); err != nil {
@@ -123,9 +126,9 @@ func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1
 	}
 	// If the namespace is no longer admitted, Resolve returns the error that explains this. Obtain that error here, so
 	// that it is reported even for a paused TerdutTeam.
-	var refusal error
+	var notAdmitted error
 	if !allowed {
-		_, refusal = r.Access.Resolve(ctx, team)
+		_, notAdmitted = r.Access.Resolve(ctx, team)
 	}
 	at, err := r.Access.Servers.For(ctx, server)
 	if err == nil {
@@ -136,7 +139,7 @@ func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1
 	if allowed && undeletable(err) != nil {
 		return w.SaveConditions(ctx, asCondition(err))
 	}
-	if err = errors.Join(refusal, status.On(err, v1alpha1.ConditionCredentialsReady)); err != nil {
+	if err = errors.Join(notAdmitted, status.On(err, v1alpha1.ConditionCredentialsReady)); err != nil {
 		return err
 	}
 	return w.Save(ctx)

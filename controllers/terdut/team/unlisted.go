@@ -25,8 +25,8 @@ import (
 // team again.
 func (k *kind) reconcile(ctx context.Context) error {
 	conflict := remote.Reconcile(ctx, k.w, k.team, k)
-	isRefused := errors.Is(conflict, terdutapi.ErrConflict)
-	if !status.HasReason(conflict, v1alpha1.ReasonNameConflict) || !isRefused && !record.IsUnnamed(k.team) {
+	isRejected := errors.Is(conflict, terdutapi.ErrConflict)
+	if !status.HasReason(conflict, v1alpha1.ReasonNameConflict) || (!isRejected && !record.IsUnnamed(k.team)) {
 		return conflict
 	}
 	teams, err := k.at.Teams(ctx, true)
@@ -34,13 +34,12 @@ func (k *kind) reconcile(ctx context.Context) error {
 		return err
 	}
 	isListed := slices.ContainsFunc(teams, func(t terdutapi.Team) bool { return t.Name == k.team.Spec.DisplayName })
-	switch {
-	case isListed:
-	case isRefused:
+	if !isListed {
+		if !isRejected {
+			// No team on the server has the name, but it is reserved for another TerdutTeam.
+			return conflict
+		}
 		conflict = k.explainTakenName(teams)
-	// No team on the server has the name, but it is reserved for another TerdutTeam.
-	default:
-		return conflict
 	}
 	undone, err := k.undoCreation(ctx, teams)
 	if undone && !isListed {
