@@ -7,14 +7,14 @@ const (
 	queueReady       = "max(kube_statefulset_status_replicas_ready" + queueStatefulSet + ")"
 )
 
-// queueDown returns the alert for a queue that has lost the majority of its instances, or whose StatefulSet is missing.
-// The StatefulSet can be missing because the RabbitMQ operator deletes it to expand the disks, and does not recreate it
-// if the expansion fails.
+// queueDown returns the alert for a queue in which half or more of the instances are not ready, or whose StatefulSet is
+// missing. The StatefulSet can be missing because the RabbitMQ operator deletes it to expand the disks, and does not
+// recreate it if the expansion fails.
 func queueDown(app *v1alpha1.Application) rule {
 	const (
 		hasRun = "max(max_over_time(kube_statefulset_status_replicas_ready" + queueStatefulSet + "[7d])) > 0"
-		// Requiring the queue's Service prevents a false alert about a missing StatefulSet. The Service's series also
-		// disappears when kube-state-metrics is down, or when the queue is deleted.
+		// The StatefulSet's series also disappear when kube-state-metrics is down or the queue is deleted. In those
+		// cases the series of the queue's Service disappears too, so requiring it prevents a false alert.
 		exists = `count(kube_service_info{namespace="$namespace",service="$queue"})`
 	)
 	expr := queueReady + " / max(kube_statefulset_replicas" + queueStatefulSet + ") <= 0.5"

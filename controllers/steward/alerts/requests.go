@@ -66,7 +66,7 @@ func requestRules(app *v1alpha1.Application, availability string) []rule {
 	if availability != "" {
 		rules = append(rules, availabilityAlerts(app, availability)...)
 	}
-	// 0 if there is no latency objective
+	// An unset latency objective fails to parse, which leaves latency at 0.
 	latency, _ := time.ParseDuration(ptr.Deref(block.Objectives, v1alpha1.Objectives{}).LatencyP99)
 	if latency > 0 {
 		rules = append(rules, latencyRules(app, histograms, latency)...)

@@ -25,9 +25,9 @@ import (
 // written by early operator versions, the timestamp has no seconds.
 var folderName = regexp.MustCompile(`^(.+)-(\d{8}t\d{4})(\d\d)?\b`)
 
-// WrongKey blocks the restore of a database or volume if the backup cannot have been encrypted with a current key. A
-// key is known to be wrong if it was generated after the Application was created, and the backup folder was started
-// before the Application was created.
+// WrongKey blocks the restore of a database or volume if the current value of a generated key is known to be wrong for
+// the data in the backup. That is the case if the value was generated after the Application was created, and the backup
+// folder was started before the Application was created.
 //
 // It returns nil if no key is known to be wrong, if the user has accepted the key with the accept-keys annotation, or
 // if the database or volume already exists.

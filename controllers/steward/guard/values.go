@@ -18,9 +18,9 @@ func CheckUses(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Use) 
 	if problem := missingValue(app, snap, uses); problem != nil {
 		return problem
 	}
-	// Every process reads the Secret named after the Application, so this condition limits the check to processes. The
-	// check also covers a process that keeps an old pod template, because adding a key to a source or removing it
-	// restarts those pods too.
+	// Only processes need the check for changed key sources. They are recognized by the Secret named after the
+	// Application, which every process reads. A process that keeps an old pod template is checked too, because its pods
+	// also restart when a key is added to or removed from a Secret or ConfigMap that they read.
 	if slices.ContainsFunc(uses, func(u spec.Use) bool { return u.Ref == kinds.Secret.Named(app.Name) }) {
 		return changedKey(app, snap)
 	}

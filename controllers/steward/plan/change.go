@@ -60,7 +60,7 @@ func (c comparison) migrationRuns(job *child.Result) bool {
 }
 
 // migrationNotes returns the notes to show for a migration that will run. They point out that it retries a failed
-// migration, or that it is part of a revert.
+// migration, or that it is part of a revert, which changes the spec back to an older release.
 func (o *outcome) migrationNotes() (notes []string) {
 	if rollout.EditedSinceFailure(o.app, o.snap) {
 		notes = append(notes, "the failed migration gets one more attempt, because settings that it inherits have changed")

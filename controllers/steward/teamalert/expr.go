@@ -110,7 +110,8 @@ func (c *checker) checkNode(node parser.Node, path []parser.Node) error {
 	case *parser.BinaryExpr:
 		return checkBinary(n)
 	case *parser.NumberLiteral:
-		// Print a duration that is used as a number in seconds, for example 1h as 3600.
+		// PromQL accepts a duration in place of a number. Make the printer write it as a number of seconds, for example
+		// 3600 for 1h.
 		n.Duration = false
 		return nil
 	case *parser.ParenExpr, *parser.UnaryExpr, *parser.StringLiteral:

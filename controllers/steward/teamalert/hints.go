@@ -143,8 +143,8 @@ func whyNoSeries(selector *parser.VectorSelector, targets []Target) string {
 		return whyNotOnTarget(selector, target)
 	}
 	metric := metricOf(selector)
-	// If the selector names a job that the operator does not scrape, the series may come from one of the team's own
-	// monitors. Those can set any label, so most of the checks below do not apply.
+	// At this point, a "job" matcher does not name a single process of the Application, so the series may come from one
+	// of the team's own monitors. Those monitors can set any label, so most of the checks below do not apply.
 	hasJob := slices.ContainsFunc(selector.LabelMatchers, func(m *labels.Matcher) bool { return m.Name == "job" })
 	if clusterMetric.MatchString(metric) || (nodeMetric.MatchString(metric) && !hasJob) {
 		return "it reads metrics of nodes or of the cluster, which are not in this namespace: " +

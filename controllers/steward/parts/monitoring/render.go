@@ -111,8 +111,8 @@ func renderServiceMonitors(app *v1alpha1.Application, snap *live.Snapshot, runni
 			continue
 		}
 		ref := kinds.ServiceMonitor.Named(app.Name)
-		// Put a dot in the name of a worker's monitor. The team may have its own monitor, which is likely to be named
-		// after the Service.
+		// The team may have its own monitor for a worker, which is likely to be named after the worker's Service. A
+		// Service name cannot contain a dot, so a name with a dot avoids that conflict.
 		if !p.IsWorkload() {
 			ref.Name += ".worker" + strings.TrimPrefix(p.Label, app.Name)
 		}

@@ -62,8 +62,8 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	}
 	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
 		app.Spec.OnCall.TeamRef.Name, app.Name)
-	// A CannotPage condition that is not true is only a warning. It means that the team's escalation rule names an
-	// unknown user, and that the previous escalation policy remains in effect.
+	// Any other CannotPage condition causes only a warning. It means that the team's escalation rule names an unknown
+	// user, and that the previous escalation policy remains in effect.
 	if cannotPage != nil {
 		rep.Warn(steward.ConditionOnCallReady, warning.Mistake("%s", cannotPage.Message))
 	}

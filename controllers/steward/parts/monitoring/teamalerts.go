@@ -49,9 +49,9 @@ func renderTeamRules(
 	return []child.Child{child.Custom(app, teamRulesRef(app), objectMeta(app, snap), file)}, warnings
 }
 
-// getsTeamRules reports whether the team's custom alerts are in effect. They are not in a sandbox, or while the
-// Application is suspended. As in the Application's status, zero replicas count as a suspension if there are no workers
-// or jobs.
+// getsTeamRules reports whether the team's custom alerts are in effect. It returns false for an Application that is in
+// a sandbox or is suspended. As in the Application's status, zero replicas count as a suspension if there are no
+// workers or jobs.
 func getsTeamRules(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	hasProcesses := spec.Effective(app).Replicas > 0 || len(app.Spec.GetWorkers())+len(app.Spec.GetJobs()) > 0
 	return hasProcesses && !app.Spec.Suspended && !snap.Network.Sandbox
