@@ -82,7 +82,7 @@ var All = map[Difference]func(*refserver.Server) refserver.FaultFunc{
 	NoTeams:              noTeams,
 	BootstrapAPIKey:      bootstrapAPIKey,
 	SwitchPath:           switchPath,
-	GroupKeysInAnswers:   groupKeysInAnswers,
+	GroupKeysInAnswers:   groupKeysInResponses,
 	NoPolicyIs404:        noPolicyIs404,
 	WritesForbidden:      writesForbidden,
 	OtherUnitRequired:    otherUnitRequired,

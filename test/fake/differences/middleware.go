@@ -50,9 +50,9 @@ func without(names ...string) edit {
 
 // rewrite returns a fault that edits the request body before it reaches the server, and then edits the body of a
 // successful response.
-func rewrite(request, answer edit) refserver.Fault {
+func rewrite(request, response edit) refserver.Fault {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		relay(w, call(next, r, request(bodyOf(r))), answer)
+		relay(w, call(next, r, request(bodyOf(r))), response)
 	}
 }
 
@@ -62,30 +62,30 @@ func InEnvelope(name string) refserver.Fault {
 	return rewrite(unchanged, replace(`(?s).+`, `{"`+name+`":$0}`))
 }
 
-// refuseIf returns a fault that responds with 400 and the given message if the request body matches a regular
+// rejectIf returns a fault that responds with 400 and the given message if the request body matches a regular
 // expression. It forwards all other requests to the server, and applies the given edit to successful responses.
-func refuseIf(pattern, message string, answer edit) refserver.Fault {
-	refused := regexp.MustCompile(pattern)
+func rejectIf(pattern, message string, response edit) refserver.Fault {
+	rejected := regexp.MustCompile(pattern)
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		body := bodyOf(r)
-		if refused.Match(body) {
+		if rejected.Match(body) {
 			refserver.JSONError(http.StatusBadRequest, message)(w, r, next)
 			return
 		}
-		relay(w, call(next, r, body), answer)
+		relay(w, call(next, r, body), response)
 	}
 }
 
-// answerIf returns a fault that forwards each request to the server. If the response body contains the given text, it
+// replaceResponseIf returns a fault that forwards each request to the server. If the response body contains the given text, it
 // discards that response and lets the given fault respond instead.
-func answerIf(text string, fault refserver.Fault) refserver.Fault {
+func replaceResponseIf(text string, fault refserver.Fault) refserver.Fault {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		answer := call(next, r, bodyOf(r))
-		if strings.Contains(answer.Body.String(), text) {
+		response := call(next, r, bodyOf(r))
+		if strings.Contains(response.Body.String(), text) {
 			fault(w, r, next)
 			return
 		}
-		relay(w, answer, unchanged)
+		relay(w, response, unchanged)
 	}
 }
 
@@ -103,20 +103,20 @@ func call(next http.Handler, r *http.Request, body []byte) *httptest.ResponseRec
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	r.ContentLength = int64(len(body))
 	r.GetBody = nil
-	answer := httptest.NewRecorder()
-	next.ServeHTTP(answer, r)
-	return answer
+	response := httptest.NewRecorder()
+	next.ServeHTTP(response, r)
+	return response
 }
 
 // relay writes a recorded response to the client. If the response is successful, it first applies the given edit to the
 // body.
-func relay(w http.ResponseWriter, answer *httptest.ResponseRecorder, change edit) {
-	body := answer.Body.Bytes()
-	if answer.Code < http.StatusMultipleChoices {
+func relay(w http.ResponseWriter, response *httptest.ResponseRecorder, change edit) {
+	body := response.Body.Bytes()
+	if response.Code < http.StatusMultipleChoices {
 		body = change(body)
 	}
-	maps.Copy(w.Header(), answer.Header())
-	w.WriteHeader(answer.Code)
+	maps.Copy(w.Header(), response.Header())
+	w.WriteHeader(response.Code)
 	// A write error only means that the client has disconnected.
 	_, _ = w.Write(body)
 }

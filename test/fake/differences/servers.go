@@ -20,12 +20,12 @@ import (
 
 func noContent(*refserver.Server) refserver.FaultFunc {
 	return on(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
-		answer := call(next, r, bodyOf(r))
-		if answer.Code == http.StatusOK {
+		response := call(next, r, bodyOf(r))
+		if response.Code == http.StatusOK {
 			w.WriteHeader(http.StatusNoContent)
 			return
 		}
-		relay(w, answer, unchanged)
+		relay(w, response, unchanged)
 	}, wire.RenameTeam, wire.SetTeamOIDCGroups, wire.PutEscalation, wire.RenameIntegration)
 }
 
@@ -61,7 +61,7 @@ func pageForUnknownRoutes(s *refserver.Server) refserver.FaultFunc {
 // routes, so that the operator does request routes that the server does not serve.
 func forUnknownRoutes(s *refserver.Server, fault refserver.Fault) refserver.FaultFunc {
 	s.SetCapabilities(refserver.Capabilities{CreatedAt: true})
-	return refserver.Below("", answerIf("404 page not found", fault))
+	return refserver.Below("", replaceResponseIf("404 page not found", fault))
 }
 
 func noTeams(*refserver.Server) refserver.FaultFunc {
@@ -76,7 +76,7 @@ func switchPath(*refserver.Server) refserver.FaultFunc {
 
 func noPolicyIs404(*refserver.Server) refserver.FaultFunc {
 	noLevels := fmt.Sprintf("%q:[]", wire.EscalationPolicyLevels)
-	return on(answerIf(noLevels, refserver.JSONError(http.StatusNotFound, "the team has no policy")), wire.GetEscalation)
+	return on(replaceResponseIf(noLevels, refserver.JSONError(http.StatusNotFound, "the team has no policy")), wire.GetEscalation)
 }
 
 func noAccountCreation(*refserver.Server) refserver.FaultFunc {
@@ -99,11 +99,11 @@ func duplicateNames(*refserver.Server) refserver.FaultFunc {
 	mark, unmark := replace(`("name":"[^"]*)"`, `$1~"`), replace(`~"`, `"`)
 	return on(func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		body := bodyOf(r)
-		answer := call(next, r, body)
-		if answer.Code == http.StatusConflict {
-			answer = call(next, r, mark(body))
+		response := call(next, r, body)
+		if response.Code == http.StatusConflict {
+			response = call(next, r, mark(body))
 		}
-		relay(w, answer, unmark)
+		relay(w, response, unmark)
 	}, wire.ListDeadmanSwitches, wire.CreateDeadmanSwitch, wire.ListIntegrations, wire.CreateIntegration, wire.RenameIntegration)
 }
 
@@ -124,7 +124,7 @@ func writesForbidden(*refserver.Server) refserver.FaultFunc {
 }
 
 func membersOnly(*refserver.Server) refserver.FaultFunc {
-	return on(refuseIf(property(wire.EscalationTargetUserID), "the user is no member", unchanged), wire.PutEscalation)
+	return on(rejectIf(property(wire.EscalationTargetUserID), "the user is no member", unchanged), wire.PutEscalation)
 }
 
 func deletionConflict(*refserver.Server) refserver.FaultFunc {
@@ -172,7 +172,7 @@ func versionAs(name string) refserver.FaultFunc {
 }
 
 func otherUserKey(*refserver.Server) refserver.FaultFunc {
-	return on(refuseIf(property(wire.EscalationTargetUserID), "the target names no user", unchanged), wire.PutEscalation)
+	return on(rejectIf(property(wire.EscalationTargetUserID), "the target names no user", unchanged), wire.PutEscalation)
 }
 
 func otherAccounts(*refserver.Server) refserver.FaultFunc {
@@ -184,7 +184,7 @@ var (
 	otherGroupKeys = replace(property(wire.TeamMemberGroup, wire.TeamOwnerGroup), `"sso_$1":$2`)
 )
 
-func groupKeysInAnswers(*refserver.Server) refserver.FaultFunc {
+func groupKeysInResponses(*refserver.Server) refserver.FaultFunc {
 	return on(rewrite(unchanged, otherGroupKeys), groupRoutes...)
 }
 
@@ -201,7 +201,7 @@ var (
 )
 
 func otherUnitRequired(*refserver.Server) refserver.FaultFunc {
-	return on(refuseIf(aTimeout.String(), "the timeout is missing", inOtherUnit), timeoutRoutes...)
+	return on(rejectIf(aTimeout.String(), "the timeout is missing", inOtherUnit), timeoutRoutes...)
 }
 
 // otherUnitWithDefault simulates a server that uses a different property name and unit for timeouts. That server does

@@ -52,11 +52,11 @@ func (s *Server) serveGitLab() {
 			if body["state_event"] == "close" {
 				r.pull.Close()
 			}
-			answer := r.pull.mergeRequest()
+			response := r.pull.mergeRequest()
 			if ids, _ := body["reviewer_ids"].([]any); len(ids) > 0 {
-				answer["reviewers"] = []object{{"id": ids[0]}}
+				response["reviewers"] = []object{{"id": ids[0]}}
 			}
-			return answer
+			return response
 		},
 		"GET merge_requests/{number}/approvals": func(r *request) any {
 			var approvals []object

@@ -24,10 +24,10 @@ type object = map[string]any
 // the wildcards {number}, {branch} and {file}.
 type request struct {
 	*http.Request
-	answerHeader http.Header
-	pull         *Pull
-	branch       *Commit
-	file         string
+	responseHeader http.Header
+	pull           *Pull
+	branch         *Commit
+	file           string
 }
 
 // RoundTrip implements http.RoundTripper.
@@ -47,13 +47,13 @@ func (s *Server) RoundTrip(r *http.Request) (*http.Response, error) {
 func (s *Server) serve(prefix string, handlers map[string]func(*request) any) {
 	for pattern, handle := range handlers {
 		s.mux.HandleFunc(strings.Replace(pattern, " ", " "+prefix, 1), func(w http.ResponseWriter, r *http.Request) {
-			answer := s.answer(&request{Request: r, answerHeader: w.Header()}, handle)
-			if code, ok := answer.(int); ok {
+			response := s.respond(&request{Request: r, responseHeader: w.Header()}, handle)
+			if code, ok := response.(int); ok {
 				w.WriteHeader(code)
 				return
 			}
 			// Marshalling cannot fail, because responses contain only plain values.
-			body, _ := json.Marshal(answer)
+			body, _ := json.Marshal(response)
 			if w.Header().Set("ETag", hash(string(body), w.Header())); r.Header.Get("If-None-Match") == w.Header().Get("ETag") {
 				w.WriteHeader(http.StatusNotModified)
 				return
@@ -64,7 +64,7 @@ func (s *Server) serve(prefix string, handlers map[string]func(*request) any) {
 	}
 }
 
-func (s *Server) answer(r *request, handle func(*request) any) any {
+func (s *Server) respond(r *request, handle func(*request) any) any {
 	if !strings.HasSuffix(r.Header.Get("Authorization")+r.Header.Get("Private-Token"), s.Token) {
 		return http.StatusUnauthorized
 	}
@@ -97,8 +97,8 @@ func (r *request) page(items []object) []object {
 	number, _ := strconv.Atoi(r.URL.Query().Get("page"))
 	number = max(number, 1)
 	if number*pageSize < len(items) {
-		r.answerHeader.Set("X-Next-Page", fmt.Sprint(number+1))
-		r.answerHeader.Set("Link", fmt.Sprintf(`<https://%s%s?page=%d>; rel="next"`, r.Host, r.URL.EscapedPath(), number+1))
+		r.responseHeader.Set("X-Next-Page", fmt.Sprint(number+1))
+		r.responseHeader.Set("Link", fmt.Sprintf(`<https://%s%s?page=%d>; rel="next"`, r.Host, r.URL.EscapedPath(), number+1))
 	}
 	return append([]object{}, items[min((number-1)*pageSize, len(items)):min(number*pageSize, len(items))]...)
 }

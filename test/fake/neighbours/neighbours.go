@@ -74,7 +74,7 @@ func Operate[T any](mgr ctrl.Manager, apiVersion, kind string, serve func(*T) (s
 // watch registers a controller that calls the given function whenever an object of the same kind as the sample argument
 // changes. It also calls the function when a child of that object changes, if the child's kind is listed in the owned
 // argument.
-func watch[T client.Object](mgr ctrl.Manager, sample T, play func(context.Context, client.Client, T) error, owned ...client.Object) error {
+func watch[T client.Object](mgr ctrl.Manager, sample T, handle func(context.Context, client.Client, T) error, owned ...client.Object) error {
 	builder := ctrl.NewControllerManagedBy(mgr).For(sample)
 	for _, kind := range owned {
 		builder = builder.Owns(kind)
@@ -83,7 +83,7 @@ func watch[T client.Object](mgr ctrl.Manager, sample T, play func(context.Contex
 		o := sample.DeepCopyObject().(T)
 		err := mgr.GetCache().Get(ctx, request.NamespacedName, o)
 		if err == nil {
-			err = play(ctx, mgr.GetClient(), o)
+			err = handle(ctx, mgr.GetClient(), o)
 		}
 		// A conflict needs no retry, because the watch event for the newer version triggers another reconcile.
 		if apierrors.IsConflict(err) {

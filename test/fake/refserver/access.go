@@ -36,9 +36,9 @@ func (t inProcess) RoundTrip(req *http.Request) (*http.Response, error) {
 	if in.Body == nil {
 		in.Body = http.NoBody
 	}
-	answers := make(chan *http.Response, 1)
+	responses := make(chan *http.Response, 1)
 	go func() {
-		defer close(answers)
+		defer close(responses)
 		// The request body is only read, so a close error does not matter.
 		defer func() { _ = in.Body.Close() }()
 		defer func() {
@@ -46,15 +46,15 @@ func (t inProcess) RoundTrip(req *http.Request) (*http.Response, error) {
 				panic(reason)
 			}
 		}()
-		answer := httptest.NewRecorder()
-		t.ServeHTTP(answer, in)
-		answers <- answer.Result()
+		response := httptest.NewRecorder()
+		t.ServeHTTP(response, in)
+		responses <- response.Result()
 	}()
 	select {
 	case <-req.Context().Done():
 		return nil, req.Context().Err()
-	case resp, answered := <-answers:
-		if !answered {
+	case resp, responded := <-responses:
+		if !responded {
 			return nil, errors.New("the connection was closed")
 		}
 		resp.Request = req
@@ -79,8 +79,8 @@ func (s *Server) AddUser(name string) (*terdutapi.User, string, error) {
 // The methods below let tests inspect the server's state. They work only if the state is kept in memory, and not if
 // Options.Database is set.
 
-// look calls a function with the in-memory state while holding the server's lock, and returns the function's result.
-func look[T any](s *Server, part func(*state) T) T {
+// readState calls a function with the in-memory state while holding the server's lock, and returns the function's result.
+func readState[T any](s *Server, part func(*state) T) T {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return part(&s.state)
@@ -88,42 +88,42 @@ func look[T any](s *Server, part func(*state) T) T {
 
 // Users returns all users, excluding service accounts.
 func (s *Server) Users() []terdutapi.User {
-	return look(s, func(d *state) []terdutapi.User { return d.people() })
+	return readState(s, func(d *state) []terdutapi.User { return d.people() })
 }
 
 // Accounts returns all service accounts.
 func (s *Server) Accounts() []terdutapi.ServiceAccount {
-	return look(s, func(d *state) []terdutapi.ServiceAccount { return d.Accounts.list(nil) })
+	return readState(s, func(d *state) []terdutapi.ServiceAccount { return d.Accounts.list(nil) })
 }
 
 // Teams returns all teams.
 func (s *Server) Teams() []terdutapi.Team {
-	return look(s, func(d *state) []terdutapi.Team { return d.Teams.list(nil) })
+	return readState(s, func(d *state) []terdutapi.Team { return d.Teams.list(nil) })
 }
 
 // Escalation returns the escalation policy of a team. If none is set, it returns a policy without levels.
 func (s *Server) Escalation(team int64) terdutapi.EscalationPolicy {
-	return look(s, func(d *state) terdutapi.EscalationPolicy { return d.policy(team) })
+	return readState(s, func(d *state) terdutapi.EscalationPolicy { return d.policy(team) })
 }
 
 // Switches returns the dead man's switches of a team.
 func (s *Server) Switches(team int64) []terdutapi.DeadmanSwitch {
-	return look(s, func(d *state) []terdutapi.DeadmanSwitch { return d.switches(team) })
+	return readState(s, func(d *state) []terdutapi.DeadmanSwitch { return d.switches(team) })
 }
 
 // Integrations returns the integrations of a team.
 func (s *Server) Integrations(team int64) []terdutapi.Integration {
-	return look(s, func(d *state) []terdutapi.Integration { return d.integrations(team) })
+	return readState(s, func(d *state) []terdutapi.Integration { return d.integrations(team) })
 }
 
 // LiveKeys returns all API keys that have not been revoked.
 func (s *Server) LiveKeys() []terdutapi.CreatedAPIKey {
-	return look(s, func(d *state) []terdutapi.CreatedAPIKey { return d.Keys.list(nil) })
+	return readState(s, func(d *state) []terdutapi.CreatedAPIKey { return d.Keys.list(nil) })
 }
 
 // KeyID returns the ID of an API key. It returns 0 if the key does not exist.
 func (s *Server) KeyID(key string) int64 {
-	return look(s, func(d *state) int64 {
+	return readState(s, func(d *state) int64 {
 		if found := d.Keys.find(func(k *terdutapi.CreatedAPIKey) bool { return k.Key == key }); found != nil {
 			return found.ID
 		}
@@ -133,7 +133,7 @@ func (s *Server) KeyID(key string) int64 {
 
 // IntegrationID returns the ID of the integration that has the given key. It returns 0 if there is none.
 func (s *Server) IntegrationID(key string) int64 {
-	return look(s, func(d *state) int64 {
+	return readState(s, func(d *state) int64 {
 		if found := d.Integrations.find(func(i *terdutapi.CreatedIntegration) bool { return i.Key == key }); found != nil {
 			return found.ID
 		}
@@ -144,7 +144,7 @@ func (s *Server) IntegrationID(key string) int64 {
 // Issued returns every key that the server has issued, including revoked keys and integration keys. Tests search logs
 // and Kubernetes objects for these values to detect leaked secrets.
 func (s *Server) Issued() []string {
-	return look(s, func(*state) []string { return slices.Clone(s.issued) })
+	return readState(s, func(*state) []string { return slices.Clone(s.issued) })
 }
 
 // Backup returns a serialized copy of the server's state, which can be passed to [Server.Restore].

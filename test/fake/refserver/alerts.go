@@ -15,7 +15,7 @@ func receiveAlertmanager(c *call, r terdutapi.AlertmanagerWebhook) (any, error) 
 	key := c.request.PathValue("integrationKey")
 	source := c.Integrations.find(func(i *terdutapi.CreatedIntegration) bool { return i.Key == key })
 	if source == nil {
-		return nil, refuse(http.StatusUnauthorized, "unknown integration key")
+		return nil, reject(http.StatusUnauthorized, "unknown integration key")
 	}
 	open := c.openIncident(source.TeamID, r.GroupKey)
 	if open != nil && r.Status == terdutapi.AlertResolved {

@@ -50,7 +50,7 @@ func onOpenIncident(change func(*call, *terdutapi.Incident)) func(*call) (any, e
 	return func(c *call) (any, error) {
 		incident := c.Incidents.Rows[c.id("incidentID")]
 		if incident.Status == terdutapi.IncidentResolved {
-			return nil, refuse(http.StatusConflict, "incident is resolved")
+			return nil, reject(http.StatusConflict, "incident is resolved")
 		}
 		change(c, incident)
 		return incident, nil
@@ -75,7 +75,7 @@ func unacknowledge(c *call, incident *terdutapi.Incident) {
 	c.record(incident, terdutapi.EventUnacknowledged, c.caller, "")
 }
 
-func resolveByHand(c *call, incident *terdutapi.Incident) { c.resolve(incident, "manual", c.caller) }
+func resolveManually(c *call, incident *terdutapi.Incident) { c.resolve(incident, "manual", c.caller) }
 
 // listIncidents returns the incidents that match the status query parameter. Without that parameter, it returns all
 // unresolved incidents.

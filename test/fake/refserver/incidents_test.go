@@ -40,7 +40,7 @@ func newPager(t *testing.T, fallbackTopic string) *pager {
 	g.Expect(err).NotTo(HaveOccurred())
 	p.WithT = g
 	p.alice = alice.ID
-	p.api = with(g, server, key)
+	p.api = clientWithKey(g, server, key)
 	team, err := p.api.CreateTeam(t.Context(), "payments")
 	g.Expect(err).NotTo(HaveOccurred())
 	p.team = team.ID

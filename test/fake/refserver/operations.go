@@ -17,59 +17,59 @@ import (
 var operations = map[string]func(*call) (any, error){
 	"GetHealth": func(*call) (any, error) { return terdutapi.Health{Status: "ok"}, nil },
 
-	"Bootstrap":     with(bootstrap),
+	"Bootstrap":     withBody(bootstrap),
 	"GetMe":         getMe,
 	"ListUsers":     func(c *call) (any, error) { return c.people(), nil },
-	"CreateUser":    with(createUser),
+	"CreateUser":    withBody(createUser),
 	"DeleteUser":    deleteUser,
-	"SetUserNotify": with(setUserNotify),
+	"SetUserNotify": withBody(setUserNotify),
 	// The password is discarded, because the reference server does not implement sign-in.
 	"SetUserPassword":         func(*call) (any, error) { return nil, nil },
-	"CreateAPIKey":            with(createAPIKey),
+	"CreateAPIKey":            withBody(createAPIKey),
 	"DeleteAPIKey":            deleteKey,
 	"ListServiceAccounts":     listServiceAccounts,
-	"CreateServiceAccount":    with(createServiceAccount),
+	"CreateServiceAccount":    withBody(createServiceAccount),
 	"DeleteServiceAccount":    deleteServiceAccount,
-	"CreateServiceAccountKey": with(createServiceAccountKey),
+	"CreateServiceAccountKey": withBody(createServiceAccountKey),
 	"DeleteServiceAccountKey": deleteKey,
 
 	"ListTeams":           func(c *call) (any, error) { return c.Teams.list(nil), nil },
-	"CreateTeam":          with(createTeam),
-	"RenameTeam":          with(renameTeam),
+	"CreateTeam":          withBody(createTeam),
+	"RenameTeam":          withBody(renameTeam),
 	"DeleteTeam":          deleteTeam,
-	"SetTeamOIDCGroups":   with(setTeamOIDCGroups),
+	"SetTeamOIDCGroups":   withBody(setTeamOIDCGroups),
 	"GetEscalation":       func(c *call) (any, error) { return c.policy(c.id("teamID")), nil },
-	"PutEscalation":       with(putEscalation),
+	"PutEscalation":       withBody(putEscalation),
 	"ListDeadmanSwitches": func(c *call) (any, error) { return c.switches(c.id("teamID")), nil },
-	"CreateDeadmanSwitch": with(createDeadmanSwitch),
+	"CreateDeadmanSwitch": withBody(createDeadmanSwitch),
 	"DeleteDeadmanSwitch": deleteDeadmanSwitch,
 	"ListIntegrations":    func(c *call) (any, error) { return c.integrations(c.id("teamID")), nil },
-	"CreateIntegration":   with(createIntegration),
-	"RenameIntegration":   with(renameIntegration),
+	"CreateIntegration":   withBody(createIntegration),
+	"RenameIntegration":   withBody(renameIntegration),
 	"DeleteIntegration":   deleteIntegration,
 
-	"ReceiveAlertmanager":   with(receiveAlertmanager),
+	"ReceiveAlertmanager":   withBody(receiveAlertmanager),
 	"ListIncidents":         listIncidents,
 	"GetIncident":           getIncident,
 	"GetIncidentTimeline":   getIncidentTimeline,
 	"AcknowledgeIncident":   onOpenIncident(acknowledge),
 	"UnacknowledgeIncident": onOpenIncident(unacknowledge),
-	"ResolveIncident":       onOpenIncident(resolveByHand),
+	"ResolveIncident":       onOpenIncident(resolveManually),
 
 	"GetSchedule":      getSchedule,
 	"GetCurrentOnCall": getCurrentOnCall,
-	"AssignSchedule":   with(assignSchedule),
+	"AssignSchedule":   withBody(assignSchedule),
 	"DeleteSchedule":   deleteSchedule,
 }
 
-// with adapts a handler that takes a typed request body. The returned operation decodes the JSON body, and responds
+// withBody adapts a handler that takes a typed request body. The returned operation decodes the JSON body, and responds
 // with 400 if decoding fails.
-func with[T any](run func(*call, T) (any, error)) func(*call) (any, error) {
+func withBody[T any](run func(*call, T) (any, error)) func(*call) (any, error) {
 	return func(c *call) (any, error) {
 		var body T
 		raw, err := io.ReadAll(c.request.Body)
 		if err != nil || json.Unmarshal(wire.DecodeTimeouts(c.request.Pattern, raw), &body) != nil {
-			return nil, refuse(http.StatusBadRequest, "the body is not the JSON of this call")
+			return nil, reject(http.StatusBadRequest, "the body is not the JSON of this call")
 		}
 		return run(c, body)
 	}
@@ -94,15 +94,15 @@ func (c *call) id(variable string) int64 {
 	return id
 }
 
-// refusal is an error that rejects a request with a specific HTTP status and message.
-type refusal struct {
+// rejection is an error that rejects a request with a specific HTTP status and message.
+type rejection struct {
 	status  int
 	message string
 }
 
 // Error implements error.
-func (r *refusal) Error() string { return r.message }
+func (r *rejection) Error() string { return r.message }
 
-func refuse(status int, format string, args ...any) error {
-	return &refusal{status, fmt.Sprintf(format, args...)}
+func reject(status int, format string, args ...any) error {
+	return &rejection{status, fmt.Sprintf(format, args...)}
 }

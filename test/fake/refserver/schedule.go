@@ -14,7 +14,7 @@ func today() string { return now().Format(time.DateOnly) }
 
 func checkDate(date string) error {
 	if _, err := time.Parse(time.DateOnly, date); err != nil {
-		return refuse(http.StatusBadRequest, "%q is no date such as 2027-03-31", date)
+		return reject(http.StatusBadRequest, "%q is no date such as 2027-03-31", date)
 	}
 	return nil
 }
@@ -39,7 +39,7 @@ func getSchedule(c *call) (any, error) {
 func getCurrentOnCall(c *call) (any, error) {
 	shift := c.shift(today())
 	if shift == nil {
-		return nil, refuse(http.StatusNotFound, "nobody is on call today")
+		return nil, reject(http.StatusNotFound, "nobody is on call today")
 	}
 	return shift, nil
 }
@@ -48,7 +48,7 @@ func getCurrentOnCall(c *call) (any, error) {
 func assignSchedule(c *call, r terdutapi.AssignScheduleRequest) (any, error) {
 	user := c.Users.Rows[r.UserID]
 	if user == nil {
-		return nil, refuse(http.StatusUnprocessableEntity, "user_id %d is no user", r.UserID)
+		return nil, reject(http.StatusUnprocessableEntity, "user_id %d is no user", r.UserID)
 	}
 	dates := slices.Compact(slices.Sorted(slices.Values(r.Dates)))
 	for _, date := range dates {
@@ -56,7 +56,7 @@ func assignSchedule(c *call, r terdutapi.AssignScheduleRequest) (any, error) {
 			return nil, err
 		}
 		if c.shift(date) != nil && !r.Replace {
-			return nil, refuse(http.StatusConflict, "date already assigned: %s", date)
+			return nil, reject(http.StatusConflict, "date already assigned: %s", date)
 		}
 	}
 	c.Schedule.drop(func(e *terdutapi.ScheduleEntry) bool { return slices.Contains(dates, e.Date) })

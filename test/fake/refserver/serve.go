@@ -49,11 +49,11 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request, route *routers.Ro
 		http.NotFound(w, r)
 		return
 	}
-	status, body, err := s.checked(r, route)
-	var refused *refusal
+	status, body, err := s.executeValidated(r, route)
+	var rejected *rejection
 	switch {
-	case errors.As(err, &refused):
-		writeError(w, refused.status, refused.message)
+	case errors.As(err, &rejected):
+		writeError(w, rejected.status, rejected.message)
 		return
 	case err != nil:
 		log.Printf("%s %s: %v", route.Method, route.Path, err)
@@ -80,12 +80,12 @@ func writeError(w http.ResponseWriter, status int, message string) {
 	write(w, status, body)
 }
 
-// checked runs an operation and validates both the request and the response against the OpenAPI document, unless
+// executeValidated runs an operation and validates both the request and the response against the OpenAPI document, unless
 // Options.SkipValidation is set. An invalid request results in a 400 error, and an invalid response is replaced with a
 // 500 error.
-func (s *Server) checked(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
+func (s *Server) executeValidated(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
 	if s.options.SkipValidation {
-		return s.answer(r, route)
+		return s.execute(r, route)
 	}
 	// Assume JSON by default, because kubectl create --raw does not send a Content-Type header.
 	if r.Header.Get("Content-Type") == "" {
@@ -101,9 +101,9 @@ func (s *Server) checked(r *http.Request, route *routers.Route) (status int, bod
 		request.PathParams[p.Value.Name] = r.PathValue(p.Value.Name)
 	}
 	if err = openapi3filter.ValidateRequest(r.Context(), request); err != nil {
-		return 0, nil, refuse(http.StatusBadRequest, "the request breaks openapi/terdut.yaml: %v", err)
+		return 0, nil, reject(http.StatusBadRequest, "the request breaks openapi/terdut.yaml: %v", err)
 	}
-	if status, body, err = s.answer(r, route); err != nil {
+	if status, body, err = s.execute(r, route); err != nil {
 		return 0, nil, err
 	}
 	err = openapi3filter.ValidateResponse(r.Context(), &openapi3filter.ResponseValidationInput{
@@ -111,13 +111,13 @@ func (s *Server) checked(r *http.Request, route *routers.Route) (status int, bod
 		Status: status, Header: http.Header{"Content-Type": {"application/json"}}, Body: io.NopCloser(bytes.NewReader(body)),
 	})
 	if err != nil {
-		return 0, nil, refuse(http.StatusInternalServerError, "the answer breaks openapi/terdut.yaml: %v", err)
+		return 0, nil, reject(http.StatusInternalServerError, "the answer breaks openapi/terdut.yaml: %v", err)
 	}
 	return status, body, nil
 }
 
-// answer authorizes a request, runs its operation in a transaction, and returns the response status and body.
-func (s *Server) answer(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
+// execute authorizes a request, runs its operation in a transaction, and returns the response status and body.
+func (s *Server) execute(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
 	run := operations[route.Operation.OperationID]
 	// The success status is the smallest response key of the operation, because digits sort before "default".
 	success := slices.Min(slices.Collect(maps.Keys(route.Operation.Responses.Map())))
@@ -125,22 +125,22 @@ func (s *Server) answer(r *http.Request, route *routers.Route) (status int, body
 	err = s.transaction(r.Context(), func(d *state) (failure error) {
 		c := &call{state: d, server: s, request: r}
 		c.sweep()
-		if failure = cmp.Or(c.authorize(route), c.find(route)); failure == nil {
+		if failure = cmp.Or(c.authorize(route), c.checkPathObjects(route)); failure == nil {
 			body, failure = encode(run(c))
 		}
 		return failure
 	})
 	if status == http.StatusCreated {
-		body = createdAt.ReplaceAllFunc(body, precise)
+		body = createdAt.ReplaceAllFunc(body, addNanoseconds)
 	}
 	return status, wire.EncodeTimeouts(r.Pattern, body), err
 }
 
-func encode(answer any, err error) ([]byte, error) {
-	if answer == nil || err != nil {
+func encode(response any, err error) ([]byte, error) {
+	if response == nil || err != nil {
 		return nil, err
 	}
-	return json.Marshal(answer)
+	return json.Marshal(response)
 }
 
 // createdAt matches a creation timestamp in a JSON response, including the comma after it. The comma is always present,
@@ -149,9 +149,9 @@ var createdAt = regexp.MustCompile(`"(` + strings.Join([]string{
 	"created_at", wire.TeamCreatedAt, wire.DeadmanSwitchCreatedAt, wire.IntegrationCreatedAt, wire.CreatedIntegrationCreatedAt,
 }, "|") + `)":"([^"]+)",`)
 
-// precise adds nanoseconds to a JSON creation timestamp. This imitates the response to a create request, in which a
+// addNanoseconds adds nanoseconds to a JSON creation timestamp. This imitates the response to a create request, in which a
 // real server returns the time as it was before PostgreSQL rounded it to microseconds.
-func precise(field []byte) []byte {
+func addNanoseconds(field []byte) []byte {
 	parts := createdAt.FindSubmatch(field)
 	at, err := time.Parse(time.RFC3339Nano, string(parts[2]))
 	if err != nil {
@@ -171,20 +171,20 @@ func (c *call) authorize(route *routers.Route) error {
 	}
 	key := c.Keys.find(func(k *terdutapi.CreatedAPIKey) bool { return k.Key == given })
 	if key == nil {
-		return refuse(http.StatusUnauthorized, "invalid API key")
+		return reject(http.StatusUnauthorized, "invalid API key")
 	}
 	c.caller = c.Users.Rows[key.UserID]
 	if account := c.Accounts.Rows[key.UserID]; account != nil && account.TeamID != nil && *account.TeamID != c.id("teamID") {
-		return refuse(http.StatusForbidden, "this key is for one team only")
+		return reject(http.StatusForbidden, "this key is for one team only")
 	}
 	return nil
 }
 
-// find returns a 404 error if the request path refers to an object that does not exist.
-func (c *call) find(route *routers.Route) error {
+// checkPathObjects returns a 404 error if the request path refers to an object that does not exist.
+func (c *call) checkPathObjects(route *routers.Route) error {
 	for _, p := range route.PathItem.Parameters {
 		if !c.exists(p.Value.Name) {
-			return refuse(http.StatusNotFound, "there is no %s %s", p.Value.Name, c.request.PathValue(p.Value.Name))
+			return reject(http.StatusNotFound, "there is no %s %s", p.Value.Name, c.request.PathValue(p.Value.Name))
 		}
 	}
 	return nil

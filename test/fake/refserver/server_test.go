@@ -24,8 +24,8 @@ func start(t *testing.T, options refserver.Options) (*WithT, *refserver.Server, 
 	return g, server, server.Admin()
 }
 
-// with returns a client that calls the server as the operator does.
-func with(g *WithT, server *refserver.Server, key string) *terdutapi.Client {
+// clientWithKey returns a client that calls the server as the operator does.
+func clientWithKey(g *WithT, server *refserver.Server, key string) *terdutapi.Client {
 	inside := &http.Client{Transport: server.Transport()}
 	api, err := terdutapi.New("http://terdut", terdutapi.WithAPIKey(key), terdutapi.WithHTTPClient(inside))
 	g.Expect(err).NotTo(HaveOccurred())
@@ -64,7 +64,7 @@ func TestWhatIsMissing(t *testing.T) {
 	team, err := api.CreateTeam(t.Context(), "a")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(team.CreatedAt).To(BeNil())
-	_, err = with(g, server, "wrong").ListTeams(t.Context())
+	_, err = clientWithKey(g, server, "wrong").ListTeams(t.Context())
 	g.Expect(err).To(MatchError(terdutapi.ErrUnauthorized))
 }
 
@@ -76,7 +76,7 @@ func TestKeyOfATeam(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	account, err := api.CreateServiceAccount(t.Context(), terdutapi.CreateServiceAccountRequest{Name: "bot", TeamID: &mine.ID})
 	g.Expect(err).NotTo(HaveOccurred())
-	bot := with(g, server, account.Key.Key)
+	bot := clientWithKey(g, server, account.Key.Key)
 	g.Expect(bot.ListIntegrations(t.Context(), mine.ID)).To(BeEmpty())
 	_, err = bot.ListIntegrations(t.Context(), other.ID)
 	g.Expect(err).To(MatchError(terdutapi.ErrForbidden))
@@ -104,7 +104,7 @@ func TestLoseAnswer(t *testing.T) {
 	_, key, err := server.AddUser("root")
 	g.Expect(err).NotTo(HaveOccurred())
 	server.SetFault(refserver.Below("/api/teams", refserver.LoseAnswer))
-	_, err = with(g, server, key).CreateTeam(t.Context(), "made")
+	_, err = clientWithKey(g, server, key).CreateTeam(t.Context(), "made")
 	g.Expect(err).To(MatchError(terdutapi.ErrNoAnswer))
 	g.Expect(server.Teams()).To(HaveLen(1))
 	g.Expect(server.Writes()).To(Equal([]string{"POST /api/teams"}))

@@ -22,22 +22,22 @@ func (c *call) fold(name string) string {
 func duration(text string) (string, error) {
 	d, err := time.ParseDuration(text)
 	if err != nil || d <= 0 {
-		return "", refuse(http.StatusUnprocessableEntity, "timeout must be a positive duration such as 5m")
+		return "", reject(http.StatusUnprocessableEntity, "timeout must be a positive duration such as 5m")
 	}
 	return d.String(), nil
 }
 
-// freeTeamName returns a 409 error if another team already has the given name.
-func (c *call) freeTeamName(name string) error {
+// checkTeamName returns a 409 error if another team already has the given name.
+func (c *call) checkTeamName(name string) error {
 	if c.Teams.find(func(t *terdutapi.Team) bool { return t.Name == name && t.ID != c.id("teamID") }) != nil {
-		return refuse(http.StatusConflict, "a team of that name exists")
+		return reject(http.StatusConflict, "a team of that name exists")
 	}
 	return nil
 }
 
 func createTeam(c *call, r terdutapi.TeamRequest) (any, error) {
 	name := c.fold(r.Name)
-	if err := c.freeTeamName(name); err != nil {
+	if err := c.checkTeamName(name); err != nil {
 		return nil, err
 	}
 	id := c.Teams.next()
@@ -46,7 +46,7 @@ func createTeam(c *call, r terdutapi.TeamRequest) (any, error) {
 
 func renameTeam(c *call, r terdutapi.TeamRequest) (any, error) {
 	name := c.fold(r.Name)
-	if err := c.freeTeamName(name); err != nil {
+	if err := c.checkTeamName(name); err != nil {
 		return nil, err
 	}
 	team := c.Teams.Rows[c.id("teamID")]
@@ -91,7 +91,7 @@ func putEscalation(c *call, r terdutapi.EscalationPolicy) (any, error) {
 		}
 		for _, target := range r.Levels[i].Targets {
 			if target.UserID != nil && c.Users.Rows[*target.UserID] == nil {
-				return nil, refuse(http.StatusUnprocessableEntity, "user_id %d is no user", *target.UserID)
+				return nil, reject(http.StatusUnprocessableEntity, "user_id %d is no user", *target.UserID)
 			}
 		}
 	}
@@ -110,7 +110,7 @@ func (d *state) switches(team int64) []terdutapi.DeadmanSwitch {
 func createDeadmanSwitch(c *call, r terdutapi.DeadmanSwitchRequest) (any, error) {
 	team, name := c.id("teamID"), c.fold(r.Name)
 	if c.Switches.find(func(d *terdutapi.DeadmanSwitch) bool { return d.TeamID == team && d.Name == name }) != nil {
-		return nil, refuse(http.StatusConflict, "a dead man's switch of that name exists")
+		return nil, reject(http.StatusConflict, "a dead man's switch of that name exists")
 	}
 	timeout, err := duration(r.Timeout)
 	if err != nil {
@@ -127,34 +127,34 @@ func deleteDeadmanSwitch(c *call) (any, error) {
 	return nil, nil
 }
 
-// shown returns an integration without its key and URL, which the server reveals only in the response to the create
+// withoutKey returns an integration without its key and URL, which the server reveals only in the response to the create
 // request.
-func shown(i *terdutapi.CreatedIntegration) terdutapi.Integration {
+func withoutKey(i *terdutapi.CreatedIntegration) terdutapi.Integration {
 	return terdutapi.Integration{ID: i.ID, TeamID: i.TeamID, Kind: i.Kind, Name: i.Name, CreatedAt: i.CreatedAt}
 }
 
 func (d *state) integrations(team int64) []terdutapi.Integration {
 	out := []terdutapi.Integration{}
 	for _, i := range d.Integrations.list(func(i *terdutapi.CreatedIntegration) bool { return i.TeamID == team }) {
-		out = append(out, shown(&i))
+		out = append(out, withoutKey(&i))
 	}
 	return out
 }
 
-// freeIntegrationName returns a 409 error if another integration of the same team already has the given name.
-func (c *call) freeIntegrationName(name string) error {
+// checkIntegrationName returns a 409 error if another integration of the same team already has the given name.
+func (c *call) checkIntegrationName(name string) error {
 	taken := func(i *terdutapi.CreatedIntegration) bool {
 		return i.TeamID == c.id("teamID") && i.Name == name && i.ID != c.id("integrationID")
 	}
 	if c.Integrations.find(taken) != nil {
-		return refuse(http.StatusConflict, "an integration of that name exists")
+		return reject(http.StatusConflict, "an integration of that name exists")
 	}
 	return nil
 }
 
 func createIntegration(c *call, r terdutapi.CreateIntegrationRequest) (any, error) {
 	name := c.fold(r.Name)
-	if err := c.freeIntegrationName(name); err != nil {
+	if err := c.checkIntegrationName(name); err != nil {
 		return nil, err
 	}
 	id, key := c.Integrations.next(), c.issue()
@@ -166,12 +166,12 @@ func createIntegration(c *call, r terdutapi.CreateIntegrationRequest) (any, erro
 
 func renameIntegration(c *call, r terdutapi.RenameIntegrationRequest) (any, error) {
 	name := c.fold(r.Name)
-	if err := c.freeIntegrationName(name); err != nil {
+	if err := c.checkIntegrationName(name); err != nil {
 		return nil, err
 	}
 	integration := c.Integrations.Rows[c.id("integrationID")]
 	integration.Name = name
-	return shown(integration), nil
+	return withoutKey(integration), nil
 }
 
 func deleteIntegration(c *call) (any, error) {

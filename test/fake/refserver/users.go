@@ -30,7 +30,7 @@ func (c *call) newKey(owner int64, name string) *terdutapi.CreatedAPIKey {
 
 func bootstrap(c *call, r terdutapi.BootstrapRequest) (any, error) {
 	if len(c.Users.Rows) > 0 {
-		return nil, refuse(http.StatusForbidden, "already bootstrapped")
+		return nil, reject(http.StatusForbidden, "already bootstrapped")
 	}
 	user := c.newUser(r.Username, r.Email)
 	return terdutapi.BootstrapResult{User: *user, Key: c.newKey(user.ID, "bootstrap").Key}, nil
@@ -43,14 +43,14 @@ func (c *call) newUser(name, email string) *terdutapi.User {
 
 func createUser(c *call, r terdutapi.CreateUserRequest) (any, error) {
 	if c.Users.find(func(u *terdutapi.User) bool { return u.Username == r.Username }) != nil {
-		return nil, refuse(http.StatusConflict, "a user of that name exists")
+		return nil, reject(http.StatusConflict, "a user of that name exists")
 	}
 	return c.newUser(r.Username, r.Email), nil
 }
 
 func getMe(c *call) (any, error) {
 	if c.caller == nil {
-		return nil, refuse(http.StatusNotFound, "the key of Admin has no user")
+		return nil, reject(http.StatusNotFound, "the key of Admin has no user")
 	}
 	return terdutapi.Me{User: *c.caller}, nil
 }
@@ -96,10 +96,10 @@ func listServiceAccounts(c *call) (any, error) {
 
 func createServiceAccount(c *call, r terdutapi.CreateServiceAccountRequest) (any, error) {
 	if c.Accounts.find(func(a *terdutapi.ServiceAccount) bool { return a.Name == r.Name }) != nil {
-		return nil, refuse(http.StatusConflict, "a service account of that name exists")
+		return nil, reject(http.StatusConflict, "a service account of that name exists")
 	}
 	if r.TeamID != nil && c.Teams.Rows[*r.TeamID] == nil {
-		return nil, refuse(http.StatusUnprocessableEntity, "team_id %d is no team", *r.TeamID)
+		return nil, reject(http.StatusUnprocessableEntity, "team_id %d is no team", *r.TeamID)
 	}
 	user := c.newUser(r.Name, "")
 	c.Accounts.put(user.ID, terdutapi.ServiceAccount{ID: user.ID, Name: r.Name, TeamID: r.TeamID, CreatedAt: user.CreatedAt})

@@ -41,7 +41,7 @@ func inText(text, source string) (commands []Command) {
 			return commands
 		}
 		start := from + match[0]
-		from = start + length(text[start:])
+		from = start + commandLength(text[start:])
 		sentences := boundary.Split(text[:start], -1)
 		about := sentences[len(sentences)-1] + comment.FindString(text[from:])
 		commands = append(commands, Command{
@@ -51,8 +51,8 @@ func inText(text, source string) (commands []Command) {
 	}
 }
 
-// length returns the length of the command at the start of a text. Characters inside quotes never end the command.
-func length(text string) int {
+// commandLength returns the length of the command at the start of a text. Characters inside quotes never end the command.
+func commandLength(text string) int {
 	var quote byte
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; {

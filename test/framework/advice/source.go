@@ -28,7 +28,7 @@ type Sample func(expression string) string
 func InSource(root string, sample Sample, directories ...string) (commands []Command, err error) {
 	s := &source{
 		root: root, sample: sample, positions: token.NewFileSet(),
-		packages: map[string]*types.Package{}, files: map[string][]*ast.File{}, definitions: map[types.Object]ast.Expr{},
+		packages: map[string]*types.Package{}, files: map[string][]*ast.File{}, initializers: map[types.Object]ast.Expr{},
 		info: &types.Info{
 			Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{},
 		},
@@ -54,9 +54,9 @@ type source struct {
 	// packages and files are keyed by directory.
 	packages map[string]*types.Package
 	files    map[string][]*ast.File
-	// definitions maps each local variable to the expression that initializes it.
-	definitions map[types.Object]ast.Expr
-	commands    []Command
+	// initializers maps each local variable to the expression that initializes it.
+	initializers map[types.Object]ast.Expr
+	commands     []Command
 }
 
 // search collects the commands from the Go package in a directory. It ignores directories without Go files.
@@ -158,7 +158,7 @@ func (s *source) define(assignment *ast.AssignStmt) {
 	}
 	for i, left := range assignment.Lhs {
 		if name, ok := left.(*ast.Ident); ok && s.info.Defs[name] != nil {
-			s.definitions[s.info.Defs[name]] = assignment.Rhs[i]
+			s.initializers[s.info.Defs[name]] = assignment.Rhs[i]
 		}
 	}
 }
@@ -178,8 +178,8 @@ func (s *source) text(expression ast.Expr) string {
 	case *ast.BinaryExpr:
 		return s.text(e.X) + s.text(e.Y)
 	case *ast.Ident:
-		if definition := s.definitions[s.info.Uses[e]]; definition != nil {
-			return s.text(definition)
+		if initializer := s.initializers[s.info.Uses[e]]; initializer != nil {
+			return s.text(initializer)
 		}
 	case *ast.CallExpr:
 		if types.ExprString(e.Fun) == "fmt.Sprintf" {

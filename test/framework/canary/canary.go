@@ -13,9 +13,9 @@ import (
 	"sync"
 )
 
-// shortest is the minimum length in bytes of a secret value to search for. Shorter values would match unrelated text by
+// minLength is the minimum length in bytes of a secret value to search for. Shorter values would match unrelated text by
 // chance.
-const shortest = 12
+const minLength = 12
 
 // window is the length in bytes of the prefix by which search patterns are indexed.
 const window = 8
@@ -32,7 +32,7 @@ type Values struct {
 // ignored.
 func (v *Values) Add(source string, value []byte) {
 	value = bytes.TrimSpace(value)
-	if len(value) < shortest {
+	if len(value) < minLength {
 		return
 	}
 	v.mu.Lock()
@@ -125,16 +125,16 @@ func forms(value string) map[string]string {
 	add("in hexadecimal", hex.EncodeToString([]byte(value)))
 	for _, encoding := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
 		for before := range 3 {
-			add("in base64", within(encoding, value, before))
+			add("in base64", embeddedBase64(encoding, value, before))
 		}
 	}
 	return out
 }
 
-// within returns the base64 characters that represent a value when it is embedded in longer data. The before parameter
+// embeddedBase64 returns the base64 characters that represent a value when it is embedded in longer data. The before parameter
 // is the number of preceding bytes, modulo three. The characters at either end that also depend on the surrounding
 // bytes are omitted.
-func within(encoding *base64.Encoding, value string, before int) string {
+func embeddedBase64(encoding *base64.Encoding, value string, before int) string {
 	const byteBits, charBits = 8, 6
 	text := encoding.EncodeToString(append(make([]byte, before), value...))
 	first := (before*byteBits + charBits - 1) / charBits

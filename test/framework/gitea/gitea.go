@@ -85,7 +85,7 @@ func StartAt(ctx context.Context, host string) (_ *Gitea, err error) {
 	if g.dir, err = os.MkdirTemp("", "terdut-gitea-"); err != nil {
 		return nil, fmt.Errorf("start Gitea: %w", err)
 	}
-	if err = g.fill(ctx); err == nil {
+	if err = g.prepareDirectory(ctx); err == nil {
 		err = g.Up(ctx)
 	}
 	if err == nil {
@@ -97,9 +97,9 @@ func StartAt(ctx context.Context, host string) (_ *Gitea, err error) {
 	return g, nil
 }
 
-// fill prepares the server's directory. It copies the Gitea binary and its templates there, so that the user who runs
+// prepareDirectory prepares the server's directory. It copies the Gitea binary and its templates there, so that the user who runs
 // Gitea can read them, and writes the configuration file.
-func (g *Gitea) fill(ctx context.Context) error {
+func (g *Gitea) prepareDirectory(ctx context.Context) error {
 	program, err := programs.Path("gitea")
 	if err != nil {
 		return err
@@ -189,8 +189,8 @@ func (g *Gitea) Stop() error {
 	return os.RemoveAll(g.dir)
 }
 
-// administrator creates the administrator account, and stores its API token in g.Token.
-func (g *Gitea) administrator() error {
+// createAdministrator creates the administrator account, and stores its API token in g.Token.
+func (g *Gitea) createAdministrator() error {
 	create, err := g.command("administrator", "admin", "user", "create", "--admin", "--username", "administrator", "--random-password",
 		"--email", "administrator@example.com", "--access-token", "--access-token-scopes", "all")
 	if err != nil {

@@ -50,27 +50,27 @@ func (g *Gitea) call(ctx context.Context, user, method, path string, in, out any
 		if err != nil {
 			return err
 		}
-		answer, err := io.ReadAll(response.Body)
+		responseBody, err := io.ReadAll(response.Body)
 		_ = response.Body.Close()
 		switch {
 		case err != nil:
 			return fmt.Errorf("%s %s: %w", method, path, err)
-		case response.StatusCode == http.StatusMethodNotAllowed && bytes.Contains(answer, []byte("try again later")):
+		case response.StatusCode == http.StatusMethodNotAllowed && bytes.Contains(responseBody, []byte("try again later")):
 			// Gitea is still checking whether the pull request can be merged.
 			<-ticker.C
 		case response.StatusCode >= http.StatusMultipleChoices:
-			return fmt.Errorf("%s %s: %s: %s", method, path, response.Status, answer)
+			return fmt.Errorf("%s %s: %s: %s", method, path, response.Status, responseBody)
 		case out == nil:
 			return nil
 		default:
-			return json.Unmarshal(answer, out)
+			return json.Unmarshal(responseBody, out)
 		}
 	}
 }
 
 // populate creates the administrator, the organization and the organization's team.
 func (g *Gitea) populate(ctx context.Context) error {
-	if err := g.administrator(); err != nil {
+	if err := g.createAdministrator(); err != nil {
 		return err
 	}
 	if err := g.call(ctx, "", http.MethodPost, "orgs", object{"username": Organization}, nil); err != nil {
@@ -120,9 +120,9 @@ func (g *Gitea) Push(ctx context.Context, repository, branch string, files map[s
 	for path, content := range files {
 		changes = append(changes, object{"operation": "upload", "path": path, "content": []byte(content)})
 	}
-	var answer struct{ Commit struct{ SHA string } }
-	err := g.call(ctx, "", http.MethodPost, "repos/"+repository+"/contents", object{"branch": branch, "files": changes}, &answer)
-	return answer.Commit.SHA, err
+	var responseBody struct{ Commit struct{ SHA string } }
+	err := g.call(ctx, "", http.MethodPost, "repos/"+repository+"/contents", object{"branch": branch, "files": changes}, &responseBody)
+	return responseBody.Commit.SHA, err
 }
 
 // CloneURL returns the URL from which a repository can be cloned without authentication.

@@ -100,7 +100,7 @@ func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 	}
 	// PostgreSQL does not run as root, so switch to the postgres user.
 	if os.Geteuid() == 0 {
-		if err = p.giveAway(); err != nil {
+		if err = p.switchToPostgresUser(); err != nil {
 			return nil, err
 		}
 	}
@@ -115,9 +115,9 @@ func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 	return p, p.run(ctx, initialPrivileges()...)
 }
 
-// giveAway makes the postgres operating system user the owner of the server's directory, and configures later commands
+// switchToPostgresUser makes the postgres operating system user the owner of the server's directory, and configures later commands
 // to run as that user.
-func (p *Postgres) giveAway() error {
+func (p *Postgres) switchToPostgresUser() error {
 	account, err := user.Lookup(superuser)
 	if err != nil {
 		return err

@@ -46,14 +46,14 @@ const (
 	// parallel is the number of tests in a package that run at the same time. It is high because the tests spend most
 	// of their time waiting.
 	parallel = "16"
-	// patience is the default timeout for a test's assertions. Most changes take about a second on an idle machine. The
+	// waitTimeout is the default timeout for a test's assertions. Most changes take about a second on an idle machine. The
 	// timeout is longer than any of the intervals at which the operator polls.
-	patience = 90 * time.Second
-	// poll is the interval at which waiting tests check their condition. It is long enough that they do not overload
+	waitTimeout = 90 * time.Second
+	// pollInterval is the interval at which waiting tests check their condition. It is long enough that they do not overload
 	// the API server.
-	poll = 200 * time.Millisecond
-	// shutdown is the graceful shutdown timeout of an operator under test.
-	shutdown = 3 * time.Second
+	pollInterval = 200 * time.Millisecond
+	// shutdownTimeout is the graceful shutdown timeout of an operator under test.
+	shutdownTimeout = 3 * time.Second
 )
 
 // Resync is the default value of the operator's --resync flag, which the integration tests also use. It is far longer
@@ -84,8 +84,8 @@ type Env struct {
 // to enable; see [Start].
 func Main(m *testing.M, setUp func(*Env) error, kube ...string) {
 	flag.Parse()
-	gomega.SetDefaultEventuallyTimeout(patience)
-	gomega.SetDefaultEventuallyPollingInterval(poll)
+	gomega.SetDefaultEventuallyTimeout(waitTimeout)
+	gomega.SetDefaultEventuallyPollingInterval(pollInterval)
 	ctrl.SetLogger(Logger(io.Discard))
 	// client-go logs through klog, for example when the API server rejects an Event.
 	klog.SetLogger(ctrl.Log)
@@ -243,7 +243,7 @@ func (e *Env) StartNeighbours(add func(ctrl.Manager) error) error {
 func (e *Env) run(config *rest.Config, options ctrl.Options, register func(context.Context, ctrl.Manager) error) (func() error, error) {
 	options.Metrics = metricsserver.Options{BindAddress: "0"}
 	options.Controller.SkipNameValidation = ptr.To(true)
-	options.GracefulShutdownTimeout = ptr.To(shutdown)
+	options.GracefulShutdownTimeout = ptr.To(shutdownTimeout)
 	mgr, err := controllers.NewManager(config, options)
 	if err != nil {
 		return nil, fmt.Errorf("set up a manager: %w", err)
@@ -255,7 +255,7 @@ func (e *Env) run(config *rest.Config, options ctrl.Options, register func(conte
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- mgr.Start(ctx) }()
-	var asked atomic.Bool
+	var stoppedByCaller atomic.Bool
 	stop := sync.OnceValue(func() error {
 		cancel()
 		return <-ended
@@ -264,13 +264,13 @@ func (e *Env) run(config *rest.Config, options ctrl.Options, register func(conte
 	defer e.mu.Unlock()
 	e.stops = append(e.stops, func() error {
 		// If the caller has already stopped this manager, it has received the error, so do not report it again.
-		if asked.Load() {
+		if stoppedByCaller.Load() {
 			return nil
 		}
 		return stop()
 	})
 	return func() error {
-		asked.Store(true)
+		stoppedByCaller.Store(true)
 		return stop()
 	}, nil
 }

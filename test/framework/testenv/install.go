@@ -105,8 +105,8 @@ func (e *Env) abandon(namespace string) error {
 			return err
 		}
 		err := meta.EachListItem(list, func(o runtime.Object) error {
-			release := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))
-			return client.IgnoreNotFound(e.Admin.Patch(ctx, o.(client.Object), release))
+			removeFinalizers := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))
+			return client.IgnoreNotFound(e.Admin.Patch(ctx, o.(client.Object), removeFinalizers))
 		})
 		if err != nil {
 			return err

@@ -15,13 +15,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/logging"
 )
 
-// text is an in-memory log buffer. It is safe for concurrent use.
-type text struct {
+// logBuffer is an in-memory log buffer. It is safe for concurrent use.
+type logBuffer struct {
 	mu sync.Mutex
 	b  bytes.Buffer
 }
 
-func (t *text) Write(p []byte) (int, error) {
+func (t *logBuffer) Write(p []byte) (int, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.b.Write(p)
@@ -29,7 +29,7 @@ func (t *text) Write(p []byte) (int, error) {
 
 // about returns the log lines that contain at least one of the given words, with stack traces removed. If no words are
 // given, it returns the whole log.
-func (t *text) about(words ...string) []byte {
+func (t *logBuffer) about(words ...string) []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if len(words) == 0 {
@@ -46,7 +46,7 @@ func (t *text) about(words ...string) []byte {
 }
 
 // logged collects the output of all loggers that Logger has created.
-var logged = &text{}
+var logged = &logBuffer{}
 
 // Logger returns the operator's logger, set to the debug level. It writes to out, and also keeps a copy in memory that
 // is searched for leaked secrets at the end of the suite.

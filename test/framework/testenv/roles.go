@@ -32,7 +32,7 @@ func (e *Env) BindIn(ctx context.Context, namespace string) error {
 	if err := e.Admin.Create(ctx, binding); err != nil {
 		return fmt.Errorf("bind the Role of a watched namespace: %w", err)
 	}
-	return e.waitForRights(ctx, namespace, true)
+	return e.waitForPermissions(ctx, namespace, true)
 }
 
 // Unbind revokes the cluster-wide permissions of the operator's user by deleting its ClusterRoleBinding. It waits until
@@ -41,13 +41,13 @@ func (e *Env) Unbind(ctx context.Context) error {
 	if err := e.Admin.Delete(ctx, &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: operatorName}}); err != nil {
 		return fmt.Errorf("take the operator's rights: %w", err)
 	}
-	return e.waitForRights(ctx, "default", false)
+	return e.waitForPermissions(ctx, "default", false)
 }
 
-// waitForRights waits until a change of the operator's role bindings has taken effect. It polls until the operator's
+// waitForPermissions waits until a change of the operator's role bindings has taken effect. It polls until the operator's
 // permission to list Secrets in the namespace equals the want argument.
-func (e *Env) waitForRights(ctx context.Context, namespace string, want bool) error {
-	return wait.PollUntilContextTimeout(ctx, poll, patience, true, func(ctx context.Context) (bool, error) {
+func (e *Env) waitForPermissions(ctx context.Context, namespace string, want bool) error {
+	return wait.PollUntilContextTimeout(ctx, pollInterval, waitTimeout, true, func(ctx context.Context) (bool, error) {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 			User:               operatorName,
 			ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: namespace, Verb: "list", Resource: "secrets"},

@@ -51,8 +51,8 @@ func watchSecrets(config *rest.Config) (*secrets, error) {
 		ListerWatcher: cache.NewListWatchFromClient(core.RESTClient(), "secrets", corev1.NamespaceAll, fields.Everything()),
 		ObjectType:    &corev1.Secret{},
 		Handler: cache.ResourceEventHandlerFuncs{
-			AddFunc:    func(o any) { s.learn(o.(*corev1.Secret)) },
-			UpdateFunc: func(_, o any) { s.learn(o.(*corev1.Secret)) },
+			AddFunc:    func(o any) { s.collect(o.(*corev1.Secret)) },
+			UpdateFunc: func(_, o any) { s.collect(o.(*corev1.Secret)) },
 		},
 	})
 	ctx, cancel := context.WithCancel(context.Background())
@@ -62,7 +62,7 @@ func watchSecrets(config *rest.Config) (*secrets, error) {
 		cancel()
 		running.Wait()
 	}
-	starting, started := context.WithTimeout(ctx, patience)
+	starting, started := context.WithTimeout(ctx, waitTimeout)
 	defer started()
 	if !cache.WaitForCacheSync(starting.Done(), informer.HasSynced) {
 		s.stop()
@@ -71,9 +71,9 @@ func watchSecrets(config *rest.Config) (*secrets, error) {
 	return s, nil
 }
 
-// learn adds the values of a Secret to the collection. It skips the keys that contain URLs, host names and user names,
+// collect adds the values of a Secret to the collection. It skips the keys that contain URLs, host names and user names,
 // which are not confidential.
-func (s *secrets) learn(secret *corev1.Secret) {
+func (s *secrets) collect(secret *corev1.Secret) {
 	for key, value := range secret.Data {
 		if !slices.Contains([]string{v1alpha1.URLKey, v1alpha1.InternalURLKey, "host", "username"}, key) {
 			s.Add(fmt.Sprintf("%s in Secret %s/%s", key, secret.Namespace, secret.Name), value)

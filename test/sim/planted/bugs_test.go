@@ -9,7 +9,7 @@ func TestSeeds(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, s := range bugs {
-		if _, err := s.sow(root); err != nil {
+		if _, err := s.plantedSource(root); err != nil {
 			t.Error(err)
 		}
 	}

@@ -24,7 +24,7 @@ type builder struct {
 
 func newBuilder(root, scratch string, bugs []bug) (*builder, error) {
 	for i := range bugs {
-		if _, err := bugs[i].sow(root); err != nil {
+		if _, err := bugs[i].plantedSource(root); err != nil {
 			return nil, err
 		}
 	}
@@ -40,9 +40,9 @@ func (b *builder) directoryOf(s *bug) string {
 func (b *builder) testsFor(ctx context.Context, s *bug) (program string, err error) {
 	directory := b.directoryOf(s)
 	if slices.Contains(b.alone, s.Name) {
-		changed, sowErr := s.sow(b.root)
-		if sowErr != nil {
-			return "", sowErr
+		changed, plantErr := s.plantedSource(b.root)
+		if plantErr != nil {
+			return "", plantErr
 		}
 		return b.build(ctx, directory, "alone", overlay{filepath.Join(b.root, s.File): changed})
 	}

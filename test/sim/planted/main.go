@@ -80,9 +80,9 @@ func run(ctx context.Context, only string, quick bool) error {
 	}
 	survived := 0
 	for _, s := range bugs {
-		by, playErr := s.play(ctx, b)
-		if playErr != nil {
-			return playErr
+		by, runErr := s.runTests(ctx, b)
+		if runErr != nil {
+			return runErr
 		}
 		if by == "" {
 			survived++
@@ -101,16 +101,16 @@ func run(ctx context.Context, only string, quick bool) error {
 
 var failure = regexp.MustCompile(`--- FAIL: \S+/.*\n.*`)
 
-// play runs the tests with the bug planted and returns the first test failure. It returns an empty string if the tests
+// runTests runs the tests with the bug planted and returns the first test failure. It returns an empty string if the tests
 // pass.
-func (s *bug) play(ctx context.Context, b *builder) (string, error) {
+func (s *bug) runTests(ctx context.Context, b *builder) (string, error) {
 	program, err := b.testsFor(ctx, s)
 	if err != nil {
 		return "", err
 	}
 	test := exec.CommandContext(ctx, program, "-test.failfast", "-test.timeout=1h")
 	test.Dir = b.directoryOf(s)
-	test.Env = append(os.Environ(), variable+"="+s.Name)
+	test.Env = append(os.Environ(), bugEnvVar+"="+s.Name)
 	if s.FoundBy != "" {
 		test.Args = append(test.Args, "-test.run", s.FoundBy)
 		test.Env = append(test.Env, "FULL=1")
@@ -122,8 +122,8 @@ func (s *bug) play(ctx context.Context, b *builder) (string, error) {
 	return "", fmt.Errorf("play %s: %w\n%s", s.Name, err, out)
 }
 
-// sow returns the contents of the bug's source file with the bug planted in it.
-func (s *bug) sow(root string) ([]byte, error) {
+// plantedSource returns the contents of the bug's source file with the bug planted in it.
+func (s *bug) plantedSource(root string) ([]byte, error) {
 	content, err := os.ReadFile(filepath.Join(root, s.File))
 	if err != nil {
 		return nil, err

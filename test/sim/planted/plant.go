@@ -13,8 +13,8 @@ import (
 	"strings"
 )
 
-// variable is the environment variable that selects the active bug in a test binary that contains several bugs.
-const variable = "PLANTED_BUG"
+// bugEnvVar is the environment variable that selects the active bug in a test binary that contains several bugs.
+const bugEnvVar = "PLANTED_BUG"
 
 // overlay maps the absolute path of a source file to the content that replaces it during a build.
 type overlay map[string][]byte
@@ -53,7 +53,7 @@ func plantTogether(root string, bugs []bug) (files overlay, alone []string, err 
 		}
 		mutants[path] = append(mutants[path], m)
 		files[filepath.Join(filepath.Dir(path), "planted.go")] = fmt.Appendf(nil,
-			"package %s\n\nimport \"os\"\n\nvar plantedBug = os.Getenv(%q)\n", parsed.Name.Name, variable)
+			"package %s\n\nimport \"os\"\n\nvar plantedBug = os.Getenv(%q)\n", parsed.Name.Name, bugEnvVar)
 	}
 	for path, all := range mutants {
 		// Insert from the end of the file to the start, so that the remaining offsets stay valid.

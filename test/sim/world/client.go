@@ -223,24 +223,24 @@ func (c *Client) Apply(ctx context.Context, config runtime.ApplyConfiguration, o
 	if isUnstructured {
 		sent = into.UnstructuredContent()
 	}
-	content, err := received(sent)
+	content, err := jsonRoundTrip(sent)
 	if err != nil {
 		return err
 	}
 	intent := &unstructured.Unstructured{Object: content.(map[string]any)}
 	// The write takes the object's kind and name from this variable, and then overwrites it with the response.
-	answer := &unstructured.Unstructured{Object: intent.Object}
-	err = c.write(ctx, "apply", "", answer, o.FieldManager, func(w *write) (*version, error) {
+	response := &unstructured.Unstructured{Object: intent.Object}
+	err = c.write(ctx, "apply", "", response, o.FieldManager, func(w *write) (*version, error) {
 		return w.apply(intent, o.Force != nil && *o.Force)
 	})
 	if err != nil {
 		return err
 	}
 	if isUnstructured {
-		into.SetUnstructuredContent(answer.Object)
+		into.SetUnstructuredContent(response.Object)
 		return nil
 	}
-	raw, err := json.Marshal(answer)
+	raw, err := json.Marshal(response)
 	if err != nil {
 		return err
 	}
@@ -263,11 +263,11 @@ func (c *Client) write(
 	}
 	w := &write{World: c.World, kind: k, verb: verb, id: ID{k.Kind, client.ObjectKeyFromObject(obj)}, status: sub != "", manager: cmp.Or(manager, c.Manager, "unnamed")}
 	return c.send(ctx, fmt.Sprintf("%s %s%s %s", verb, k.Kind, sub, w.id.NamespacedName), func() error {
-		answer, err := do(w)
-		if err != nil || answer == nil {
+		response, err := do(w)
+		if err != nil || response == nil {
 			return err
 		}
-		return answer.copyInto(obj)
+		return response.copyInto(obj)
 	})
 }
 

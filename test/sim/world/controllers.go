@@ -18,38 +18,38 @@ import (
 //   - A deleted PersistentVolumeClaim loses its protection finalizer once no pod uses it.
 func (w *World) Step() {
 	all := w.Objects()
-	owners, going := map[types.UID]*unstructured.Unstructured{}, map[string]bool{}
+	owners, terminating := map[types.UID]*unstructured.Unstructured{}, map[string]bool{}
 	for _, o := range all {
 		owners[o.GetUID()] = o
 		if o.GetKind() == "Namespace" && o.GetDeletionTimestamp() != nil {
-			going[o.GetName()] = true
+			terminating[o.GetName()] = true
 		}
 	}
-	waits, full := map[types.UID]bool{}, map[string]bool{}
+	blocked, nonEmpty := map[types.UID]bool{}, map[string]bool{}
 	for _, o := range all {
-		full[o.GetNamespace()] = true
+		nonEmpty[o.GetNamespace()] = true
 		references := o.GetOwnerReferences()
-		staying := slices.DeleteFunc(slices.Clone(references), func(ref metav1.OwnerReference) bool {
+		remaining := slices.DeleteFunc(slices.Clone(references), func(ref metav1.OwnerReference) bool {
 			return owners[ref.UID] == nil || inForeground(owners[ref.UID])
 		})
-		orphan := len(references) > 0 && len(staying) == 0
+		orphan := len(references) > 0 && len(remaining) == 0
 		for _, ref := range references {
-			waits[ref.UID] = waits[ref.UID] || ref.BlockOwnerDeletion != nil && *ref.BlockOwnerDeletion
+			blocked[ref.UID] = blocked[ref.UID] || ref.BlockOwnerDeletion != nil && *ref.BlockOwnerDeletion
 		}
-		if orphan || going[o.GetNamespace()] {
+		if orphan || terminating[o.GetNamespace()] {
 			must(w.to(o).remove(&client.DeleteOptions{}))
-		} else if len(staying) < len(references) {
+		} else if len(remaining) < len(references) {
 			next := w.latest(IDOf(o)).draft()
-			next.SetOwnerReferences(staying)
+			next.SetOwnerReferences(remaining)
 			_, err := w.to(o).update(next)
 			must(err)
 		}
 	}
 	for _, o := range all {
 		switch {
-		case o.GetKind() == "Namespace" && going[o.GetName()] && !full[o.GetName()]:
+		case o.GetKind() == "Namespace" && terminating[o.GetName()] && !nonEmpty[o.GetName()]:
 			w.put(IDOf(o), nil)
-		case inForeground(o) && !waits[o.GetUID()]:
+		case inForeground(o) && !blocked[o.GetUID()]:
 			w.removeFinalizer(o, metav1.FinalizerDeleteDependents)
 		}
 	}

@@ -30,9 +30,9 @@ func sameMap(a, b any) bool {
 	return isMap && otherIsMap && reflect.ValueOf(one).UnsafePointer() == reflect.ValueOf(other).UnsafePointer()
 }
 
-// received returns a deep copy of a value as a server would decode it from a JSON request. To save time, it marshals
+// jsonRoundTrip returns a deep copy of a value as a server would decode it from a JSON request. To save time, it marshals
 // only the values that a round trip through JSON could change, and copies the others directly.
-func received(value any) (out any, err error) {
+func jsonRoundTrip(value any) (out any, err error) {
 	switch value := value.(type) {
 	case nil, bool, int64:
 		return value, nil
@@ -46,7 +46,7 @@ func received(value any) (out any, err error) {
 		}
 		fields := make(map[string]any, len(value))
 		for name, field := range value {
-			if fields[name], err = received(field); err != nil {
+			if fields[name], err = jsonRoundTrip(field); err != nil {
 				return nil, err
 			}
 		}
@@ -57,7 +57,7 @@ func received(value any) (out any, err error) {
 		}
 		items := make([]any, len(value))
 		for i, item := range value {
-			if items[i], err = received(item); err != nil {
+			if items[i], err = jsonRoundTrip(item); err != nil {
 				return nil, err
 			}
 		}

@@ -92,9 +92,9 @@ var known = sync.OnceValue(func() *catalogue {
 			}
 		}
 	}
-	definitions, err := crd.All()
+	crds, err := crd.All()
 	must(err)
-	for _, u := range definitions {
+	for _, u := range crds {
 		d := &apiextensionsv1.CustomResourceDefinition{}
 		must(runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, d))
 		version := d.Spec.Versions[0]

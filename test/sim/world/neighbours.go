@@ -51,7 +51,7 @@ func (w *World) Provide(owner *unstructured.Unstructured, children ...client.Obj
 			o := &unstructured.Unstructured{Object: content}
 			o.SetGroupVersionKind(gvk)
 			o.SetOwnerReferences(owners)
-			fromText(o)
+			convertStringData(o)
 			protectClaim(o)
 			w.Insert(o)
 		case len(live.GetOwnerReferences()) == 0:

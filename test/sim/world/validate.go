@@ -43,18 +43,18 @@ func ValidateSpec(before, after *unstructured.Unstructured) field.ErrorList {
 	v := k.validator()
 	path := field.NewPath("spec")
 	spec := runtime.DeepCopyJSONValue(after.Object["spec"])
-	wrong := validation.ValidateCustomResource(path, spec, v.schema)
+	errs := validation.ValidateCustomResource(path, spec, v.schema)
 	tracking := structural.UnknownFieldPathOptions{TrackUnknownFieldPaths: true}
 	for _, unknown := range pruning.PruneWithOptions(spec, v.structure, false, tracking) {
-		wrong = append(wrong, field.Forbidden(path.Child(unknown), "unknown field"))
+		errs = append(errs, field.Forbidden(path.Child(unknown), "unknown field"))
 	}
-	if len(wrong) > 0 {
-		return wrong
+	if len(errs) > 0 {
+		return errs
 	}
 	var old any
 	if before != nil {
 		old = before.Object["spec"]
 	}
-	wrong, _ = v.rules.Validate(context.Background(), path, v.structure, spec, old, celconfig.RuntimeCELCostBudget)
-	return wrong
+	errs, _ = v.rules.Validate(context.Background(), path, v.structure, spec, old, celconfig.RuntimeCELCostBudget)
+	return errs
 }

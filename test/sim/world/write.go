@@ -218,7 +218,7 @@ func (w *write) check(live *version, uid types.UID, resourceVersion string) erro
 func (w *write) store(live *version, next *object) (*version, error) {
 	metadata := next.metadata()
 	if live == nil {
-		if err := w.admits(); err != nil {
+		if err := w.checkNamespace(); err != nil {
 			return nil, err
 		}
 		delete(metadata, "deletionTimestamp")
@@ -238,8 +238,8 @@ func (w *write) store(live *version, next *object) (*version, error) {
 	}
 	w.defaults.set(next.Object)
 	setStrategy(next.Unstructured)
-	fromText(next.Unstructured)
-	if err := w.refuses(live.content(), next.Unstructured); err != nil {
+	convertStringData(next.Unstructured)
+	if err := w.validateChange(live.content(), next.Unstructured); err != nil {
 		return nil, err
 	}
 	if w.Admit != nil {
@@ -266,8 +266,8 @@ func (w *write) store(live *version, next *object) (*version, error) {
 	return stored, nil
 }
 
-// admits returns an error if an object cannot be created because its namespace does not exist or is being deleted.
-func (w *write) admits() error {
+// checkNamespace returns an error if an object cannot be created because its namespace does not exist or is being deleted.
+func (w *write) checkNamespace() error {
 	if !w.namespaced {
 		return nil
 	}
@@ -283,23 +283,23 @@ func (w *write) admits() error {
 	return err
 }
 
-// refuses implements two validation rules of the real API server that the operator could violate when it changes an
+// validateChange implements two validation rules of the real API server that the operator could violate when it changes an
 // existing object:
 //   - A finalizer cannot be added to an object that is being deleted.
 //   - A Deployment with the Recreate strategy cannot have rollingUpdate settings, which may be left over from the
 //     default strategy.
-func (w *write) refuses(live, next *unstructured.Unstructured) error {
-	var wrong field.ErrorList
+func (w *write) validateChange(live, next *unstructured.Unstructured) error {
+	var errs field.ErrorList
 	if next.GetDeletionTimestamp() != nil && slices.ContainsFunc(next.GetFinalizers(), func(f string) bool { return !slices.Contains(live.GetFinalizers(), f) }) {
-		wrong = append(wrong, field.Forbidden(field.NewPath("metadata", "finalizers"), "no new finalizers can be added if the object is being deleted"))
+		errs = append(errs, field.Forbidden(field.NewPath("metadata", "finalizers"), "no new finalizers can be added if the object is being deleted"))
 	}
 	if strategy, _, _ := unstructured.NestedMap(next.Object, "spec", "strategy"); strategy["type"] == "Recreate" && strategy["rollingUpdate"] != nil {
-		wrong = append(wrong, field.Forbidden(field.NewPath("spec", "strategy", "rollingUpdate"), "may not be specified when strategy `type` is 'Recreate'"))
+		errs = append(errs, field.Forbidden(field.NewPath("spec", "strategy", "rollingUpdate"), "may not be specified when strategy `type` is 'Recreate'"))
 	}
-	if len(wrong) == 0 {
+	if len(errs) == 0 {
 		return nil
 	}
-	return apierrors.NewInvalid(w.GroupKind(), w.id.Name, wrong)
+	return apierrors.NewInvalid(w.GroupKind(), w.id.Name, errs)
 }
 
 // setStrategy sets the default strategy of a Deployment.
@@ -313,8 +313,8 @@ func setStrategy(o *unstructured.Unstructured) {
 	}
 }
 
-// fromText moves the stringData of a Secret into its data, as the API server does. It ignores other kinds.
-func fromText(secret *unstructured.Unstructured) {
+// convertStringData moves the stringData of a Secret into its data, as the API server does. It ignores other kinds.
+func convertStringData(secret *unstructured.Unstructured) {
 	text, found, _ := unstructured.NestedStringMap(secret.Object, "stringData")
 	if !found || secret.GetKind() != "Secret" {
 		return
