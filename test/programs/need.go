@@ -12,13 +12,14 @@ import (
 // REQUIRE_PROGRAMS environment variable is set.
 func Need(t testing.TB, missing error) {
 	t.Helper()
-	switch {
-	case testing.Short():
+	if testing.Short() {
 		t.Skip("this runs an installed program: make test-all")
-	case missing == nil:
-	case os.Getenv("REQUIRE_PROGRAMS") != "":
-		t.Fatal(missing)
-	default:
-		t.Skip(missing)
 	}
+	if missing == nil {
+		return
+	}
+	if os.Getenv("REQUIRE_PROGRAMS") != "" {
+		t.Fatal(missing)
+	}
+	t.Skip(missing)
 }

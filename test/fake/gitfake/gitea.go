@@ -55,7 +55,10 @@ func (s *Server) serveGitea() {
 		"GET pulls/{number}/reviews": func(r *request) any {
 			var reviews []object
 			for i, v := range r.pull.reviews {
-				reviews = append(reviews, object{"user": object{"login": v.user}, "state": v.event, "commit_id": v.commit, "official": !r.pull.replaced(i)})
+				reviews = append(reviews, object{
+					"user": object{"login": v.user}, "state": v.event, "commit_id": v.commit,
+					"official": !r.pull.replaced(i),
+				})
 			}
 			return r.page(reviews)
 		},
@@ -66,7 +69,8 @@ func (s *Server) serveGitea() {
 // The fake keeps reporting the current merge base after later changes. If head is true, it also keeps reporting the
 // current head commit. In real Gitea, values that are stale when the pull request is merged are never updated.
 func (p *Pull) Lag(head bool) {
-	if p.recordedBase = p.Head.base; head {
+	p.recordedBase = p.Head.base
+	if head {
 		p.recorded = p.Head
 	}
 }
@@ -106,7 +110,10 @@ func (s *Server) servePulls(prefix string, duplicate int) {
 }
 
 func (p *Pull) pullRequest() object {
-	o := object{"number": p.Number, "html_url": p.url(), "state": p.State, "closed_at": p.endedAt, "head": object{"sha": p.Head.SHA, "ref": p.Branch, "label": p.Branch}}
+	o := object{
+		"number": p.Number, "html_url": p.url(), "state": p.State, "closed_at": p.endedAt,
+		"head": object{"sha": p.Head.SHA, "ref": p.Branch, "label": p.Branch},
+	}
 	if p.State == "merged" {
 		maps.Copy(o, object{"state": "closed", "merged": true, "merged_at": p.endedAt, "merged_by": object{"login": p.MergedBy}})
 		o["merge_commit_sha"] = p.merge.SHA

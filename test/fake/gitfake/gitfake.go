@@ -67,7 +67,10 @@ type review struct{ user, event, commit string }
 
 // New returns a server whose repository contains only a README.
 func New(repository, token string) *Server {
-	s := &Server{Repository: repository, Token: token, Branches: map[string]*Commit{}, commits: map[string]*Commit{}, mux: http.NewServeMux()}
+	s := &Server{
+		Repository: repository, Token: token,
+		Branches: map[string]*Commit{}, commits: map[string]*Commit{}, mux: http.NewServeMux(),
+	}
 	s.Branches["main"] = s.commit(&Commit{}, "Begin", map[string]string{"README.md": "hello"})
 	s.serveGitea()
 	s.serveGitHub("api.github.com")
@@ -125,7 +128,7 @@ func (s *Server) find(branch string) *Pull {
 // open creates a pull request for a branch. It returns nil if the branch does not exist or already has an open pull
 // request.
 func (s *Server) open(branch, body string) *Pull {
-	if p := s.find(branch); s.Branches[branch] == nil || p != nil && p.State == "open" {
+	if p := s.find(branch); s.Branches[branch] == nil || (p != nil && p.State == "open") {
 		return nil
 	}
 	s.Pulls = append(s.Pulls, &Pull{Number: int64(len(s.Pulls) + 1), State: "open", Branch: branch, Body: body, Head: s.Branches[branch]})

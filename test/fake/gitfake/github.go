@@ -65,7 +65,8 @@ func (s *Server) serveGitHub(root string) {
 			return []object{}
 		},
 		"GET pulls/{number}/reviews": func(r *request) any {
-			states, reviews := map[string]string{"APPROVED": "APPROVED", "COMMENT": "COMMENTED", "REQUEST_CHANGES": "CHANGES_REQUESTED"}, []object{}
+			states := map[string]string{"APPROVED": "APPROVED", "COMMENT": "COMMENTED", "REQUEST_CHANGES": "CHANGES_REQUESTED"}
+			reviews := []object{}
 			for _, v := range r.pull.reviews {
 				reviews = append(reviews, object{"user": object{"login": v.user}, "state": states[v.event], "commit_id": v.commit})
 			}

@@ -11,7 +11,9 @@ import (
 func (s *Server) serveGitLab() {
 	s.serve("/api/v4/", map[string]func(*request) any{"GET groups/approvers/members": func(*request) any { return []object{{"id": 7}} }})
 	s.serve("/api/v4/projects/{repository}/", map[string]func(*request) any{
-		"GET repository/files/{file}":         func(r *request) any { return object{"content": []byte(r.file), "last_commit_id": hash(r.file)} },
+		"GET repository/files/{file}": func(r *request) any {
+			return object{"content": []byte(r.file), "last_commit_id": hash(r.file)}
+		},
 		"GET repository/branches/{branch}":    branch,
 		"DELETE repository/branches/{branch}": s.deleteBranch,
 		"POST repository/commits":             s.commitActions,
@@ -102,7 +104,8 @@ func (s *Server) commitActions(r *request) any {
 
 func (p *Pull) mergeRequest() object {
 	return object{
-		"iid": p.Number, "web_url": p.url(), "state": strings.Replace(p.State, "open", "opened", 1), "sha": p.Head.SHA, "source_branch": p.Branch,
+		"iid": p.Number, "web_url": p.url(), "state": strings.Replace(p.State, "open", "opened", 1),
+		"sha": p.Head.SHA, "source_branch": p.Branch,
 		"source_project_id": 1, "target_project_id": 1, "merge_user": object{"username": p.MergedBy}, p.State + "_at": p.endedAt,
 		"diff_refs": object{"base_sha": p.Head.base.SHA},
 	}

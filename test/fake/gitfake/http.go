@@ -36,7 +36,8 @@ func (s *Server) RoundTrip(r *http.Request) (*http.Response, error) {
 		return nil, errors.New("connection refused")
 	}
 	w := httptest.NewRecorder()
-	if s.mux.ServeHTTP(w, r); w.Code != http.StatusNotModified {
+	s.mux.ServeHTTP(w, r)
+	if w.Code != http.StatusNotModified {
 		s.Counted++
 	}
 	return w.Result(), nil
@@ -54,7 +55,8 @@ func (s *Server) serve(prefix string, handlers map[string]func(*request) any) {
 			}
 			// Marshalling cannot fail, because responses contain only plain values.
 			body, _ := json.Marshal(response)
-			if w.Header().Set("ETag", hash(string(body), w.Header())); r.Header.Get("If-None-Match") == w.Header().Get("ETag") {
+			w.Header().Set("ETag", hash(string(body), w.Header()))
+			if r.Header.Get("If-None-Match") == w.Header().Get("ETag") {
 				w.WriteHeader(http.StatusNotModified)
 				return
 			}
@@ -72,7 +74,8 @@ func (s *Server) respond(r *request, handle func(*request) any) any {
 		r.pull = s.Pulls[n-1]
 	}
 	ref := r.URL.Query().Get("ref")
-	r.branch, r.file = s.Branches[r.PathValue("branch")], cmp.Or(s.Branches[ref], s.commits[ref], &Commit{}).Files[r.PathValue("file")]
+	r.branch = s.Branches[r.PathValue("branch")]
+	r.file = cmp.Or(s.Branches[ref], s.commits[ref], &Commit{}).Files[r.PathValue("file")]
 	for wildcard, found := range map[string]bool{
 		"repository": path.Join(r.PathValue("owner"), r.PathValue("repository")) == s.Repository,
 		"number":     r.pull != nil, "branch": r.branch != nil, "file": r.file != "",

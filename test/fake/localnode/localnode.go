@@ -73,8 +73,10 @@ func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result
 		running.Stop(podGrace)
 		delete(n.processes, request.NamespacedName)
 	}
+	if err != nil {
+		return ctrl.Result{}, client.IgnoreNotFound(err)
+	}
 	switch {
-	case err != nil:
 	case pod.DeletionTimestamp != nil:
 		err = neighbours.Remove(ctx, n, pod)
 	case pod.Spec.NodeName == "":
@@ -90,7 +92,7 @@ func (n *Node) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result
 func (n *Node) run(ctx context.Context, pod *corev1.Pod, running *podProcess) (ctrl.Result, error) {
 	restarts := pod.Spec.RestartPolicy != corev1.RestartPolicyNever
 	crashLoops := restarts && running != nil && running.ended() && running.restarts > 0 && time.Since(running.started) < n.Backoff
-	if running == nil || restarts && running.ended() && !crashLoops {
+	if running == nil || (restarts && running.ended() && !crashLoops) {
 		next, err := n.start(ctx, pod)
 		if err != nil {
 			return ctrl.Result{}, err

@@ -82,7 +82,7 @@ func resolveManually(c *call, incident *terdutapi.Incident) { c.resolve(incident
 func listIncidents(c *call) (any, error) {
 	status := terdutapi.IncidentStatus(c.request.URL.Query().Get("status"))
 	return c.Incidents.list(func(i *terdutapi.Incident) bool {
-		return i.Status == status || status == "" && i.Status != terdutapi.IncidentResolved
+		return i.Status == status || (status == "" && i.Status != terdutapi.IncidentResolved)
 	}), nil
 }
 

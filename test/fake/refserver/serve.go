@@ -43,7 +43,8 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request, route *routers.Ro
 	s.mu.Lock()
 	offered := s.capabilities
 	s.mu.Unlock()
-	isOff := slices.Contains(route.Operation.Tags, "service-accounts") && !offered.ServiceAccounts || r.Pattern == wire.GetMe && !offered.Me
+	isOff := (slices.Contains(route.Operation.Tags, "service-accounts") && !offered.ServiceAccounts) ||
+		(r.Pattern == wire.GetMe && !offered.Me)
 	if isOff || operations[route.Operation.OperationID] == nil {
 		// Respond like a server that does not have this route at all.
 		http.NotFound(w, r)

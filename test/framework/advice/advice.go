@@ -60,10 +60,9 @@ func commandLength(text string) int {
 			i++
 		case c == quote:
 			quote = 0
-		case quote != 0:
-		case c == '"', c == '\'':
+		case quote == 0 && (c == '"' || c == '\''):
 			quote = c
-		case ending.MatchString(text[i:]):
+		case quote == 0 && ending.MatchString(text[i:]):
 			return i
 		}
 	}

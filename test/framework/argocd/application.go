@@ -58,7 +58,8 @@ func (a *ArgoCD) Status(ctx context.Context, name string) (status Status, err er
 func (a *ArgoCD) Refresh(ctx context.Context, name string) error {
 	const annotation = "argocd.argoproj.io/refresh"
 	o := application(name)
-	err := a.client.Patch(ctx, o, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"normal"}}}`, annotation)))
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"normal"}}}`, annotation)
+	err := a.client.Patch(ctx, o, client.RawPatch(types.MergePatchType, patch))
 	if err == nil {
 		err = wait.PollUntilContextTimeout(ctx, 500*time.Millisecond, 3*time.Minute, false, func(ctx context.Context) (bool, error) {
 			getErr := a.client.Get(ctx, client.ObjectKeyFromObject(o), o)

@@ -80,7 +80,8 @@ func LoadPayments(ctx context.Context) {
 // LoadMonitoring loads images of Prometheus and Alertmanager into the nodes. The prometheus parameter is the path of
 // the Prometheus binary to use.
 func LoadMonitoring(ctx context.Context, prometheus string) {
-	Load(ctx, ProgramImage("terdut-e2e.local/prometheus:1", prometheus), ProgramImage("terdut-e2e.local/alertmanager:1", Program("alertmanager")))
+	Load(ctx, ProgramImage("terdut-e2e.local/prometheus:1", prometheus),
+		ProgramImage("terdut-e2e.local/alertmanager:1", Program("alertmanager")))
 }
 
 // PostgresImage returns an image that contains the locally installed PostgreSQL. The image meets the requirements of

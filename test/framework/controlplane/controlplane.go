@@ -178,11 +178,16 @@ func (p *ControlPlane) certificates(address string) ([]byte, error) {
 	for _, name := range []string{"sa-signer", "apiserver"} {
 		var key []byte
 		var err error
-		ca, key, err = cert.GenerateSelfSignedCertKey(address, []net.IP{net.ParseIP(service)}, []string{"localhost", "kubernetes.default.svc"})
+		ca, key, err = cert.GenerateSelfSignedCertKey(address, []net.IP{net.ParseIP(service)},
+			[]string{"localhost", "kubernetes.default.svc"})
 		if err != nil {
 			return nil, err
 		}
-		if err = errors.Join(os.WriteFile(filepath.Join(p.dir, name+".crt"), ca, 0o600), os.WriteFile(filepath.Join(p.dir, name+".key"), key, 0o600)); err != nil {
+		err = errors.Join(
+			os.WriteFile(filepath.Join(p.dir, name+".crt"), ca, 0o600),
+			os.WriteFile(filepath.Join(p.dir, name+".key"), key, 0o600),
+		)
+		if err != nil {
 			return nil, err
 		}
 	}
@@ -224,7 +229,8 @@ func (p *ControlPlane) startManager(options Options) error {
 	defer func() { _ = log.Close() }()
 	cmd := exec.Command(path, "--kubeconfig="+p.AdminKubeconfig(), "--controllers="+strings.Join(options.Controllers, ","),
 		"--leader-elect=false", "--secure-port=0",
-		"--service-account-private-key-file="+filepath.Join(p.dir, "sa-signer.key"), "--root-ca-file="+filepath.Join(p.dir, "apiserver.crt"),
+		"--service-account-private-key-file="+filepath.Join(p.dir, "sa-signer.key"),
+		"--root-ca-file="+filepath.Join(p.dir, "apiserver.crt"),
 		// Raise the client rate limits, whose defaults are meant to protect a shared API server.
 		"--kube-api-qps=1000", "--kube-api-burst=2000",
 	)

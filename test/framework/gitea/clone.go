@@ -43,7 +43,8 @@ func (c *Clone) Git(ctx context.Context, args ...string) string {
 
 // Commit replaces the contents of a directory in the working copy with the given file tree, and commits the result.
 func (c *Clone) Commit(ctx context.Context, directory string, tree fs.FS) {
-	if c.Git(ctx, "rm", "-r", "--ignore-unmatch", directory); c.Err == nil {
+	c.Git(ctx, "rm", "-r", "--ignore-unmatch", directory)
+	if c.Err == nil {
 		c.Err = os.CopyFS(filepath.Join(c.dir, directory), tree)
 	}
 	c.Git(ctx, "add", "--all", "--force")

@@ -26,5 +26,6 @@ func WriteCertificate(name string) (certificateFile, keyFile string, err error) 
 	certificatePEM, err := cert.EncodeCertificates(certificate)
 	keyPEM, keyErr := keyutil.MarshalPrivateKeyToPEM(key)
 	certificateFile, keyFile = "/run/"+name+".crt", "/run/"+name+".key"
-	return certificateFile, keyFile, errors.Join(err, keyErr, os.WriteFile(certificateFile, certificatePEM, 0o600), os.WriteFile(keyFile, keyPEM, 0o600))
+	return certificateFile, keyFile, errors.Join(err, keyErr,
+		os.WriteFile(certificateFile, certificatePEM, 0o600), os.WriteFile(keyFile, keyPEM, 0o600))
 }

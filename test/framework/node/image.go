@@ -211,8 +211,11 @@ func (image Image) write(path string, files map[string]string) error {
 		return createErr
 	}
 	w = tar.NewWriter(archive)
-	return errors.Join(err, configErr, manifestErr, write(w, tar.Header{Name: "config.json"}, config),
-		write(w, tar.Header{Name: "layer.tar"}, layer.Bytes()), write(w, tar.Header{Name: "manifest.json"}, manifest), w.Close(), archive.Close())
+	return errors.Join(err, configErr, manifestErr,
+		write(w, tar.Header{Name: "config.json"}, config),
+		write(w, tar.Header{Name: "layer.tar"}, layer.Bytes()),
+		write(w, tar.Header{Name: "manifest.json"}, manifest),
+		w.Close(), archive.Close())
 }
 
 // copyFile adds a local file to a tar archive. It preserves the modification time, because Python would otherwise treat

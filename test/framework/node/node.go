@@ -104,7 +104,11 @@ func (n *Node) start(ctx context.Context) error {
 		return err
 	}
 	for _, name := range []string{"pause", "coredns"} {
-		image := Image{Name: "node.local/" + name + ":1", Files: map[string]string{"/" + name: filepath.Join(n.bin, name)}, Entrypoint: []string{"/" + name}}
+		image := Image{
+			Name:       "node.local/" + name + ":1",
+			Files:      map[string]string{"/" + name: filepath.Join(n.bin, name)},
+			Entrypoint: []string{"/" + name},
+		}
 		if err = LoadImage(ctx, image); err != nil {
 			return err
 		}

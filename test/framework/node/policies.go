@@ -34,7 +34,8 @@ func EnforcePolicies(ctx context.Context, logs string) error {
 	}
 	n := &Node{Logs: logs}
 	for _, h := range hosts() {
-		err := n.run(h, "kube-router", "--kubeconfig="+Kubeconfig, "--hostname-override="+h.name(), "--service-cluster-ip-range=10.96.0.0/16")
+		err := n.run(h, "kube-router", "--kubeconfig="+Kubeconfig, "--hostname-override="+h.name(),
+			"--service-cluster-ip-range=10.96.0.0/16")
 		if err != nil {
 			return err
 		}

@@ -84,7 +84,7 @@ func (p *Process) Stop(grace time.Duration) {
 	// An error means that the process group has already exited.
 	_ = syscall.Kill(-p.pid, syscall.SIGTERM)
 	select {
-	case <-p.done:
+	case <-p.done: // exited within the grace period
 	case <-time.After(grace):
 	}
 	// Send SIGKILL even if the program has exited, to terminate any remaining child processes.

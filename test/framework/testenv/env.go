@@ -160,7 +160,11 @@ func (e *Env) Grant(ctx context.Context, path ...string) error {
 	if err := readManifest(role, path...); err != nil {
 		return err
 	}
-	binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: role.Name}, RoleRef: roleRef("ClusterRole", role.Name), Subjects: user(role.Name)}
+	binding := &rbacv1.ClusterRoleBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
+		RoleRef:    roleRef("ClusterRole", role.Name),
+		Subjects:   user(role.Name),
+	}
 	if err := errors.Join(e.Admin.Create(ctx, role), e.Admin.Create(ctx, binding)); err != nil {
 		return fmt.Errorf("give the operator its rights: %w", err)
 	}

@@ -94,9 +94,12 @@ func (x *Install) Namespace(prefix string, labels map[string]string) string {
 func (e *Env) abandon(namespace string) error {
 	ctx := context.Background()
 	for kind, list := range map[client.Object]client.ObjectList{
-		&v1alpha1.TerdutAlertSource{}: &v1alpha1.TerdutAlertSourceList{}, &v1alpha1.TerdutDeadmanSwitch{}: &v1alpha1.TerdutDeadmanSwitchList{},
-		&v1alpha1.TerdutEscalationRule{}: &v1alpha1.TerdutEscalationRuleList{}, &v1alpha1.TerdutTeam{}: &v1alpha1.TerdutTeamList{},
-		&v1alpha1.TerdutServer{}: &v1alpha1.TerdutServerList{}, &stewardv1alpha1.Application{}: &stewardv1alpha1.ApplicationList{},
+		&v1alpha1.TerdutAlertSource{}:    &v1alpha1.TerdutAlertSourceList{},
+		&v1alpha1.TerdutDeadmanSwitch{}:  &v1alpha1.TerdutDeadmanSwitchList{},
+		&v1alpha1.TerdutEscalationRule{}: &v1alpha1.TerdutEscalationRuleList{},
+		&v1alpha1.TerdutTeam{}:           &v1alpha1.TerdutTeamList{},
+		&v1alpha1.TerdutServer{}:         &v1alpha1.TerdutServerList{},
+		&stewardv1alpha1.Application{}:   &stewardv1alpha1.ApplicationList{},
 	} {
 		if err := e.Admin.DeleteAllOf(ctx, kind, client.InNamespace(namespace)); err != nil {
 			return err
@@ -226,7 +229,8 @@ func (x *Install) Ready(objects ...client.Object) {
 // message", and the want argument must be a prefix of that text.
 func (x *Install) Is(o client.Object, conditionType, want string) {
 	x.t.Helper()
-	x.Eventually(func() string { return x.Condition(o, conditionType) }).Should(gomega.HavePrefix(want), func() string { return describe(o) })
+	x.Eventually(func() string { return x.Condition(o, conditionType) }).
+		Should(gomega.HavePrefix(want), func() string { return describe(o) })
 }
 
 // Condition reads an object and returns one of its conditions in the form "Status Reason: message". It returns an empty
@@ -250,7 +254,8 @@ func (x *Install) Event(o client.Object, parts ...string) {
 	for _, part := range parts {
 		want = append(want, gomega.ContainSubstring(part))
 	}
-	x.Eventually(func() []string { return x.Events(o) }).Should(gomega.ContainElement(gomega.And(want...)), func() string { return describe(o) })
+	x.Eventually(func() []string { return x.Events(o) }).
+		Should(gomega.ContainElement(gomega.And(want...)), func() string { return describe(o) })
 }
 
 // Events returns the Kubernetes Events about an object in the form "Type Reason: message". Repetitions that were

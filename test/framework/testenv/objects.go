@@ -56,7 +56,9 @@ func NewFull(server *v1alpha1.TerdutServer, namespace, name, displayName string)
 	}
 	f.Team.Spec.ServerRef, f.Team.Spec.DisplayName = v1alpha1.ServerRef{Namespace: server.Namespace, Name: server.Name}, displayName
 	f.Rule.Spec.TeamRef, f.Rule.Spec.RepeatCount, f.Rule.Spec.Levels = of, 2, []v1alpha1.EscalationLevel{Level("5m")}
-	f.Switch.Spec = v1alpha1.TerdutDeadmanSwitchSpec{TeamRef: of, Name: "watchdog", Matcher: "alertname=Watchdog", Timeout: "15m", Severity: "critical"}
+	f.Switch.Spec = v1alpha1.TerdutDeadmanSwitchSpec{
+		TeamRef: of, Name: "watchdog", Matcher: "alertname=Watchdog", Timeout: "15m", Severity: "critical",
+	}
 	f.Source.Spec = v1alpha1.TerdutAlertSourceSpec{TeamRef: of, Name: "alerts", Kind: v1alpha1.AlertSourceAlertmanager}
 	return f
 }
@@ -79,8 +81,9 @@ func (f *Full) Objects() []client.Object { return append([]client.Object{f.Team}
 // NewBackupStore returns an ObjectStore resource of the Barman Cloud plugin, with the name "backups".
 func NewBackupStore(namespace string) client.Object {
 	return &unstructured.Unstructured{Object: map[string]any{
-		"apiVersion": "barmancloud.cnpg.io/v1", "kind": "ObjectStore", "metadata": map[string]any{"namespace": namespace, "name": "backups"},
-		"spec": map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups/"}},
+		"apiVersion": "barmancloud.cnpg.io/v1", "kind": "ObjectStore",
+		"metadata": map[string]any{"namespace": namespace, "name": "backups"},
+		"spec":     map[string]any{"configuration": map[string]any{"destinationPath": "s3://backups/"}},
 	}}
 }
 

@@ -27,7 +27,9 @@ func (e *Env) BindIn(ctx context.Context, namespace string) error {
 		return fmt.Errorf("create the Role of a watched namespace: %w", err)
 	}
 	binding := &rbacv1.RoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: operatorName}, RoleRef: roleRef("Role", role.Name), Subjects: user(operatorName),
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: operatorName},
+		RoleRef:    roleRef("Role", role.Name),
+		Subjects:   user(operatorName),
 	}
 	if err := e.Admin.Create(ctx, binding); err != nil {
 		return fmt.Errorf("bind the Role of a watched namespace: %w", err)

@@ -63,7 +63,7 @@ func run(ctx context.Context, only string, quick bool) error {
 		return err
 	}
 	bugs = slices.DeleteFunc(bugs, func(s bug) bool {
-		return quick && s.FoundBy == "" || only != "" && !slices.Contains(strings.Split(only, ","), s.Name)
+		return (quick && s.FoundBy == "") || (only != "" && !slices.Contains(strings.Split(only, ","), s.Name))
 	})
 	if len(bugs) == 0 {
 		return errors.New("no bug of bugs.yaml matches the flags")

@@ -59,7 +59,7 @@ type Cache struct {
 }
 
 func (c *Client) send(ctx context.Context, request string, do func() error) error {
-	if c.Send == nil || c.Cache != nil && IsRead(request) {
+	if c.Send == nil || (c.Cache != nil && IsRead(request)) {
 		return do()
 	}
 	return c.Send(ctx, request, do)
@@ -98,19 +98,20 @@ func (c *Client) List(ctx context.Context, list client.ObjectList, opts ...clien
 		itemType := itemTypeOf(list, k.GroupVersionKind)
 		for _, h := range c.World.ofKind(k.Kind, o.Namespace) {
 			found := c.read(h)
-			if found == nil || o.LabelSelector != nil && !o.LabelSelector.Matches(found.labels) {
+			if found == nil || (o.LabelSelector != nil && !o.LabelSelector.Matches(found.labels)) {
 				continue
 			}
 			item, err := found.view(itemType)
 			if err != nil {
 				return err
 			}
-			switch {
-			case !c.hasFields(o.FieldSelector, k, item):
+			if !c.hasFields(o.FieldSelector, k, item) {
+				continue
+			}
 			// Like a real informer cache, return the shared object if the caller has disabled deep copies.
-			case c.Cache != nil && ptr.Deref(o.UnsafeDisableDeepCopy, false):
+			if c.Cache != nil && ptr.Deref(o.UnsafeDisableDeepCopy, false) {
 				items = append(items, item)
-			default:
+			} else {
 				items = append(items, item.DeepCopyObject())
 			}
 		}
@@ -261,7 +262,10 @@ func (c *Client) write(
 	if err != nil {
 		return err
 	}
-	w := &write{World: c.World, kind: k, verb: verb, id: ID{k.Kind, client.ObjectKeyFromObject(obj)}, status: sub != "", manager: cmp.Or(manager, c.Manager, "unnamed")}
+	w := &write{
+		World: c.World, kind: k, verb: verb, id: ID{k.Kind, client.ObjectKeyFromObject(obj)},
+		status: sub != "", manager: cmp.Or(manager, c.Manager, "unnamed"),
+	}
 	return c.send(ctx, fmt.Sprintf("%s %s%s %s", verb, k.Kind, sub, w.id.NamespacedName), func() error {
 		response, err := do(w)
 		if err != nil || response == nil {

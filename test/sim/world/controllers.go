@@ -34,7 +34,7 @@ func (w *World) Step() {
 		})
 		orphan := len(references) > 0 && len(remaining) == 0
 		for _, ref := range references {
-			blocked[ref.UID] = blocked[ref.UID] || ref.BlockOwnerDeletion != nil && *ref.BlockOwnerDeletion
+			blocked[ref.UID] = blocked[ref.UID] || (ref.BlockOwnerDeletion != nil && *ref.BlockOwnerDeletion)
 		}
 		if orphan || terminating[o.GetNamespace()] {
 			must(w.to(o).remove(&client.DeleteOptions{}))

@@ -124,7 +124,8 @@ func (c *catalogue) add(k *kind, converter managedfields.TypeConverter) {
 	}
 	for sub, manager := range map[string]**managedfields.FieldManager{"": &k.object, "status": &k.status} {
 		var err error
-		*manager, err = managedfields.NewDefaultFieldManager(converter, asIs{}, asIs{}, asIs{}, k.GroupVersionKind, k.GroupVersion(), sub, nil)
+		*manager, err = managedfields.NewDefaultFieldManager(converter, asIs{}, asIs{}, asIs{},
+			k.GroupVersionKind, k.GroupVersion(), sub, nil)
 		must(err)
 	}
 }

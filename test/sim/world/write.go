@@ -207,7 +207,8 @@ func (w *write) check(live *version, uid types.UID, resourceVersion string) erro
 	case uid == "" || uid == live.GetUID():
 		return nil
 	case w.verb == "apply" || w.verb == "patch":
-		return apierrors.NewInvalid(w.GroupKind(), w.id.Name, field.ErrorList{field.Invalid(field.NewPath("metadata", "uid"), uid, "field is immutable")})
+		return apierrors.NewInvalid(w.GroupKind(), w.id.Name,
+			field.ErrorList{field.Invalid(field.NewPath("metadata", "uid"), uid, "field is immutable")})
 	}
 	return w.conflict("the UID is %s, not %s", live.GetUID(), uid)
 }
@@ -278,7 +279,8 @@ func (w *write) checkNamespace() error {
 	if namespace.GetDeletionTimestamp() == nil {
 		return nil
 	}
-	err := apierrors.NewForbidden(w.resource(), w.id.Name, errors.New("unable to create new content because the namespace is being terminated"))
+	err := apierrors.NewForbidden(w.resource(), w.id.Name,
+		errors.New("unable to create new content because the namespace is being terminated"))
 	err.ErrStatus.Details.Causes = []metav1.StatusCause{{Type: "NamespaceTerminating", Field: "metadata.namespace"}}
 	return err
 }
@@ -290,11 +292,15 @@ func (w *write) checkNamespace() error {
 //     default strategy.
 func (w *write) validateChange(live, next *unstructured.Unstructured) error {
 	var errs field.ErrorList
-	if next.GetDeletionTimestamp() != nil && slices.ContainsFunc(next.GetFinalizers(), func(f string) bool { return !slices.Contains(live.GetFinalizers(), f) }) {
-		errs = append(errs, field.Forbidden(field.NewPath("metadata", "finalizers"), "no new finalizers can be added if the object is being deleted"))
+	isNew := func(finalizer string) bool { return !slices.Contains(live.GetFinalizers(), finalizer) }
+	if next.GetDeletionTimestamp() != nil && slices.ContainsFunc(next.GetFinalizers(), isNew) {
+		errs = append(errs, field.Forbidden(field.NewPath("metadata", "finalizers"),
+			"no new finalizers can be added if the object is being deleted"))
 	}
-	if strategy, _, _ := unstructured.NestedMap(next.Object, "spec", "strategy"); strategy["type"] == "Recreate" && strategy["rollingUpdate"] != nil {
-		errs = append(errs, field.Forbidden(field.NewPath("spec", "strategy", "rollingUpdate"), "may not be specified when strategy `type` is 'Recreate'"))
+	strategy, _, _ := unstructured.NestedMap(next.Object, "spec", "strategy")
+	if strategy["type"] == "Recreate" && strategy["rollingUpdate"] != nil {
+		errs = append(errs, field.Forbidden(field.NewPath("spec", "strategy", "rollingUpdate"),
+			"may not be specified when strategy `type` is 'Recreate'"))
 	}
 	if len(errs) == 0 {
 		return nil
