@@ -76,8 +76,8 @@ func rejectIf(pattern, message string, response edit) refserver.Fault {
 	}
 }
 
-// replaceResponseIf returns a fault that forwards each request to the server. If the response body contains the given text, it
-// discards that response and lets the given fault respond instead.
+// replaceResponseIf returns a fault that forwards each request to the server. If the response body contains the given
+// text, it discards that response and lets the given fault respond instead.
 func replaceResponseIf(text string, fault refserver.Fault) refserver.Fault {
 	return func(w http.ResponseWriter, r *http.Request, next http.Handler) {
 		response := call(next, r, bodyOf(r))

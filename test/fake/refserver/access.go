@@ -79,7 +79,8 @@ func (s *Server) AddUser(name string) (*terdutapi.User, string, error) {
 // The methods below let tests inspect the server's state. They work only if the state is kept in memory, and not if
 // Options.Database is set.
 
-// readState calls a function with the in-memory state while holding the server's lock, and returns the function's result.
+// readState calls a function with the in-memory state while holding the server's lock, and returns the function's
+// result.
 func readState[T any](s *Server, part func(*state) T) T {
 	s.mu.Lock()
 	defer s.mu.Unlock()

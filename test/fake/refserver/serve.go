@@ -81,9 +81,9 @@ func writeError(w http.ResponseWriter, status int, message string) {
 	write(w, status, body)
 }
 
-// executeValidated runs an operation and validates both the request and the response against the OpenAPI document, unless
-// Options.SkipValidation is set. An invalid request results in a 400 error, and an invalid response is replaced with a
-// 500 error.
+// executeValidated runs an operation and validates both the request and the response against the OpenAPI document,
+// unless Options.SkipValidation is set. An invalid request results in a 400 error, and an invalid response is replaced
+// with a 500 error.
 func (s *Server) executeValidated(r *http.Request, route *routers.Route) (status int, body []byte, err error) {
 	if s.options.SkipValidation {
 		return s.execute(r, route)
@@ -150,8 +150,8 @@ var createdAt = regexp.MustCompile(`"(` + strings.Join([]string{
 	"created_at", wire.TeamCreatedAt, wire.DeadmanSwitchCreatedAt, wire.IntegrationCreatedAt, wire.CreatedIntegrationCreatedAt,
 }, "|") + `)":"([^"]+)",`)
 
-// addNanoseconds adds nanoseconds to a JSON creation timestamp. This imitates the response to a create request, in which a
-// real server returns the time as it was before PostgreSQL rounded it to microseconds.
+// addNanoseconds adds nanoseconds to a JSON creation timestamp. This imitates the response to a create request, in
+// which a real server returns the time as it was before PostgreSQL rounded it to microseconds.
 func addNanoseconds(field []byte) []byte {
 	parts := createdAt.FindSubmatch(field)
 	at, err := time.Parse(time.RFC3339Nano, string(parts[2]))

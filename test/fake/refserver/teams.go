@@ -127,8 +127,8 @@ func deleteDeadmanSwitch(c *call) (any, error) {
 	return nil, nil
 }
 
-// withoutKey returns an integration without its key and URL, which the server reveals only in the response to the create
-// request.
+// withoutKey returns an integration without its key and URL, which the server reveals only in the response to the
+// create request.
 func withoutKey(i *terdutapi.CreatedIntegration) terdutapi.Integration {
 	return terdutapi.Integration{ID: i.ID, TeamID: i.TeamID, Kind: i.Kind, Name: i.Name, CreatedAt: i.CreatedAt}
 }

@@ -51,7 +51,8 @@ func inText(text, source string) (commands []Command) {
 	}
 }
 
-// commandLength returns the length of the command at the start of a text. Characters inside quotes never end the command.
+// commandLength returns the length of the command at the start of a text. Characters inside quotes never end the
+// command.
 func commandLength(text string) int {
 	var quote byte
 	for i := 0; i < len(text); i++ {

@@ -13,8 +13,8 @@ import (
 	"sync"
 )
 
-// minLength is the minimum length in bytes of a secret value to search for. Shorter values would match unrelated text by
-// chance.
+// minLength is the minimum length in bytes of a secret value to search for. Shorter values would match unrelated text
+// by chance.
 const minLength = 12
 
 // window is the length in bytes of the prefix by which search patterns are indexed.
@@ -131,9 +131,9 @@ func forms(value string) map[string]string {
 	return out
 }
 
-// embeddedBase64 returns the base64 characters that represent a value when it is embedded in longer data. The before parameter
-// is the number of preceding bytes, modulo three. The characters at either end that also depend on the surrounding
-// bytes are omitted.
+// embeddedBase64 returns the base64 characters that represent a value when it is embedded in longer data. The before
+// parameter is the number of preceding bytes, modulo three. The characters at either end that also depend on the
+// surrounding bytes are omitted.
 func embeddedBase64(encoding *base64.Encoding, value string, before int) string {
 	const byteBits, charBits = 8, 6
 	text := encoding.EncodeToString(append(make([]byte, before), value...))

@@ -97,8 +97,8 @@ func StartAt(ctx context.Context, host string) (_ *Gitea, err error) {
 	return g, nil
 }
 
-// prepareDirectory prepares the server's directory. It copies the Gitea binary and its templates there, so that the user who runs
-// Gitea can read them, and writes the configuration file.
+// prepareDirectory prepares the server's directory. It copies the Gitea binary and its templates there, so that the
+// user who runs Gitea can read them, and writes the configuration file.
 func (g *Gitea) prepareDirectory(ctx context.Context) error {
 	program, err := programs.Path("gitea")
 	if err != nil {

@@ -115,8 +115,8 @@ func Start(ctx context.Context, ip string) (_ *Postgres, err error) {
 	return p, p.run(ctx, initialPrivileges()...)
 }
 
-// switchToPostgresUser makes the postgres operating system user the owner of the server's directory, and configures later commands
-// to run as that user.
+// switchToPostgresUser makes the postgres operating system user the owner of the server's directory, and configures
+// later commands to run as that user.
 func (p *Postgres) switchToPostgresUser() error {
 	account, err := user.Lookup(superuser)
 	if err != nil {

@@ -46,11 +46,11 @@ const (
 	// parallel is the number of tests in a package that run at the same time. It is high because the tests spend most
 	// of their time waiting.
 	parallel = "16"
-	// waitTimeout is the default timeout for a test's assertions. Most changes take about a second on an idle machine. The
-	// timeout is longer than any of the intervals at which the operator polls.
+	// waitTimeout is the default timeout for a test's assertions. Most changes take about a second on an idle machine.
+	// The timeout is longer than any of the intervals at which the operator polls.
 	waitTimeout = 90 * time.Second
-	// pollInterval is the interval at which waiting tests check their condition. It is long enough that they do not overload
-	// the API server.
+	// pollInterval is the interval at which waiting tests check their condition. It is long enough that they do not
+	// overload the API server.
 	pollInterval = 200 * time.Millisecond
 	// shutdownTimeout is the graceful shutdown timeout of an operator under test.
 	shutdownTimeout = 3 * time.Second

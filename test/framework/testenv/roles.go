@@ -46,8 +46,8 @@ func (e *Env) Unbind(ctx context.Context) error {
 	return e.waitForPermissions(ctx, "default", false)
 }
 
-// waitForPermissions waits until a change of the operator's role bindings has taken effect. It polls until the operator's
-// permission to list Secrets in the namespace equals the want argument.
+// waitForPermissions waits until a change of the operator's role bindings has taken effect. It polls until the
+// operator's permission to list Secrets in the namespace equals the want argument.
 func (e *Env) waitForPermissions(ctx context.Context, namespace string, want bool) error {
 	return wait.PollUntilContextTimeout(ctx, pollInterval, waitTimeout, true, func(ctx context.Context) (bool, error) {
 		review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{

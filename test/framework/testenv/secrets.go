@@ -71,8 +71,8 @@ func watchSecrets(config *rest.Config) (*secrets, error) {
 	return s, nil
 }
 
-// collect adds the values of a Secret to the collection. It skips the keys that contain URLs, host names and user names,
-// which are not confidential.
+// collect adds the values of a Secret to the collection. It skips the keys that contain URLs, host names and user
+// names, which are not confidential.
 func (s *secrets) collect(secret *corev1.Secret) {
 	for key, value := range secret.Data {
 		if !slices.Contains([]string{v1alpha1.URLKey, v1alpha1.InternalURLKey, "host", "username"}, key) {

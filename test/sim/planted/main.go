@@ -101,8 +101,8 @@ func run(ctx context.Context, only string, quick bool) error {
 
 var failure = regexp.MustCompile(`--- FAIL: \S+/.*\n.*`)
 
-// runTests runs the tests with the bug planted and returns the first test failure. It returns an empty string if the tests
-// pass.
+// runTests runs the tests with the bug planted and returns the first test failure. It returns an empty string if the
+// tests pass.
 func (s *bug) runTests(ctx context.Context, b *builder) (string, error) {
 	program, err := b.testsFor(ctx, s)
 	if err != nil {

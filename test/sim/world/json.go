@@ -30,8 +30,8 @@ func sameMap(a, b any) bool {
 	return isMap && otherIsMap && reflect.ValueOf(one).UnsafePointer() == reflect.ValueOf(other).UnsafePointer()
 }
 
-// jsonRoundTrip returns a deep copy of a value as a server would decode it from a JSON request. To save time, it marshals
-// only the values that a round trip through JSON could change, and copies the others directly.
+// jsonRoundTrip returns a deep copy of a value as a server would decode it from a JSON request. To save time, it
+// marshals only the values that a round trip through JSON could change, and copies the others directly.
 func jsonRoundTrip(value any) (out any, err error) {
 	switch value := value.(type) {
 	case nil, bool, int64:

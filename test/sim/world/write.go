@@ -267,7 +267,8 @@ func (w *write) store(live *version, next *object) (*version, error) {
 	return stored, nil
 }
 
-// checkNamespace returns an error if an object cannot be created because its namespace does not exist or is being deleted.
+// checkNamespace returns an error if an object cannot be created because its namespace does not exist or is being
+// deleted.
 func (w *write) checkNamespace() error {
 	if !w.namespaced {
 		return nil
@@ -285,8 +286,8 @@ func (w *write) checkNamespace() error {
 	return err
 }
 
-// validateChange implements two validation rules of the real API server that the operator could violate when it changes an
-// existing object:
+// validateChange implements two validation rules of the real API server that the operator could violate when it changes
+// an existing object:
 //   - A finalizer cannot be added to an object that is being deleted.
 //   - A Deployment with the Recreate strategy cannot have rollingUpdate settings, which may be left over from the
 //     default strategy.
