@@ -21,7 +21,7 @@ func (p *plugin) pause() *cobra.Command {
 		Use: "pause (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Kinds...),
 		Short:             "Pause the reconciliation of a resource",
-		Example: `  # Keep the operator from undoing a manual repair; the pods keep running
+		Example: `  # Stop the operator from reverting a manual repair; the pods keep running
   kubectl terdut pause shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, o, err := p.identify(args)
@@ -32,7 +32,8 @@ func (p *plugin) pause() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return p.tell(r, "is paused: the operator changes nothing until "+resource.KindOf(r.Kind).Command("resume", o))
+			return p.tell(r, "is paused. The operator will not change anything until you run "+
+				resource.KindOf(r.Kind).Command("resume", o))
 		},
 	}
 }
@@ -42,7 +43,7 @@ func (p *plugin) resume() *cobra.Command {
 		Use: "resume (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Kinds...),
 		Short:             "Resume the reconciliation of a resource",
-		Example: `  # End a pause
+		Example: `  # Resume reconciliation after a pause
   kubectl terdut resume shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, o, err := p.identify(args)
@@ -69,12 +70,12 @@ func (p *plugin) reconcile() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "reconcile (APPLICATION | KIND/NAME)", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Kinds...),
-		Short:             "Ask the operator to reconcile a resource now, and to retry a failed migration, rollout or restore",
+		Short:             "Reconcile a resource now, and retry a failed migration, rollout or restore",
 		Example: `  # Run a failed migration or restore again, and wait for the result
   kubectl terdut reconcile shop
   kubectl terdut status shop --wait
 
-  # Compare a team with its server, and wait until that is done
+  # Reconcile a team with its terdut-server, and wait for the result
   kubectl terdut reconcile tteam/payments --wait`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			c, o, err := p.identify(args)
@@ -88,9 +89,9 @@ func (p *plugin) reconcile() *cobra.Command {
 			case r.Awaits(resource.Reconcile):
 				return p.tellRequested(r, "a reconcile")
 			case r.IsReady():
-				return p.tell(r, "is reconciled, and ready")
+				return p.tell(r, "was reconciled and is ready")
 			}
-			return p.tell(r, "is reconciled, and not ready: "+r.Ready().Reason+": "+r.Ready().Message)
+			return p.tell(r, "was reconciled, but is not ready: "+r.Ready().Reason+": "+r.Ready().Message)
 		},
 	}
 	waitOptions.add(cmd)
@@ -102,22 +103,24 @@ func (p *plugin) rotate() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "rotate KIND/NAME", Args: orKindAndName(cobra.ExactArgs(1)),
 		ValidArgsFunction: p.completeKinds(resource.Server, resource.Source),
-		Short:             "Ask the operator to replace the API key of a server, or the webhook key of an alert source",
-		Example: `  # Replace a webhook key, and fail unless that has happened within a minute
+		Short:             "Replace the API key of a TerdutServer, or the webhook key of a TerdutAlertSource",
+		Example: `  # Replace a webhook key, and fail if it is not replaced within a minute
   kubectl terdut rotate tsrc/alertmanager -n payments --wait
 
-  # Replace the operator's key on a server
+  # Replace the operator's API key on a server
   kubectl terdut rotate terdutserver/terdut -n oncall --wait`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 1 && !strings.Contains(args[0], "/") {
-				return fmt.Errorf("%q needs its kind: write tsrc/%[1]s for an alert source, or tsrv/%[1]s for a server", args[0])
+				return fmt.Errorf("%q does not include a kind. Use tsrc/%[1]s for an alert source, or tsrv/%[1]s for "+
+					"a server", args[0])
 			}
 			k, _, err := resource.Find(args)
 			if err != nil {
 				return err
 			}
 			if k != resource.Server && k != resource.Source {
-				return fmt.Errorf("%s has no key: use %s or %s", k.WithArticle(), resource.Server.Kind, resource.Source.Kind)
+				return fmt.Errorf("%s has no key to rotate. Specify a %s or a %s",
+					k.WithArticle(), resource.Server.Kind, resource.Source.Kind)
 			}
 			c, o, err := p.identify(args)
 			if err != nil {
@@ -130,7 +133,7 @@ func (p *plugin) rotate() *cobra.Command {
 			case r.Awaits(resource.Rotate):
 				return p.tellRequested(r, "a new key")
 			}
-			return p.tell(r, "has "+resource.NewKey(r.Object))
+			return p.tell(r, "now has "+resource.NewKey(r.Object))
 		},
 	}
 	waitOptions.add(cmd)
@@ -144,7 +147,7 @@ type waitFlags struct {
 }
 
 func (w *waitFlags) add(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&w.wait, "wait", false, "wait until the operator has handled the request, and fail if it has not")
+	cmd.Flags().BoolVar(&w.wait, "wait", false, "wait until the operator has handled the request, and fail on timeout")
 	cmd.Flags().DurationVar(&w.timeout, "timeout", time.Minute, "maximum time for --wait")
 }
 
@@ -181,9 +184,9 @@ func (p *plugin) tell(r *resource.Resource, predicate string) error {
 
 // tellRequested tells the user that a request has been made, but that the operator has not handled it yet.
 func (p *plugin) tellRequested(r *resource.Resource, what string) error {
-	next := "kubectl terdut status shows it until the operator has handled it; --wait waits for that"
+	next := "kubectl terdut status shows the request until the operator has handled it. Use --wait to wait for the result"
 	if resource.IsPaused(r.Object) {
-		next = "But " + r.PausedNote()
+		next = "The resource will not change yet because " + r.PausedNote()
 	}
-	return p.print(r, false, func() { p.say("%s: %s is requested.\n%s.", r.Key(), what, next) })
+	return p.print(r, false, func() { p.say("%s: requested %s.\n%s.", r.Key(), what, next) })
 }

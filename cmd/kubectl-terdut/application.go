@@ -25,20 +25,20 @@ type liveApplication struct {
 	streams podstream.Streams
 }
 
-var errExtraArguments = errors.New("more than the name of one Application")
+var errExtraArguments = errors.New("expected the name of one Application")
 
 // applicationName returns the name of the Application in the command-line arguments. It accepts the forms "shop",
 // "sapp/shop" and "sapp shop".
 func applicationName(args []string) (string, error) {
 	switch {
 	case len(args) == 0:
-		return "", errors.New("name an Application, such as shop: see --help")
+		return "", errors.New("specify the name of an Application, such as shop. See --help")
 	case len(args) > 2, len(args) == 2 && resource.KindCalled(args[0]) != resource.Application:
-		return "", fmt.Errorf("%q is %w", strings.Join(args, " "), errExtraArguments)
+		return "", fmt.Errorf("%w, but got %q", errExtraArguments, strings.Join(args, " "))
 	}
 	k, name, err := resource.FindOrApplication(args)
 	if err == nil && k != resource.Application {
-		return "", fmt.Errorf("this command is not for %s: name an Application", k.WithArticle())
+		return "", fmt.Errorf("this command does not support %s. Specify an Application", k.WithArticle())
 	}
 	return name, err
 }

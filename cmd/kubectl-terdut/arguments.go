@@ -27,14 +27,14 @@ func orKindAndName(check cobra.PositionalArgs) cobra.PositionalArgs {
 func noArguments(advice string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		if len(args) > 0 {
-			return fmt.Errorf("%s takes no argument such as %q: %s", cmd.Name(), args[0], advice)
+			return fmt.Errorf("%s does not accept arguments, but got %q: %s", cmd.Name(), args[0], advice)
 		}
 		return nil
 	}
 }
 
 // onlyManifests is the argument validator for commands that take their input only from -f or -k.
-var onlyManifests = noArguments("name a file with -f, or a kustomization with -k")
+var onlyManifests = noArguments("specify a file with -f, or a kustomization with -k")
 
 // rollbackArguments validates that the arguments name one Application. If a revision number follows the name, as in
 // helm rollback, the error suggests --to instead.
@@ -42,7 +42,7 @@ func rollbackArguments(cmd *cobra.Command, args []string) error {
 	if last := len(args) - 1; last > 0 {
 		if number, err := strconv.Atoi(args[last]); err == nil {
 			name := strings.Join(args[:last], " ")
-			return fmt.Errorf("name the revision with --to, as in: %s %s --to %d", cmd.CommandPath(), name, number)
+			return fmt.Errorf("specify the revision with --to, as in: %s %s --to %d", cmd.CommandPath(), name, number)
 		}
 	}
 	return orKindAndName(cobra.ExactArgs(1))(cmd, args)

@@ -20,9 +20,9 @@ func (p *plugin) backup() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "backup APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "Back up the database and the volume of an Application now, or list what can be restored",
-		Long: "Ask the operator to back up the database and then the volume, and wait for both. Then print the YAML that\n" +
+		Long: "Back up the database and then the volume, and wait for both backups to finish. Then print the YAML that\n" +
 			"restores these backups. The exit code is 0 only if every configured backup succeeded.",
-		Example: `  # Back up before a deployment, and keep the way back
+		Example: `  # Back up before a deployment, and save the YAML that restores the backup
   kubectl terdut backup shop --timeout 30m >restore.yaml
   kubectl apply -f shop.yaml
 
@@ -30,7 +30,7 @@ func (p *plugin) backup() *cobra.Command {
   kubectl terdut backup shop --list`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if timeout <= 0 {
-				return errors.New("--timeout must be above zero, such as 30m")
+				return errors.New("--timeout must be greater than zero, such as 30m")
 			}
 			live, err := p.readApplication(cmd.Context(), args)
 			if err != nil {

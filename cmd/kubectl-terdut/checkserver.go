@@ -41,14 +41,15 @@ func (p *plugin) checkServer() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "check-server [name] [--url URL]", Args: cobra.MaximumNArgs(1), ValidArgsFunction: p.completeKinds(resource.Server),
 		Short: "Check that a terdut-server behaves as the operator expects",
-		Long: "Create a throwaway team on a terdut-server, test the operator's assumptions about the API, and remove the team.\n" +
-			"The server is not bootstrapped, and no alert is sent. With the name of a TerdutServer, address and key are read from\n" +
-			"the cluster. With --url alone, the API key of an administrator is read from --key-file or " + keyVariable + ".\n" +
-			"Exit code 2: the operator would fail or do harm on this server.",
+		Long: "Create a temporary team on a terdut-server, test the operator's assumptions about the API, and delete the team.\n" +
+			"The check does not bootstrap the server or send alerts. If you name a TerdutServer, its address and API key are\n" +
+			"read from the cluster. If you only pass --url, an administrator's API key is read from --key-file or from\n" +
+			"the environment variable " + keyVariable + ".\n" +
+			"The exit code is 2 if the operator would fail or cause damage on this server.",
 		Example: `  # Check a server that the operator runs
   kubectl terdut check-server terdut -n oncall
 
-  # Check any server, and keep the result for a bug report
+  # Check any server, and print the result as JSON for a bug report
   kubectl terdut check-server --url https://terdut.example.com --key-file admin.key --yes -o json`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := errors.Join(readFlagFile("--key-file", keyFile, &e.key), readFlagFile("--ca-file", caFile, &e.ca)); err != nil {
@@ -64,7 +65,7 @@ func (p *plugin) checkServer() *cobra.Command {
 				return err
 			}
 			if !yes && !confirm(cmd, e.url) {
-				return errors.New("nothing was sent: answer y, or use --yes")
+				return errors.New("the check was not confirmed, so nothing was sent to the server. Answer y, or use --yes")
 			}
 			return p.runCheck(cmd, check, e)
 		},
@@ -137,7 +138,7 @@ func readSecret(ctx context.Context, c client.Reader, namespace string, ref *v1a
 		return err
 	}
 	if *into = strings.TrimSpace(string(secret.Data[name])); *into == "" {
-		return fmt.Errorf("there is no %q in Secret %s/%s: see kubectl terdut status, or use --key-file and --ca-file",
+		return fmt.Errorf("key %q was not found in Secret %s/%s. See kubectl terdut status, or use --key-file and --ca-file",
 			name, namespace, ref.Name)
 	}
 	return nil
@@ -146,7 +147,7 @@ func readSecret(ctx context.Context, c client.Reader, namespace string, ref *v1a
 func (e *endpoint) newCheck() (*servercheck.Check, error) {
 	switch {
 	case e.url == "":
-		return nil, errors.New("name a TerdutServer, or use --url")
+		return nil, errors.New("specify the name of a TerdutServer, or use --url")
 	case e.key == "":
 		return nil, errors.New("set " + keyVariable + " to the API key of an administrator, or use --key-file")
 	}
@@ -154,7 +155,7 @@ func (e *endpoint) newCheck() (*servercheck.Check, error) {
 	if e.ca != "" {
 		transport.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
 		if !transport.TLSClientConfig.RootCAs.AppendCertsFromPEM([]byte(e.ca)) {
-			return nil, errors.New("the certificate authority is not in PEM: check --ca-file or external.caSecretRef")
+			return nil, errors.New("the CA certificate is not in PEM format. Check --ca-file or external.caSecretRef")
 		}
 	}
 	return servercheck.New(e.url, e.key, &http.Client{Transport: transport})
@@ -162,8 +163,9 @@ func (e *endpoint) newCheck() (*servercheck.Check, error) {
 
 // confirm asks the user for confirmation before the administrator's API key is sent to the server.
 func confirm(cmd *cobra.Command, url string) bool {
-	cmd.PrintErrf("This sends an administrator's key to %s, creates a team %s... there, and removes it,\n"+
-		"together with any that an earlier check has left. Continue? [y/N] ", url, servercheck.NamePrefix)
+	cmd.PrintErrf("This check sends an administrator's API key to %s and creates a temporary team %s... there.\n"+
+		"It then deletes that team, and any teams left over from earlier checks. Continue? [y/N] ",
+		url, servercheck.NamePrefix)
 	// A read error, such as the end of the input, counts as "no".
 	line, _ := bufio.NewReader(cmd.InOrStdin()).ReadString('\n')
 	return slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(line)))
@@ -223,12 +225,13 @@ func (p *plugin) showResult(result servercheck.Result) {
 func (p *plugin) showSummary(report *servercheck.Report, complete bool) {
 	p.say("")
 	for _, leftover := range report.Leftovers {
-		p.say("removed the %s of an earlier check", leftover)
+		p.say("removed the %s left over from an earlier check", leftover)
 	}
 	p.say("%d hold, %d differ, %d tolerated, %d skipped", report.Count(servercheck.Holds), report.Count(servercheck.Differs),
 		report.Count(servercheck.Tolerated), report.Count(servercheck.Skipped))
 	if complete && report.Count(servercheck.Differs) > 0 {
-		p.say("Adopt no team yet. docs/on-call/real-server.md says how to make the edits.")
-		p.say("Please report the differences, with the output of -o json and the version of the server. It contains no key.")
+		p.say("Do not adopt any teams yet. See docs/on-call/real-server.md for how to make the edits listed above.")
+		p.say("Please report the differences, and include the server version and the output of -o json, which " +
+			"contains no keys.")
 	}
 }

@@ -12,16 +12,16 @@ import (
 
 func (p *plugin) doctor() *cobra.Command {
 	return &cobra.Command{
-		Use: "doctor", Args: noArguments("name a namespace with -n"),
+		Use: "doctor", Args: noArguments("specify a namespace with -n"),
 		Short: "Look for common mistakes, and show which dependencies are installed",
 		Long: "Look for common mistakes in a namespace and in the installation, and print a command to fix or investigate each.\n" +
-			"With -A, first list each feature's dependencies and whether they are installed. This works even before the operator\n" +
-			"is installed, and reports what it could not check. Exit code 2: there are findings. Advice about working resources\n" +
-			"goes to standard error, and does not change the exit code.",
-		Example: `  # Before the installation, or as the platform team
+			"With -A, first list each feature's dependencies and whether they are installed. This works even before the\n" +
+			"operator is installed, and reports what it could not check. The exit code is 2 if there are findings.\n" +
+			"Advice about working resources is printed to standard error, and does not affect the exit code.",
+		Example: `  # Check the whole cluster, before installing the operator or as the platform team
   kubectl terdut doctor -A
 
-  # As a team
+  # Check your team's namespace
   kubectl terdut doctor -n payments`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			c, namespace, err := p.connect()
@@ -40,7 +40,8 @@ func (p *plugin) doctor() *cobra.Command {
 				p.say("%s", report.Table())
 			}
 			if report.IsBlind {
-				return errors.New("found neither a resource nor an operator that you may read: check --namespace and --context")
+				return errors.New("found no resources and no operator that you have permission to read. Check " +
+					"--namespace and --context")
 			}
 			p.warn(report.Gaps...)
 			for _, advice := range report.Advice {

@@ -21,12 +21,14 @@ const keyVariable = "TERDUT_API_KEY"
 func (p *plugin) export() *cobra.Command {
 	var address, server string
 	cmd := &cobra.Command{
-		Use: "export --url URL --server [namespace/]name", Args: noArguments("name the server with --url and --server"),
-		Short: "Write the teams of an existing terdut-server as manifests",
-		Long: "Read all teams with their escalation policies, dead man's switches and alert sources from a terdut-server, and print\n" +
-			"manifests for git. The API key of an administrator is read from the environment variable " + keyVariable + ".\n" +
-			"The resources adopt what exists, so run check-server first. Warnings say what else that needs, such as the key of\n" +
-			"each alert source. An object with a value that cannot be read is left out, and the command fails.",
+		Use: "export --url URL --server [namespace/]name", Args: noArguments("specify the server with --url and --server"),
+		Short: "Export the teams of an existing terdut-server as manifests",
+		Long: "Read all teams with their escalation policies, dead man's switches and alert sources from a terdut-server, and\n" +
+			"print manifests that you can commit to Git.\n" +
+			"An administrator's API key is read from the environment variable " + keyVariable + ".\n" +
+			"Applying the manifests adopts the existing objects on the server, so run check-server first. Warnings list what\n" +
+			"else the adoption requires, such as the key of each alert source. If a value cannot be read, its object is\n" +
+			"omitted and the command fails.",
 		Example: `  # Write the teams of a server into a file, for the TerdutServer oncall/terdut
   TERDUT_API_KEY=... kubectl terdut export --url https://terdut.example.com --server oncall/terdut -n oncall >teams.yaml`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
@@ -47,22 +49,24 @@ func (p *plugin) export() *cobra.Command {
 			}
 			result, err := exporter.Run(cmd.Context())
 			if errors.Is(err, terdutapi.ErrRouteMissing) || errors.Is(err, terdutapi.ErrUnexpectedAnswer) {
-				return fmt.Errorf("%w: if --url is right, see what differs with kubectl terdut check-server --url %s", err, address)
+				return fmt.Errorf("%w. If --url is correct, check how the server differs from the expected API with "+
+					"kubectl terdut check-server --url %s", err, address)
 			}
 			if err != nil {
 				return fmt.Errorf("%w: check --url and %s", err, keyVariable)
 			}
 			p.stopWaiting()
-			p.warn("a server that differs can lose groups and timeouts when its teams are adopted. " +
-				"Before you apply the manifests, run kubectl terdut check-server --url " + address)
+			p.warn("if the server's API differs from what the operator expects, adopting its teams can erase their " +
+				"groups and timeouts. Before you apply the manifests, run kubectl terdut check-server --url " + address)
 			if p.overrides.Context.Namespace == "" {
-				p.warn("the manifests have the namespace default: choose another with --namespace")
+				p.warn("the manifests use the namespace \"default\". Use --namespace to choose a different one")
 			}
 			p.warn(result.Warnings...)
 			if err = p.manifests(result.Objects); err != nil || result.Incomplete == nil {
 				return err
 			}
-			return fmt.Errorf("%w\nCorrect that on the server, or see docs/on-call/real-server.md if check-server finds a difference",
+			return fmt.Errorf("%w\n"+
+				"Correct these values on the server, or see docs/on-call/real-server.md if check-server finds a difference",
 				result.Incomplete)
 		},
 	}

@@ -16,9 +16,9 @@ func (p *plugin) history() *cobra.Command {
 	return &cobra.Command{
 		Use: "history APPLICATION", Args: orKindAndName(cobra.ExactArgs(1)), ValidArgsFunction: p.completeKinds(resource.Application),
 		Short: "List the revisions of an Application",
-		Long: "List the revisions of an Application. CHANGES names the fields that differ from the row above, without their values.\n" +
-			"MIGRATION shows - for a revision that needed no new migration.",
-		Example: `  # Which versions ran, what they changed, and how their migrations ended
+		Long: "List the revisions of an Application. CHANGES lists the fields that differ from the row above, without their\n" +
+			"values. MIGRATION shows - for a revision that did not need a new migration.",
+		Example: `  # Show which revisions ran, what they changed, and the results of their migrations
   kubectl terdut history shop -n payments`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			_, found, err := p.readRevisions(cmd.Context(), args)

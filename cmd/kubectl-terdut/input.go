@@ -21,14 +21,15 @@ type input struct {
 
 func (in *input) addFlags(flags *pflag.FlagSet) {
 	flags.StringArrayVarP(&in.Filenames, "filename", "f", nil,
-		fmt.Sprintf("file, directory, URL, or - for the standard input; can be repeated, up to %d MiB in all", manifest.MaxSize>>20))
+		fmt.Sprintf("file, directory, URL, or - for standard input; can be repeated, up to %d MiB in total",
+			manifest.MaxSize>>20))
 	flags.StringVarP(&in.Kustomize, "kustomize", "k", "", "directory with a kustomization")
 	flags.BoolVarP(&in.Recursive, "recursive", "R", false, "also read the subdirectories of -f")
 }
 
 func (in *input) addStrictFlag(flags *pflag.FlagSet) {
-	const usage = "fail for a warning about the YAML, such as a repeated key. --strict=all also fails for a mistake in the spec, " +
-		"and for a danger to data or protection"
+	const usage = "fail on warnings about the YAML, such as a duplicate key. --strict=all also fails on mistakes in " +
+		"the spec, and on risks to data or protection"
 	flags.BoolFunc("strict", usage, func(value string) error {
 		isSet, err := strconv.ParseBool(value)
 		in.strictAll = value == "all"
@@ -46,7 +47,7 @@ func (p *plugin) checkStrict(in *input) error {
 	if !in.strictAll || len(p.severe) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the manifest fails --strict=all: correct the following, or use --strict if it is intended\n  %s",
+	return fmt.Errorf("the manifest fails --strict=all. Correct the following problems, or use --strict if they are intentional:\n  %s",
 		strings.Join(p.severe, "\n  "))
 }
 
@@ -56,7 +57,8 @@ func (p *plugin) read(ctx context.Context, in *input, namespace string) ([]manif
 	manifests, warnings, err := in.Read(ctx, namespace)
 	p.warn(warnings...)
 	if in.strict && len(warnings) > 0 {
-		return nil, fmt.Errorf("the manifest has %s: correct it, or remove --strict", counted(len(warnings), "warning"))
+		return nil, fmt.Errorf("the manifest has %s and --strict is set. Correct the manifest, or remove --strict",
+			counted(len(warnings), "warning"))
 	}
 	return manifests, err
 }

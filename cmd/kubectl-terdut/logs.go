@@ -13,7 +13,7 @@ func (p *plugin) logs() *cobra.Command {
 	var options logs.Options
 	cmd := &cobra.Command{
 		Use: "logs APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
-		Annotations: map[string]string{onlyText: "leave it out"},
+		Annotations: map[string]string{onlyText: "remove the flag"},
 		Short:       "Print the logs of all processes of an Application",
 		Long:        "Print the logs of the workload, the migration, the workers and the jobs. Each line begins with its process and pod.",
 		Example: `  kubectl terdut logs shop -f
@@ -21,7 +21,8 @@ func (p *plugin) logs() *cobra.Command {
   kubectl terdut logs shop --process workload --previous`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if options.Follow && options.Previous {
-				return errors.New("a previous container writes nothing more: leave out --follow or --previous")
+				return errors.New("--follow cannot be combined with --previous, because a terminated container " +
+					"writes no new logs")
 			}
 			if options.Since > 0 && !cmd.Flags().Changed("tail") {
 				options.Tail = -1
@@ -40,9 +41,10 @@ func (p *plugin) logs() *cobra.Command {
 	flags.BoolVarP(&options.Follow, "follow", "f", false, "stream new lines, including those from new pods")
 	flags.StringSliceVar(&options.Processes, "process", nil,
 		"show only these processes: workload, migration, the name of a worker or job, or run for one-off commands")
-	flags.BoolVarP(&options.Previous, "previous", "p", false, "print what containers wrote before their last restart")
-	flags.Int64Var(&options.Tail, "tail", 100, "number of recent lines per container; -1 or --since shows all")
-	flags.DurationVar(&options.Since, "since", 0, "only lines newer than this, such as 10m")
+	flags.BoolVarP(&options.Previous, "previous", "p", false, "print the logs from before each container's last restart")
+	flags.Int64Var(&options.Tail, "tail", 100, "number of recent lines per container; all lines if -1, or if only "+
+		"--since is set")
+	flags.DurationVar(&options.Since, "since", 0, "show only lines newer than this duration, such as 10m")
 	flags.BoolVar(&options.Timestamps, "timestamps", false, "print the time of each line")
 	// Registration cannot fail, because the flag exists.
 	_ = cmd.RegisterFlagCompletionFunc("process", p.completeProcess)

@@ -79,7 +79,8 @@ type plugin struct {
 
 func (p *plugin) command() *cobra.Command {
 	root := &cobra.Command{
-		Use: "kubectl-terdut", Short: "See and mend what terdut-operator manages", Version: charts.Version(),
+		Use: "kubectl-terdut", Short: "Inspect, operate and troubleshoot the resources that terdut-operator manages",
+		Version:     charts.Version(),
 		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl terdut"},
 		Example: `  # Check the cluster, preview a change, and follow its rollout
   kubectl terdut doctor
@@ -93,23 +94,23 @@ func (p *plugin) command() *cobra.Command {
 	p.rules = clientcmd.NewDefaultClientConfigLoadingRules()
 	flags := root.PersistentFlags()
 	flags.StringVar(&p.rules.ExplicitPath, "kubeconfig", "", "path to the kubeconfig file")
-	flags.StringVar(&p.overrides.CurrentContext, "context", "", "context of the kubeconfig")
+	flags.StringVar(&p.overrides.CurrentContext, "context", "", "kubeconfig context to use")
 	flags.StringVarP(&p.overrides.Context.Namespace, "namespace", "n", "", "namespace")
-	flags.StringVar(&p.overrides.Timeout, "request-timeout", "20s", "time to wait for an answer of the API server")
-	flags.StringVar(&p.overrides.Context.Cluster, "cluster", "", "cluster of the kubeconfig")
-	flags.StringVar(&p.overrides.Context.AuthInfo, "user", "", "user of the kubeconfig")
+	flags.StringVar(&p.overrides.Timeout, "request-timeout", "20s", "time to wait for a response from the API server")
+	flags.StringVar(&p.overrides.Context.Cluster, "cluster", "", "kubeconfig cluster to use")
+	flags.StringVar(&p.overrides.Context.AuthInfo, "user", "", "kubeconfig user to use")
 	// The flags are bound individually instead of with cli-runtime's ConfigFlags, which falls back to localhost:8080
 	// and defines a --server flag that conflicts with the one of the export command.
 	auth := clientcmd.RecommendedAuthOverrideFlags("")
 	clientcmd.BindAuthInfoFlags(&p.overrides.AuthInfo, flags, clientcmd.AuthOverrideFlags{
 		Token: auth.Token, Impersonate: auth.Impersonate, ImpersonateUID: auth.ImpersonateUID, ImpersonateGroups: auth.ImpersonateGroups,
 	})
-	flags.StringVarP(&p.output, "output", "o", "", "json or yaml, for programs; status also has wide and name")
+	flags.StringVarP(&p.output, "output", "o", "", "output format: json or yaml; status also supports wide and name")
 	status, doctor := p.status(), p.doctor()
 	for _, c := range []*cobra.Command{status, doctor} {
-		c.Flags().BoolVarP(&p.all, "all-namespaces", "A", false, "look at all namespaces")
+		c.Flags().BoolVarP(&p.all, "all-namespaces", "A", false, "include all namespaces")
 	}
-	addGroup(root, "See what runs", status, p.logs(), p.history())
+	addGroup(root, "Inspect resources", status, p.logs(), p.history())
 	addGroup(root, "Check a manifest", p.plan(), p.render())
 	addGroup(root, "Operate an Application", p.rollback(), p.restart(), p.runCommand(), p.psql(), p.dump(), p.backup(), p.restore())
 	addGroup(root, "Control the operator", p.pause(), p.resume(), p.reconcile())
@@ -156,14 +157,15 @@ func outputFormats(cmd *cobra.Command) []string {
 // after it has already changed something.
 func (p *plugin) checkOutput(cmd *cobra.Command) error {
 	if advice := cmd.Annotations[onlyText]; advice != "" && p.output != "" {
-		return fmt.Errorf("%s has no --output: %s", cmd.Name(), advice)
+		return fmt.Errorf("%s does not support --output: %s", cmd.Name(), advice)
 	}
 	known := outputFormats(cmd)
 	if p.output == "" || slices.Contains(known, p.output) {
 		return nil
 	}
 	last := len(known) - 1
-	return fmt.Errorf("--output is %q: use %s or %s", p.output, strings.Join(known[:last], ", "), known[last])
+	return fmt.Errorf("unsupported --output format %q: use %s or %s",
+		p.output, strings.Join(known[:last], ", "), known[last])
 }
 
 // print writes the result of a command. For -o json or -o yaml it encodes value. Otherwise it calls the `text` function
@@ -307,11 +309,12 @@ func explain(err error) string {
 		return text + ": see kubectl config get-contexts"
 	case meta.IsNoMatchError(err):
 		_, missing, _ := strings.Cut(strings.TrimSuffix(text, ", Resource="), "no matches for ")
-		return "the cluster has no " + missing + ": check apiVersion, kind and --context, and that the operator is installed"
+		return "the cluster does not recognize " + missing + ". Check apiVersion, kind and --context, and that the operator is " +
+			"installed"
 	case apierrors.IsUnauthorized(err):
-		return "the API server does not accept your credentials: log in again"
+		return "the API server rejected your credentials. Log in again"
 	case resource.IsMissingRight(err):
-		return text + ": ask for the right, or choose another --namespace"
+		return text + ". Ask for this permission, or choose another --namespace"
 	case apierrors.IsNotFound(err):
 		return text + ": check the name and the --namespace"
 	case errors.As(err, &urlErr):
@@ -319,7 +322,7 @@ func explain(err error) string {
 		if parsed, parseErr := url.Parse(address); parseErr == nil {
 			address = parsed.Scheme + "://" + parsed.Host
 		}
-		return fmt.Sprintf("no answer from %s: check --context and the network (%v)", address, urlErr.Err)
+		return fmt.Sprintf("no response from %s: check --context and the network (%v)", address, urlErr.Err)
 	}
 	return text
 }

@@ -23,15 +23,15 @@ func (p *plugin) runCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "run APPLICATION -- COMMAND [ARGUMENT...]",
 		Short: "Run a command or a console in an Application's environment",
-		Long: "Run a command in a pod of its own, with the image, variables, files and volume of the running revision.\n" +
-			"The pod gets no traffic, and is removed afterwards. The command's exit code is passed on.",
+		Long: "Run a command in a separate pod, with the image, environment variables, files and volume of the running revision.\n" +
+			"The pod does not receive traffic, and is deleted afterwards. The plugin exits with the command's exit code.",
 		Example: `  kubectl terdut run shop -- bin/rails db:seed
   kubectl terdut run shop -it -- bin/rails console
   kubectl terdut run shop -i -- python manage.py shell <fix.py
   kubectl terdut run shop --detach --timeout 12h -- bin/reindex`,
 	}
 	cmd.Flags().BoolVarP(&command.Stdin, "stdin", "i", false, "pass the standard input to the command")
-	cmd.Flags().BoolVarP(&command.TTY, "tty", "t", false, "give the command a terminal; implies --stdin")
+	cmd.Flags().BoolVarP(&command.TTY, "tty", "t", false, "allocate a terminal for the command; implies --stdin")
 	cmd.Flags().BoolVarP(&command.Detach, "detach", "d", false, "start the command in the background, and print its Job's name")
 	cmd.Flags().BoolVar(&command.KeepEntrypoint, "keep-entrypoint", false,
 		"keep the workload's entrypoint, and pass the command to it as arguments")
@@ -42,9 +42,9 @@ func (p *plugin) runCommand() *cobra.Command {
 		case len(args) == 0:
 			return errors.New("put a command after --, as in: kubectl terdut run shop -it -- sh")
 		case command.Detach && command.Stdin:
-			return errors.New("a detached command has no input: leave out -i and -t, or --detach")
+			return errors.New("a detached command cannot read input. Remove either --detach, or -i and -t")
 		case command.TTY && !p.hasTerminal():
-			return errors.New("-t needs a terminal as input and output: use only -i in a pipe")
+			return errors.New("-t requires standard input and output to be a terminal. In a pipe, use -i without -t")
 		}
 		return runner.Run(ctx, command)
 	})
@@ -55,7 +55,7 @@ func (p *plugin) psql() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "psql APPLICATION [-- OPTION...]",
 		Short: "Run psql in the database of an Application",
-		Long: "Run psql on the primary, as the user of the Application. Options after -- are passed to psql.\n" +
+		Long: "Run psql on the primary, as the Application's database user. Options after -- are passed to psql.\n" +
 			"Without a terminal, standard input is run as a script, which stops at the first error.",
 		Example: `  kubectl terdut psql shop
   kubectl terdut psql shop -- -c 'select count(*) from orders'
@@ -73,8 +73,8 @@ func (p *plugin) dump() *cobra.Command {
 	var verbatim bool
 	cmd := &cobra.Command{
 		Use:   "dump APPLICATION [-- OPTION...]",
-		Short: "Write the database of an Application to the standard output",
-		Long:  "Run pg_dump on the primary, as the user of the Application. Options after -- are passed to pg_dump.",
+		Short: "Dump the database of an Application to standard output",
+		Long:  "Run pg_dump on the primary, as the Application's database user. Options after -- are passed to pg_dump.",
 		Example: `  kubectl terdut dump shop >shop.sql
   kubectl terdut dump shop -- --format=custom >shop.dump
   kubectl terdut dump shop | kubectl terdut psql staging -- --single-transaction --quiet`,
@@ -100,10 +100,10 @@ func (p *plugin) oneOff(cmd *cobra.Command, run func(context.Context, *oneoff.Ru
 	cmd.Flags().DurationVar(&runner.Limit, "timeout", time.Hour, "time after which the command is stopped")
 	cmd.Flags().DurationVar(&runner.StartLimit, "start-timeout", 5*time.Minute, "time to wait for the pod to start")
 	cmd.ValidArgsFunction = p.completeKinds(resource.Application)
-	cmd.Annotations = map[string]string{onlyText: "put the options of a program after --"}
+	cmd.Annotations = map[string]string{onlyText: "to pass options to the program in the pod, put them after --"}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		if runner.Limit <= 0 || runner.StartLimit <= 0 {
-			return errors.New("--timeout and --start-timeout must be above zero, such as 12h")
+			return errors.New("--timeout and --start-timeout must be greater than zero, such as 12h")
 		}
 		name, rest := splitAtDash(cmd, args)
 		live, err := p.readApplication(cmd.Context(), name)

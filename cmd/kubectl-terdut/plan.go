@@ -27,12 +27,13 @@ func (p *plugin) plan() *cobra.Command {
 	cmd := &cobra.Command{
 		Use: "plan (-f FILE | -k DIRECTORY)", Args: onlyManifests,
 		Short: "Show what a manifest would change, restart and destroy",
-		Long: "Show which objects the operator would create, change, restart or delete for a manifest, and whether a migration would\n" +
-			"run. The API server checks the manifest, and nothing is written. Exit code 2: data is destroyed.",
+		Long: "Show which objects the operator would create, change, restart or delete for a manifest, and whether a migration\n" +
+			"would run. The API server validates the manifest in a dry run, so nothing is changed.\n" +
+			"The exit code is 2 if applying the manifest would destroy data.",
 		Example: `  # Preview a change
   kubectl terdut plan -f shop.yaml
 
-  # In CI: fail for lost data, and for warnings about the manifest
+  # In CI: fail if data would be destroyed, or if there are warnings about the manifest
   kubectl terdut plan -k overlays/production --strict=all`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			printRemarks := p.holdRemarks()

@@ -28,13 +28,14 @@ func (p *plugin) render() *cobra.Command {
 	flags.NoCluster = true
 	cmd := &cobra.Command{
 		Use: "render (-f FILE | -k DIRECTORY)", Args: onlyManifests,
-		Short: "Check a manifest and print the objects that it becomes, without a cluster",
-		Long: "Check the resources of a manifest against the definitions of this version, and print the objects that the operator\n" +
-			"creates for each Application and TerdutServer. It needs no cluster. Exit code 1: the manifest has mistakes.",
-		Example: `  # Check a manifest, and see what it becomes
+		Short: "Validate a manifest and print the objects that the operator would create, without a cluster",
+		Long: "Validate the resources in a manifest against the CRDs of this plugin version, and print the objects that the\n" +
+			"operator would create for each Application and TerdutServer. No cluster is needed.\n" +
+			"The exit code is 1 if the manifest contains mistakes.",
+		Example: `  # Validate a manifest, and print the resulting objects
   kubectl terdut render -f shop.yaml
 
-  # In CI: check a kustomization, and fail for warnings too
+  # In CI: validate a kustomization, and also fail on warnings
   kubectl terdut render -k overlays/production --strict=all >/dev/null`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			printRemarks := p.holdRemarks()
@@ -47,7 +48,7 @@ func (p *plugin) render() *cobra.Command {
 				return err
 			}
 			if !slices.ContainsFunc(manifests, manifest.Manifest.IsOurs) {
-				return errors.New("the manifest has no resource of the operator: " + manifest.AdviceForForeign(manifests))
+				return errors.New("the manifest contains no terdut-operator resources: " + manifest.AdviceForForeign(manifests))
 			}
 			manifests = slices.DeleteFunc(manifests, func(m manifest.Manifest) bool { return !m.IsOurs() })
 			if err = p.validate(cmd.Context(), manifests); err != nil {

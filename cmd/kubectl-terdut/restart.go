@@ -15,10 +15,10 @@ func (p *plugin) restart() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "restart APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
-		Annotations: map[string]string{onlyText: "leave it out"},
-		Short:       "Replace the pods of the workload and the workers of an Application",
-		Long: "Replace the pods of the workload and the workers, as a rollout does. No migration runs, and no revision is created.\n" +
-			"Database, cache and queue keep running.",
+		Annotations: map[string]string{onlyText: "remove the flag"},
+		Short:       "Restart the workload and the workers of an Application",
+		Long: "Replace the pods of the workload and the workers, as a rollout does. This does not run a migration or create a\n" +
+			"revision. The database, cache and queue keep running.",
 		Example: `  kubectl terdut restart shop
   kubectl terdut restart shop --wait=false`,
 		RunE: func(cmd *cobra.Command, args []string) error {

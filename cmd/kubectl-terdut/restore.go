@@ -22,21 +22,22 @@ func (p *plugin) restore() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "restore APPLICATION --time TIME", ValidArgsFunction: p.completeKinds(resource.Application),
-		Short: "Restore an earlier moment of a database into a copy",
-		Long: "Create a second Application with the database as it was at a moment, wait for it, and print the next steps.\n" +
-			"The original keeps its spec and its data, and no service is switched. Files are not restored.\n" +
-			"If the moment may not be archived yet, take a backup first. Repeat the command with the same time to continue.",
-		Example: `  # Get a copy of the database as it was ten minutes ago
+		Short: "Restore a database to an earlier point in time, as a copy",
+		Long: "Create a second Application with a copy of the database as it was at the given time, wait until the copy is\n" +
+			"ready, and print the next steps. The original keeps its spec and its data, and no service is moved to the copy.\n" +
+			"Files are not restored. If the given time may not be archived yet, the command takes a backup first.\n" +
+			"To continue an interrupted restore, repeat the command with the same time.",
+		Example: `  # Create a copy of the database as it was ten minutes ago
   kubectl terdut restore shop --time 10m
 
-  # Only write the manifest of a copy, for Git
+  # Only print the manifest of the copy, to commit it to Git
   kubectl terdut restore shop --time 2026-12-20T14:01:00Z --dry-run >copy.yaml
 
-  # Get a copy that the service can switch to
+  # Create a copy that is ready for a cutover
   kubectl terdut restore shop --time 2026-12-20T14:01:00Z --production >copy.yaml`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if timeout <= 0 {
-				return errors.New("--timeout must be above zero, such as 30m")
+				return errors.New("--timeout must be greater than zero, such as 30m")
 			}
 			live, err := p.readApplication(cmd.Context(), args)
 			if err != nil {
@@ -53,8 +54,10 @@ func (p *plugin) restore() *cobra.Command {
 			return p.restoreCopy(cmd.Context(), live, plan, timeout)
 		},
 	}
-	cmd.Flags().StringVar(&options.Time, "time", "", "a duration ago, such as 10m, or a time with a zone, such as 2026-12-20T14:01:00Z")
-	cmd.Flags().StringVar(&options.Name, "name", "", "name of the copy; default: the original's name with the moment")
+	cmd.Flags().StringVar(&options.Time, "time", "", "time to restore: a duration before now, such as 10m, or a time "+
+		"with a zone, such as 2026-12-20T14:01:00Z")
+	cmd.Flags().StringVar(&options.Name, "name", "", "name of the copy; default: the original's name followed by the "+
+		"restore time")
 	cmd.Flags().BoolVar(&options.Production, "production", false,
 		"give the copy the original's tier, on-call and database settings, and print its manifest")
 	cmd.Flags().BoolVar(&isDryRun, "dry-run", false, "only print the manifest of the copy")

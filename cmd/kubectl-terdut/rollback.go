@@ -28,16 +28,16 @@ func (p *plugin) rollback() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "rollback APPLICATION", Args: rollbackArguments, ValidArgsFunction: p.completeKinds(resource.Application),
-		Short: "Run an earlier revision of an Application, without changing its spec",
-		Long: "Run the processes of an earlier revision until the spec describes another one. " +
-			"No migration runs, and data stays as it is.\n" +
-			"Without --to, it is the revision that served last before the wanted one. See kubectl terdut history.\n" +
-			"Only --to returns to a revision with another database.\n" +
-			"With --wait, the command ends when the workload and all workers serve that revision, and fails if they cannot.",
-		Example: `  # Return to the revision that served last
+		Short: "Roll an Application back to an earlier revision, without changing its spec",
+		Long: "Run an earlier revision of the Application until its spec changes to a different revision. A rollback does not\n" +
+			"run a migration or change any data. Without --to, the target is the revision that most recently served traffic,\n" +
+			"among those older than the current spec. To list the revisions, run kubectl terdut history.\n" +
+			"To return to a revision that uses a different database, you must select it with --to.\n" +
+			"With --wait, the command waits until the workload and all workers run the target, and fails if they cannot.",
+		Example: `  # Roll back to the previous revision that served traffic
   kubectl terdut rollback shop -n payments
 
-  # Return to revision 3, and later to the spec
+  # Roll back to revision 3, and later return to the current spec
   kubectl terdut rollback shop --to 3
   kubectl terdut rollback shop --cancel`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -82,11 +82,13 @@ func (p *plugin) rollback() *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().Int64Var(&to, "to", 0, "number of the revision")
-	cmd.Flags().BoolVar(&cancel, "cancel", false, "end a rollback, and deploy the manifest's version again")
-	cmd.Flags().BoolVar(&waits, "wait", false, "wait until the workload and all workers serve that revision")
+	cmd.Flags().Int64Var(&to, "to", 0, "number of the revision to roll back to")
+	cmd.Flags().BoolVar(&cancel, "cancel", false, "cancel a rollback, and deploy the revision that the spec "+
+		"describes again")
+	cmd.Flags().BoolVar(&waits, "wait", false, "wait until the workload and all workers run the target revision")
 	cmd.Flags().DurationVar(&timeout, "timeout", time.Minute,
-		"time to wait for the operator's answer, and with --wait for the pods, which get 10m unless this is set")
+		"time to wait for the operator to respond, and with --wait also for the pods; if not set, --wait allows the "+
+			"pods 10m")
 	cmd.MarkFlagsMutuallyExclusive("wait", "cancel")
 	cmd.MarkFlagsMutuallyExclusive("to", "cancel")
 	return cmd

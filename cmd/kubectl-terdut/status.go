@@ -30,16 +30,16 @@ func (p *plugin) status() *cobra.Command {
 		Use: "status [NAME | KIND | KIND/NAME...]", ValidArgsFunction: p.completeKinds(resource.Kinds...),
 		Annotations: map[string]string{moreOutputs: "wide name"},
 		Short:       "Show what is ready, what is not, and why",
-		Long: "Show the operator's resources as a tree. If one is not ready, say why and what to do.\n" +
-			"For one resource, show its parts with their messages, and details such as revision, last backup, pods or expiry.\n" +
-			"Exit code 2: something is not ready. With --wait, it is 0 once everything is ready, and 1 otherwise.",
-		Example: `  # Everything in a namespace
+		Long: "Show the operator's resources as a tree. For each resource that is not ready, explain why and what to do.\n" +
+			"For a single resource, show its conditions, and details such as its revision, last backup, pods or expiry.\n" +
+			"The exit code is 2 if a resource is not ready. With --wait, it is 0 once everything is ready, and 1 otherwise.",
+		Example: `  # Show all resources in a namespace
   kubectl terdut status -n payments
 
-  # One Application, until Ctrl-C
+  # Watch one Application until Ctrl-C
   kubectl terdut status shop --watch
 
-  # All Applications, with their images and addresses
+  # Show all Applications, with their images and addresses
   kubectl terdut status sapp -A -o wide
 
   # In a pipeline: fail if the release does not become ready
@@ -63,9 +63,11 @@ func (p *plugin) status() *cobra.Command {
 		},
 	}
 	in.addFlags(cmd.Flags())
-	cmd.Flags().StringVarP(&selector, "selector", "l", "", "only resources with these metadata.labels, such as env=staging")
+	cmd.Flags().StringVarP(&selector, "selector", "l", "", "show only resources with these metadata.labels, such as "+
+		"env=staging")
 	cmd.Flags().BoolVarP(&watch, "watch", "w", false, "show each change, until Ctrl-C")
-	cmd.Flags().BoolVar(&untilReady, "wait", false, "wait until everything is ready, or something needs your help")
+	cmd.Flags().BoolVar(&untilReady, "wait", false, "wait until everything is ready, or until a resource needs "+
+		"manual action")
 	cmd.Flags().DurationVar(&timeout, "timeout", 15*time.Minute, "maximum time for --wait")
 	cmd.MarkFlagsMutuallyExclusive("watch", "wait")
 	return cmd
@@ -79,7 +81,7 @@ func (p *plugin) selection(ctx context.Context, args []string, in *input, select
 	case err != nil:
 		return s, err
 	case in.IsSet() && len(args) > 0, selector != "" && (in.IsSet() || len(s.Objects) > 0):
-		return s, errors.New("choose resources in one way: by kind/name, by -f or -k, or by -l")
+		return s, errors.New("select resources in only one way: by kind/name, with -f or -k, or with -l")
 	case selector != "":
 		if s.Labels, err = labels.Parse(selector); err != nil {
 			return s, fmt.Errorf("--selector: %w", err)
@@ -108,7 +110,8 @@ func (p *plugin) identities(ctx context.Context, in *input, namespace string) ([
 		out = append(out, m.Unstructured)
 	}
 	if len(out) == 0 {
-		return nil, errors.New("the manifest has no resource of the operator that has a status: " + manifest.AdviceForForeign(manifests))
+		return nil, errors.New("the manifest contains no terdut-operator resources that have a status: " +
+			manifest.AdviceForForeign(manifests))
 	}
 	return out, nil
 }
@@ -143,7 +146,7 @@ func (p *plugin) printStatus(report *status.Report) error {
 
 func (p *plugin) warnOfForbidden(report *status.Report) {
 	if len(report.Forbidden) > 0 {
-		p.warn("not shown, because you may not list them: " + strings.Join(report.Forbidden, ", "))
+		p.warn("these kinds are not shown because you do not have permission to list them: " + strings.Join(report.Forbidden, ", "))
 	}
 }
 

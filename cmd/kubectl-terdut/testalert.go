@@ -16,15 +16,15 @@ func (p *plugin) testAlert() *cobra.Command {
 	var timeout time.Duration
 	cmd := &cobra.Command{
 		Use: "test-alert APPLICATION", ValidArgsFunction: p.completeKinds(resource.Application),
-		Annotations: map[string]string{onlyText: "leave it out"},
+		Annotations: map[string]string{onlyText: "remove the flag"},
 		Short:       "Page the team of an Application with a test alert",
-		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager. The Application needs onCall.\n" +
-			"It pages the same people as a real alert, and resolves itself after five minutes.\n" +
-			"Without onCall.teamRef, the command waits only until the alert rule exists: check your pager for the alert.",
+		Long: "Send a real alert, marked as a test, through Prometheus and Alertmanager. The Application must set spec.onCall.\n" +
+			"The alert pages the same people as any other alert, and resolves automatically after five minutes.\n" +
+			"Without onCall.teamRef, the command only waits until the alert rule exists, so check your pager for the alert.",
 		Example: `  # Page the team, and wait until terdut-server has notified somebody
   kubectl terdut test-alert shop -n payments
 
-  # Only ask for the alert
+  # Request the alert without waiting for it
   kubectl terdut test-alert shop --wait=false`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			live, err := p.readApplication(cmd.Context(), args)
@@ -43,7 +43,7 @@ func (p *plugin) testAlert() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			p.say("requested the alert %s; it ends by itself at %s UTC",
+			p.say("requested the alert %s; it resolves automatically at %s UTC",
 				v1alpha1.TestAlertName(live.app.Name, begin), begin.Add(alerts.TestDuration).Format(time.TimeOnly))
 			if !waits {
 				return nil
@@ -54,16 +54,17 @@ func (p *plugin) testAlert() *cobra.Command {
 				if err = testalert.AwaitRule(ctx, live.client, live.app, begin, timeout, p.messages()); err != nil {
 					return err
 				}
-				p.say("The operator has written its rule. This command cannot see the delivery: look at your pager within 3 minutes.\n"+
-					"If it is silent, ask the platform team where Alertmanager routes namespace=%s, severity=critical.", live.app.Namespace)
+				p.say("The operator has created the alert rule. This command cannot verify delivery, so check your pager within 3 minutes.\n"+
+					"If no page arrives, ask the platform team where Alertmanager routes namespace=%s, severity=critical.",
+					live.app.Namespace)
 				return nil
 			}
 			outcome, err := testalert.Await(ctx, live.client, live.app, begin, timeout, p.messages())
 			if err != nil {
 				return err
 			}
-			p.say("%s\nAcknowledge it, so that it does not escalate. "+
-				"If the phone is silent, check its subscription in the ntfy app.", outcome)
+			p.say("%s\nAcknowledge the incident so that it does not escalate. "+
+				"If the phone was not notified, check its subscription in the ntfy app.", outcome)
 			return nil
 		},
 	}

@@ -12,9 +12,9 @@ import (
 func (p *plugin) importValues() *cobra.Command {
 	return &cobra.Command{
 		Use: "import-values values.yaml [name]", Args: cobra.RangeArgs(1, 2), ValidArgsFunction: completePath,
-		Short: "Turn the values of the terdut-server chart into a TerdutServer",
-		Long: "Print a draft of the TerdutServer that replaces a release of the terdut-server chart, and list what the draft lacks.\n" +
-			"Read docs/on-call/from-helm.md before you apply it.",
+		Short: "Convert the values of the terdut-server Helm chart into a TerdutServer",
+		Long: "Print a draft TerdutServer that replaces a Helm release of the terdut-server chart, and list the settings that\n" +
+			"are still missing. Read docs/on-call/from-helm.md before you apply the draft.",
 		Example: `  # Draft the TerdutServer for the Helm release terdut
   helm -n oncall get values terdut --all >old-values.yaml
   kubectl terdut import-values old-values.yaml terdut -n oncall >terdutserver.yaml`,

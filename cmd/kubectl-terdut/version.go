@@ -32,14 +32,14 @@ const versionTimeout = "3s"
 func (p *plugin) version() *cobra.Command {
 	var clientOnly bool
 	cmd := &cobra.Command{
-		Use: "version", Args: noArguments("leave it out"),
+		Use: "version", Args: noArguments("remove the argument"),
 		Short: "Print the versions of this plugin and of the operator",
 		Long: "Print the version of this plugin, and of each operator that you have permission to see.\n" +
-			"The plan command needs matching versions.",
-		Example: `  # After an upgrade
+			"The plan command is only accurate if the plugin and operator versions match.",
+		Example: `  # Check that the versions match after an upgrade
   kubectl terdut version
 
-  # Only the plugin, without a cluster
+  # Print only the plugin's version, without contacting a cluster
   kubectl terdut version --client`,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			out := versions{Plugin: charts.Version()}
@@ -49,7 +49,7 @@ func (p *plugin) version() *cobra.Command {
 			if !clientOnly {
 				var err error
 				if out.Operators, err = p.operatorVersions(cmd.Context()); err != nil {
-					p.warn("the version of the operator is not known: " + explain(err))
+					p.warn("could not determine the operator version: " + explain(err))
 				}
 			}
 			return p.print(out, false, func() { p.showVersions(out) })
@@ -66,7 +66,7 @@ func (p *plugin) operatorVersions(ctx context.Context) ([]operatorVersion, error
 	}
 	all, err := operators.List(ctx, c)
 	if len(all) == 0 {
-		return nil, cmp.Or(err, errors.New("it is not installed"))
+		return nil, cmp.Or(err, errors.New("the operator is not installed"))
 	}
 	var out []operatorVersion
 	for _, o := range all {
@@ -82,7 +82,7 @@ func (p *plugin) showVersions(all versions) {
 	for _, o := range all.Operators {
 		line := o.Resource + ": " + cmp.Or(o.Version, o.Image)
 		if !o.RolledOut {
-			line += ", but old pods still run"
+			line += ", but old pods are still running"
 		}
 		p.say("%s", line)
 	}

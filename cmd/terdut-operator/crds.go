@@ -22,7 +22,7 @@ func upgradeCRDs(ctx context.Context, cfg *rest.Config, modules []string) error 
 	}
 	c, err := client.New(cfg, client.Options{FieldOwner: v1alpha1.ManagedBy})
 	if err != nil {
-		return fmt.Errorf("make a client for custom resource definitions: %w", err)
+		return fmt.Errorf("create a client for CRDs: %w", err)
 	}
 	return crds.Upgrade(ctrl.LoggerInto(ctx, ctrl.Log.WithName("crds")), c, embedded, modules)
 }

@@ -55,17 +55,20 @@ func parse() settings {
 	flag.StringVar(&s.proxy, "server-proxy", "",
 		"URL of a forward proxy for requests to terdut-servers. These requests ignore HTTP_PROXY and HTTPS_PROXY")
 	flag.BoolVar(&s.loopback, "test-allow-loopback-servers", false,
-		"for tests only: call terdut-servers on loopback addresses")
+		"for tests only: allow requests to terdut-servers on loopback addresses")
 	flag.StringVar(&s.metrics, "metrics-bind-address", ":8080", "address of the metrics endpoint; 0 turns it off")
 	flag.StringVar(&s.probes, "health-probe-bind-address", ":8081", "address of /healthz and /readyz; 0 turns them off")
 	flag.StringVar(&s.pprof, "pprof-bind-address", "0",
 		"address of Go's profiling endpoints, such as 127.0.0.1:8082; 0 turns them off. They have no authentication")
-	flag.BoolVar(&s.leaderElect, "leader-elect", false, "enable leader election, so that one replica works and the others stand by")
+	flag.BoolVar(&s.leaderElect, "leader-elect", false, "enable leader election, so that one replica is active and "+
+		"the others stand by")
 	flag.StringVar(&s.leaseSuffix, "lease-suffix", "",
-		"suffix for the leader lease's name. A second operator in the same namespace needs one")
-	flag.StringVar(&s.namespace, "leader-election-namespace", "", "namespace of the leader lease. Empty means the pod's own")
+		"suffix for the leader lease's name. Required for a second operator in the same namespace")
+	flag.StringVar(&s.namespace, "leader-election-namespace", "",
+		"namespace of the leader lease. Empty means the namespace of the operator's pod")
 	flag.StringVar(&s.watch, "watch-namespaces", "",
-		"comma-separated namespaces to watch. The operator then needs a Role in each, and no ClusterRole. Empty means all")
+		"comma-separated namespaces to watch. The operator then needs a Role in each instead of a ClusterRole. Empty "+
+			"means all")
 	flag.BoolVar(&s.crds, "crds-upgrade", false,
 		"upgrade the installed CRDs at startup, and create missing CRDs for --modules. Cannot be combined with --watch-namespaces")
 	s.site.AddFlags(flag.CommandLine)
@@ -73,7 +76,7 @@ func parse() settings {
 	s.log.BindFlags(flag.CommandLine)
 	flag.Usage = func() {
 		_, _ = fmt.Fprint(flag.CommandLine.Output(), "Usage: terdut-operator [flags]\n\n"+
-			"Runs the operator. The commands release and wait each have their own --help.\n\n")
+			"Runs the operator. The release and wait subcommands each have their own --help.\n\n")
 		flag.PrintDefaults()
 	}
 	flag.Parse()
@@ -95,10 +98,10 @@ func (s settings) leaseName() string { return lease.Name(s.moduleNames(), s.leas
 // check validates the flags, and returns an error for the first invalid value.
 func (s settings) check() error {
 	if s.resync < time.Second {
-		return fmt.Errorf("--resync is %s: give at least 1s", s.resync)
+		return fmt.Errorf("--resync is %s, but must be at least 1s", s.resync)
 	}
 	if s.qps <= 0 || s.burst < 1 {
-		return errors.New("--server-qps must be more than 0, and --server-burst at least 1")
+		return errors.New("--server-qps must be greater than 0, and --server-burst at least 1")
 	}
 	if s.failures < 1 || s.probePause < 100*time.Millisecond {
 		return errors.New("--server-failures must be at least 1, and --server-probe-pause at least 100ms")
@@ -110,10 +113,12 @@ func (s settings) check() error {
 		return fmt.Errorf("--modules: %w", err)
 	}
 	if len(validation.IsDNS1123Subdomain(s.leaseName())) > 0 {
-		return fmt.Errorf("--lease-suffix is %q: use lowercase letters, digits and hyphens, such as team-a", s.leaseSuffix)
+		return fmt.Errorf("--lease-suffix %q is invalid: use lowercase letters, digits and hyphens, such as team-a",
+			s.leaseSuffix)
 	}
 	if level := s.log.Level; level != nil && level.Enabled(-bodyLogLevel) {
-		return fmt.Errorf("--zap-log-level is too high: use at most %d; from %d on, whole requests are logged, with the values of Secrets",
+		return fmt.Errorf("--zap-log-level must be at most %d, because levels of %d and above log entire requests, "+
+			"including the values of Secrets",
 			bodyLogLevel-1, bodyLogLevel)
 	}
 	return nil
@@ -126,8 +131,9 @@ func (s settings) namespaces() ([]string, error) {
 		return nil, fmt.Errorf("--watch-namespaces: %w", err)
 	}
 	if s.crds && len(watched) > 0 {
-		return nil, errors.New("--crds-upgrade needs rights in the whole cluster, " +
-			"and --watch-namespaces is for an operator without them: remove one of the two")
+		return nil, errors.New("--crds-upgrade cannot be combined with --watch-namespaces. Upgrading CRDs requires " +
+			"cluster-wide permissions, and --watch-namespaces is meant for an operator without them. Remove one of " +
+			"the two flags")
 	}
 	return watched, nil
 }
@@ -154,7 +160,8 @@ func parseNamespaces(list string) ([]string, error) {
 			continue
 		}
 		if wrong := validation.IsDNS1123Label(name); len(wrong) > 0 {
-			return nil, fmt.Errorf("%q is not the name of a namespace: separate names by commas, such as oncall,payments", name)
+			return nil, fmt.Errorf("%q is not a valid namespace name. Separate names with commas, such as oncall,payments",
+				name)
 		}
 		names = append(names, name)
 	}

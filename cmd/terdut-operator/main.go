@@ -47,7 +47,7 @@ func command(args []string) error {
 	s := parse()
 	switch {
 	case flag.NArg() > 0:
-		return fmt.Errorf("no command %q: there are release and wait, and without a command the operator runs", flag.Arg(0))
+		return fmt.Errorf("unknown command %q. Use release or wait, or omit the command to run the operator", flag.Arg(0))
 	case s.version:
 		fmt.Println(charts.Version())
 		return nil
@@ -87,7 +87,7 @@ func run(s settings) error {
 	}
 	lister, err := metadata.NewForConfig(cfg)
 	if err != nil {
-		return fmt.Errorf("make a client: %w", err)
+		return fmt.Errorf("create a Kubernetes client: %w", err)
 	}
 	namespaces := &controllers.NamespaceCheck{Client: lister, Modules: s.moduleNames(), Namespaces: listed}
 	watched, unreadable, err := namespaces.Split(ctx)

@@ -22,18 +22,20 @@ func releaseAll(args []string) error {
 	flags.Usage = func() {
 		_, _ = fmt.Fprint(flags.Output(), "Usage: terdut-operator release [flags]\n\n"+
 			"Removes the operator's finalizers from its custom resources. Use it after the operator is uninstalled.\n"+
-			"It deletes nothing on terdut-servers. Try it with --dry-run first.\n\n")
+			"It does not delete anything on terdut-servers. Try it with --dry-run first.\n\n")
 		flags.PrintDefaults()
 	}
 	config.RegisterFlags(flags)
 	dryRun := flags.Bool("dry-run", false, "only print what would be done")
 	force := flags.Bool("force", false, "run even if an operator is still active, for example in other namespaces")
-	names := flags.String("namespaces", "", "comma-separated namespaces to release. Empty means the whole cluster")
+	names := flags.String("namespaces", "", "comma-separated namespaces in which to remove finalizers. Empty means "+
+		"the whole cluster")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
 	if flags.NArg() > 0 {
-		return fmt.Errorf("release takes no argument %q: write --namespaces=%[1]s", flags.Arg(0))
+		return fmt.Errorf("release does not accept arguments, but got %q. To select namespaces, use --namespaces=%[1]s",
+			flags.Arg(0))
 	}
 	namespaces, err := parseNamespaces(*names)
 	if err != nil {
@@ -45,7 +47,7 @@ func releaseAll(args []string) error {
 	}
 	c, err := client.New(cfg, client.Options{FieldOwner: v1alpha1.ManagedBy, Scheme: controllers.Scheme()})
 	if err != nil {
-		return fmt.Errorf("make a client: %w", err)
+		return fmt.Errorf("create a Kubernetes client: %w", err)
 	}
 	return release.Run(ctrl.SetupSignalHandler(), c, release.Options{
 		Namespaces: namespaces, DryRun: *dryRun, Lease: lease.Prefix, Force: *force, Out: os.Stdout,

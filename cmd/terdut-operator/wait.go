@@ -26,7 +26,7 @@ func waitForAddresses(ctx context.Context, args []string, out io.Writer) error {
 	flags := flag.NewFlagSet("terdut-operator wait", flag.ExitOnError)
 	flags.Usage = func() {
 		_, _ = fmt.Fprint(flags.Output(), "Usage: terdut-operator wait [flags] HOST:PORT...\n\n"+
-			"Waits until each address accepts a TCP connection. It exits with 0 even after the timeout.\n\n")
+			"Waits until each address accepts a TCP connection. The exit code is 0 even if the timeout expires.\n\n")
 		flags.PrintDefaults()
 	}
 	timeout := flags.Duration("timeout", 30*time.Second, "maximum time to wait")
@@ -38,7 +38,7 @@ func waitForAddresses(ctx context.Context, args []string, out io.Writer) error {
 	}
 	for _, address := range flags.Args() {
 		if _, _, err := net.SplitHostPort(address); err != nil {
-			return fmt.Errorf("write an address as host:port: %w", err)
+			return fmt.Errorf("each address must have the form host:port: %w", err)
 		}
 	}
 	ctx, cancel := context.WithTimeout(ctx, *timeout)

@@ -45,7 +45,7 @@ func advice(ctx context.Context, root *location, err *field.Error) string {
 	case strings.HasPrefix(detail, "should match"):
 		return l.wrongPattern()
 	case strings.HasPrefix(detail, "should be at least 1 "), strings.HasPrefix(detail, "should have at least 1 "):
-		return "is empty: write " + l.form()
+		return "must not be empty: set it to " + l.form()
 	case strings.HasPrefix(detail, "should be") && l.schema.Type == "integer":
 		return "must be " + l.form()
 	}
@@ -72,7 +72,7 @@ func (l *location) wrongType(ctx context.Context) string {
 	case len(s.Properties) > 0:
 		return l.wrongBlock(ctx)
 	case s.Items != nil && len(s.Items.Properties) > 0:
-		return fmt.Sprintf("%s; an entry has %s", must, strings.Join(fieldsOf(l.entry("0")), ", "))
+		return fmt.Sprintf("%s; each entry accepts the fields %s", must, strings.Join(fieldsOf(l.entry("0")), ", "))
 	}
 	takesText := l.schema.Type == "string" || l.schema.XIntOrString
 	switch value := l.value.(type) {
@@ -98,11 +98,11 @@ func (l *location) wrongBlock(ctx context.Context) string {
 	case l.value == false && slices.Contains(fieldsOf(l), "enabled"):
 		return "must be a block: write {enabled: false}"
 	case l.value == false && l.accepts(ctx, map[string]any{}):
-		return "must be a block: remove the line, or set some of " + fields
+		return "must be a block: remove the line, or set any of the fields " + fields
 	case l.accepts(ctx, map[string]any{}):
-		return "must be a block: write {} for the defaults, or set some of " + fields
+		return "must be a block: write {} for the defaults, or set any of the fields " + fields
 	}
-	return fmt.Sprintf("must be %s; it has %s", l.form(), fields)
+	return fmt.Sprintf("must be %s; it accepts the fields %s", l.form(), fields)
 }
 
 // accepts reports whether value, a string or an empty object, would pass validation at this location. Callers use it to
@@ -150,9 +150,10 @@ func (l *location) wrongPattern() string {
 // duplicate returns the advice for a duplicate list entry. If the list has key fields, it names them.
 func (l *location) duplicate() string {
 	if l.parent != nil && len(l.parent.schema.XListMapKeys) > 0 {
-		return fmt.Sprintf("an earlier entry has the same %s: change or remove one", strings.Join(l.parent.schema.XListMapKeys, " and "))
+		return fmt.Sprintf("an earlier entry has the same %s: change or remove one of the two entries",
+			strings.Join(l.parent.schema.XListMapKeys, " and "))
 	}
-	return "an earlier entry is the same: remove one"
+	return "duplicates an earlier entry: remove one of the two"
 }
 
 // isDuplicateWithoutKey reports whether err flags a list entry as a duplicate only because this entry and an earlier

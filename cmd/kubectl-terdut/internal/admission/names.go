@@ -28,21 +28,22 @@ var optionalBlocks = []string{
 // spec.suspended. Other tools use similar names with a different meaning, so a user might follow the suggestion without
 // expecting its effect. Entries are matched by the end of the field path.
 var effects = []struct{ suffix, text string }{
-	{"spec.suspended", "spec.suspended stops all pods. To keep them running and only hold back changes, use kubectl terdut pause."},
-	{"backup.enabled", "With false, that field turns off the backups."},
-	{"metrics.enabled", "With false, that field turns off the metrics and their alerts."},
+	{"spec.suspended", "spec.suspended stops all pods. To keep the pods running and only stop the operator from " +
+		"making changes, use kubectl terdut pause."},
+	{"backup.enabled", "Setting backup.enabled to false turns off the backups."},
+	{"metrics.enabled", "Setting metrics.enabled to false turns off the metrics and their alerts."},
 }
 
 // prometheusKeys maps the keys of a pasted Prometheus rule to advice for an entry of spec.observability.alerts.
 var prometheusKeys = map[string]string{
-	"alert":           "write name in its place",
+	"alert":           "use the name field instead",
 	"annotations":     "write summary and description directly in the alert, and put links into description",
-	"labels":          "the operator sets the labels, so remove them. For the severity critical, write urgent: true",
-	"severity":        "for critical, write urgent: true. Any other alert is a warning",
+	"labels":          "the operator sets the labels, so remove them. For critical severity, set urgent: true",
+	"severity":        "for critical severity, set urgent: true. All other alerts are warnings",
 	"runbook_url":     "put the link into description",
 	"keep_firing_for": "remove it, or use a longer range in expr to keep the alert firing",
 	"record":          "recording rules are not supported: use the recorded expression in the alert's expr",
-	"rules":           "alerts has no groups: list each rule directly under alerts",
+	"rules":           "rule groups are not supported: list each rule directly under alerts",
 }
 
 // unknownField returns the advice for a field that the schema of the enclosing object does not declare. It suggests
@@ -50,11 +51,12 @@ var prometheusKeys = map[string]string{
 func unknownField(block *location, name string) string {
 	fields := fieldsOf(block)
 	if first, rest, isPath := strings.Cut(name, "."); isPath && slices.Contains(fields, first) {
-		return fmt.Sprintf("unknown field: a key is no path: write %s on a line of its own, and indent %s below it", first, rest)
+		return fmt.Sprintf("unknown field: a YAML key cannot be a dotted path. Write %s on its own line, and indent "+
+			"%s below it", first, rest)
 	}
 	if name == "enabled" && slices.Contains(optionalBlocks, block.path) {
-		return fmt.Sprintf("unknown field: writing %s turns it on, so remove this line. "+
-			"To do without it, remove the block, and see with kubectl terdut plan what that deletes", block.path)
+		return fmt.Sprintf("unknown field: %s is enabled whenever the block is present, so remove this line. To "+
+			"disable it, remove the whole block, and use kubectl terdut plan to check what would be deleted", block.path)
 	}
 	if text, found := prometheusKeys[name]; found && strings.Contains(block.path, ".observability.alerts[") {
 		return "unknown field: " + text
@@ -64,11 +66,11 @@ func unknownField(block *location, name string) string {
 		near = nearest(name, fields)
 	}
 	meant := placesOf(block, name)
-	has := "has"
+	accepts := "accepts"
 	if near != "" {
 		meant = slices.Insert(meant, 0, near)
 		fields = slices.DeleteFunc(fields, func(field string) bool { return field == near })
-		has = "also has"
+		accepts = "also accepts"
 	}
 	text := "unknown field:"
 	if len(meant) > 0 {
@@ -83,7 +85,7 @@ func unknownField(block *location, name string) string {
 		}
 	}
 	if len(fields) > 0 {
-		text += fmt.Sprintf(" %s %s %s", block.name(), has, strings.Join(fields, ", "))
+		text += fmt.Sprintf(" %s %s %s", block.name(), accepts, strings.Join(fields, ", "))
 	}
 	return text
 }
@@ -126,11 +128,11 @@ func unknownKind(written schema.GroupVersionKind) string {
 		versions[kind.Kind] = kind.GroupVersion().String()
 	}
 	kinds := slices.Sorted(maps.Keys(versions))
-	problem := fmt.Sprintf("%s has no such kind", written.GroupVersion())
+	problem := fmt.Sprintf("this kind does not exist in %s", written.GroupVersion())
 	if meant := nearest(written.Kind, kinds); meant != "" {
 		return fmt.Sprintf("%s: did you mean kind %s with apiVersion %s?", problem, meant, versions[meant])
 	}
-	return fmt.Sprintf("%s: the operator has %s", problem, strings.Join(kinds, ", "))
+	return fmt.Sprintf("%s. The operator supports %s", problem, strings.Join(kinds, ", "))
 }
 
 // nearest returns the name that the given word is most likely a misspelling of, or "" if no name is similar. A name is

@@ -178,7 +178,7 @@ func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 			DeletionPolicy: v1alpha1.DeletionOrphan,
 		}}
 		if value := unreadInSwitch(&s.Spec); value != "" {
-			e.leaveOut(fmt.Sprintf("the switch %q", from.Name), team, value)
+			e.leaveOut(fmt.Sprintf("the dead man's switch %q", from.Name), team, value)
 			continue
 		}
 		e.add("TerdutDeadmanSwitch", team.Name+"-"+from.Name, s)
@@ -210,23 +210,25 @@ func (e *Exporter) team(ctx context.Context, id int64, team v1alpha1.LocalRef) e
 func (e *Exporter) warnings() []string {
 	var out []string
 	if len(e.out) > 0 {
-		out = append(out, "the manifests have deletionPolicy: Orphan, so a deleted resource leaves its object working on the server. "+
-			"Remove these lines once all resources are Ready, if a deletion should delete the object too")
+		out = append(out, "the manifests set deletionPolicy: Orphan, so deleting a resource leaves its object active "+
+			"on the server. If the object should be deleted too, remove these lines once all resources are Ready")
 	}
 	if len(e.unknown) > 0 {
-		out = append(out, fmt.Sprintf("the server shows properties that this version does not know: %q. "+
-			"The manifests lack them, and applying the manifests may clear them: see docs/on-call/real-server.md",
+		out = append(out, fmt.Sprintf("the server returned properties that this plugin version does not recognize: "+
+			"%q. They are missing from the manifests, so applying the manifests may clear them. See "+
+			"docs/on-call/real-server.md",
 			slices.Compact(slices.Sorted(slices.Values(e.unknown)))))
 	}
 	if e.server.Namespace != "" && e.server.Namespace != e.namespace && len(e.out) > 0 {
-		out = append(out, fmt.Sprintf("the teams are adopted only if spec.allowedTeams.adopt of %s names the namespace %s",
+		out = append(out, fmt.Sprintf("the teams are adopted only if spec.allowedTeams.adopt of %s includes the "+
+			"namespace %s",
 			resource.Key(resource.Server.Kind, e.server.Namespace, e.server.Name), e.namespace))
 	}
 	for _, o := range e.out {
 		if s, ok := o.(*v1alpha1.TerdutAlertSource); ok {
-			out = append(out, fmt.Sprintf("%s needs the URL and key of its integration, which the server does not show again. "+
-				"Take them from the sender:\n"+
-				"  kubectl -n %s create secret generic %s --from-literal=url=URL --from-literal=key=KEY",
+			out = append(out, fmt.Sprintf("%s needs the URL and key of its integration, which cannot be read back "+
+				"from the server. Copy them from the system that sends the alerts, and run:\n  kubectl -n %s create "+
+				"secret generic %s --from-literal=url=URL --from-literal=key=KEY",
 				resource.Key(resource.Source.Kind, s.Namespace, s.Name), s.Namespace, s.Spec.ExistingKeySecretRef.Name))
 		}
 	}

@@ -77,7 +77,7 @@ func TestExportLeavesOutWhatItCannotRead(t *testing.T) {
 			g := NewWithT(t)
 			server.SetFault(refserver.On(c.route, renameToOther(c.property)))
 			result := run(t, options)
-			g.Expect(result.Warnings).To(ContainElement(ContainSubstring(`does not know: ["%s.other"]`, c.schema)))
+			g.Expect(result.Warnings).To(ContainElement(ContainSubstring(`does not recognize: ["%s.other"]`, c.schema)))
 			g.Expect(result.Incomplete != nil).To(Equal(c.leftOut != ""), "%v", result.Incomplete)
 			var exported []string
 			for _, o := range result.Objects {

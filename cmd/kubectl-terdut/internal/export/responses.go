@@ -44,7 +44,8 @@ func (e *Exporter) inspect(operationID string) servercheck.Mismatch {
 
 // leaveOut records that an object is omitted from the export, because one of its values could not be read.
 func (e *Exporter) leaveOut(object string, team v1alpha1.LocalRef, value string) {
-	e.unread = errors.Join(e.unread, fmt.Errorf("%s of team %s is left out: cannot read %s", object, team.Name, value))
+	e.unread = errors.Join(e.unread, fmt.Errorf("%s of team %s was not exported because %s could not be read",
+		object, team.Name, value))
 }
 
 // unreadInRule describes the first value of an escalation rule that was missing or invalid in the server's response. It
@@ -55,7 +56,7 @@ func unreadInRule(spec *v1alpha1.TerdutEscalationRuleSpec) string {
 			return fmt.Sprintf("the timeout of level %d", i+1)
 		}
 		if len(level.Targets) == 0 || slices.ContainsFunc(level.Targets, isUnreadTarget) {
-			return fmt.Sprintf("whom level %d pages", i+1)
+			return fmt.Sprintf("the targets of level %d", i+1)
 		}
 	}
 	return ""

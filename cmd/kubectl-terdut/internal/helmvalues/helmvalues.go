@@ -48,12 +48,13 @@ func Convert(file, namespace, name string) (*Draft, error) {
 		return nil, c.err
 	}
 	if len(spec) == 0 {
-		return nil, fmt.Errorf("%s has no value that a TerdutServer takes: write it with helm get values --all", file)
+		return nil, fmt.Errorf("%s contains no values that apply to a TerdutServer. Create the file with helm get "+
+			"values --all", file)
 	}
 	server.Object["spec"] = spec
 	if spec["oidc"] != nil && resource.At(server, "spec", "oidc", "enabled") != true {
 		delete(spec, "oidc")
-		c.dropped = append(c.dropped, "oidc is not converted: oidc.enabled is not true")
+		c.dropped = append(c.dropped, "oidc is not converted because oidc.enabled is not true")
 	}
 	return &Draft{Server: server, Dropped: c.dropped}, nil
 }
@@ -78,7 +79,7 @@ func readValues(name string) (*yaml.Node, error) {
 		case err != nil:
 			return nil, err
 		case content != nil && values != nil:
-			return nil, errors.New("it has several documents: merge them into one")
+			return nil, errors.New("the file contains several documents: merge them into one")
 		case content != nil:
 			values = document.Content[0]
 		}
@@ -90,19 +91,21 @@ func readValues(name string) (*yaml.Node, error) {
 func (d *Draft) Gaps(ctx context.Context) (out []string) {
 	server := d.Server
 	if server.GetNamespace() == "" {
-		out = append(out, "metadata.namespace is missing: pass the namespace of the release with --namespace")
+		out = append(out, "metadata.namespace is missing: pass the namespace of the Helm release with --namespace")
 	}
 	if resource.Text(server, "spec", "image", "tag")+resource.Text(server, "spec", "image", "digest") == "" {
-		out = append(out, "spec.image.tag is missing: set the version that runs now, or the operator's default replaces it")
+		out = append(out, "spec.image.tag is missing. Set it to the version that is currently running, or the "+
+			"operator will deploy its default version instead")
 	}
 	if resource.At(server, "spec", "bootstrap", "adminKeySecretRef") == nil {
-		out = append(out, "spec.bootstrap.adminKeySecretRef is missing: "+
-			"name a Secret with the API key of an administrator, or the operator cannot sign in")
+		out = append(out, "spec.bootstrap.adminKeySecretRef is missing. Set it to a Secret that contains an "+
+			"administrator's API key, or the operator cannot sign in to the server")
 	}
 	hostname := resource.Text(server, "spec", "networking", "hostname")
 	if hostname != "" && resource.Text(server, "spec", "networking", "gatewayListener") == "" {
-		out = append(out, "the hostname "+hostname+" gets no route, so alerts from outside the cluster would not arrive: "+
-			"set spec.networking.gatewayListener to <namespace>/<gateway>, or create a route or an Ingress yourself")
+		out = append(out, "no route will be created for the hostname "+hostname+
+			", so alerts from outside the cluster would not arrive. Set "+
+			"spec.networking.gatewayListener to <namespace>/<gateway>, or create a route or an Ingress yourself")
 	}
 	for _, mistake := range admission.Admit(ctx, server.DeepCopy()) {
 		out = append(out, admission.Describe(mistake))
@@ -174,7 +177,8 @@ func (c *converter) object(path string, node *yaml.Node, s *structural.Structura
 			// Skip empty placeholders, except inside a list, where a value such as emptyDir: {} is meaningful.
 			continue
 		case !known:
-			c.dropped = append(c.dropped, innerPath+" is not converted: see kubectl explain terdutserver.spec")
+			c.dropped = append(c.dropped, innerPath+" is not converted because a TerdutServer has no such field. See "+
+				"kubectl explain terdutserver.spec")
 		default:
 			out[to] = c.value(innerPath, &inner, &property)
 		}

@@ -19,7 +19,7 @@ func convert(t *testing.T, values string) (*Draft, error) {
 
 func TestImportRefuses(t *testing.T) {
 	for values, want := range map[string]string{
-		"": "has no value", "replicas: 1\n---\nreplicas: 0": "several documents", "[a]": "the file must be of type object",
+		"": "contains no values", "replicas: 1\n---\nreplicas: 0": "several documents", "[a]": "the file must be of type object",
 		"replicas: 1.5": "line 1: replicas must be of type integer", "oidc: {enabled: maybe}": "oidc.enabled must be of type boolean",
 		"image: a:1": "image must be of type object", "replicas: 1\nreplicas: 0": "already defined",
 	} {
@@ -37,6 +37,6 @@ func TestImportWarnsOfAHostnameWithoutARoute(t *testing.T) {
 		draft, err := convert(t, "networking: "+networking)
 		NewWithT(t).Expect(err).NotTo(HaveOccurred())
 		gaps := strings.Join(draft.Gaps(t.Context()), "\n")
-		NewWithT(t).Expect(strings.Contains(gaps, "gets no route")).To(Equal(warns), networking)
+		NewWithT(t).Expect(strings.Contains(gaps, "no route will be created")).To(Equal(warns), networking)
 	}
 }

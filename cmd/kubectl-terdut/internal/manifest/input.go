@@ -73,7 +73,8 @@ func (m Manifest) Place(namespace string, isRequired bool) error {
 	case m.GetNamespace() == "":
 		m.SetNamespace(namespace)
 	case isRequired && namespace != m.GetNamespace():
-		return fmt.Errorf("its namespace is %s, and --namespace is %s: remove one of them", m.GetNamespace(), namespace)
+		return fmt.Errorf("the manifest sets namespace %s, but --namespace is %s. Remove one of them",
+			m.GetNamespace(), namespace)
 	}
 	return nil
 }
@@ -82,11 +83,12 @@ func (m Manifest) Place(namespace string, isRequired bool) error {
 func AdviceForForeign(all []Manifest) string {
 	for _, m := range all {
 		if kind := resource.KindOf(m.GetKind()); kind != nil {
-			return fmt.Sprintf("if %s %s is meant for it, write apiVersion: %s", m.GetKind(), m.GetName(), kind.GroupVersion())
+			return fmt.Sprintf("if %s %s is meant for this operator, set apiVersion: %s",
+				m.GetKind(), m.GetName(), kind.GroupVersion())
 		}
 		if m.GroupVersionKind().Group == "apps" {
-			return fmt.Sprintf("write an Application in place of %s %s with docs/services/deploy.md, "+
-				"or see docs/services/adopt.md if it runs already", m.GetKind(), m.GetName())
+			return fmt.Sprintf("replace %s %s with an Application as described in docs/services/deploy.md, or see "+
+				"docs/services/adopt.md if it is already running", m.GetKind(), m.GetName())
 		}
 	}
 	return "check its apiVersion"
@@ -148,7 +150,7 @@ func (in Input) sources(ctx context.Context, size *budget) ([]source, error) {
 	case in.Kustomize != "" && len(in.Filenames) > 0:
 		return nil, errors.New("only one of -f or -k can be specified")
 	case in.Kustomize != "" && in.Recursive:
-		return nil, errors.New("-R is for -f: remove it")
+		return nil, errors.New("-R can only be used with -f, not with -k. Remove -R")
 	case in.Kustomize != "":
 		content, err := build(in.Kustomize, size)
 		return []source{{name: in.Kustomize, content: content, isBuilt: true}}, err
@@ -222,7 +224,7 @@ func readText(r io.Reader, size *budget) ([]byte, error) {
 func download(ctx context.Context, address string, size *budget) (source, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
-		return source{}, fmt.Errorf("a URL of -f is not valid: %w", errors.Unwrap(err))
+		return source{}, fmt.Errorf("a URL passed to -f is not valid: %w", errors.Unwrap(err))
 	}
 	s := source{name: request.URL.Redacted()}
 	var isTransient bool
@@ -235,7 +237,7 @@ func download(ctx context.Context, address string, size *budget) (source, error)
 		defer func() { _ = response.Body.Close() }()
 		isTransient = response.StatusCode >= http.StatusInternalServerError
 		if response.StatusCode != http.StatusOK {
-			return fmt.Errorf("read %s: the server answers %s", s.name, response.Status)
+			return fmt.Errorf("read %s: the server responded with %s", s.name, response.Status)
 		}
 		s.content, failure = readText(response.Body, size)
 		return failure
@@ -300,7 +302,8 @@ func (c *headerCheck) ValidateBytes(document []byte) error {
 	var h header
 	switch err := json.Unmarshal(document, &h); {
 	case h.Services != nil && h.APIVersion == "":
-		return errors.New("it is a Compose file: translate it into an Application with docs/services/deploy.md#from-a-compose-file")
+		return errors.New("this is a Compose file, not a Kubernetes manifest. To convert it into an Application, see " +
+			"docs/services/deploy.md#from-a-compose-file")
 	case err != nil || h.incomplete():
 		return fmt.Errorf("document %d of the manifest lacks apiVersion, kind or metadata.name", c.documents)
 	}

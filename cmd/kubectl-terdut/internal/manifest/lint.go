@@ -51,7 +51,8 @@ func (l *linter) check(s source, documents []document) {
 	l.source = s
 	for _, d := range documents {
 		if d.isHidden {
-			l.warn(d.root, "this document is not read: put a line with only --- before it, and end lines with LF or CRLF")
+			l.warn(d.root, "this YAML document is ignored. Put a line containing only --- before it, and use LF or "+
+				"CRLF line endings")
 			continue
 		}
 		l.checkKeys(d.root)
@@ -65,11 +66,12 @@ func (l *linter) checkKeys(root *yaml.Node) {
 		repeated := repeatedKeys(node)
 		isKind := func(keys [2]*yaml.Node) bool { return keys[0].Value == "kind" }
 		if node == root && slices.ContainsFunc(repeated, isKind) {
-			l.warn(repeated[0][1], "a second object begins here, and replaces the one on line %d: put --- before it", root.Line)
+			l.warn(repeated[0][1], "a second object begins here and replaces the one on line %d. Separate the "+
+				"objects with ---", root.Line)
 			continue
 		}
 		for _, keys := range repeated {
-			l.warn(keys[1], "the key %q replaces the one on line %d: merge the two", keys[1].Value, keys[0].Line)
+			l.warn(keys[1], "the duplicate key %q replaces the one on line %d. Merge the two", keys[1].Value, keys[0].Line)
 		}
 	}
 }
@@ -108,7 +110,7 @@ func (l *linter) checkObject(object *yaml.Node) {
 	if kindSchema := admission.Schema(kind); kindSchema != nil {
 		l.checkValue(subject+": ", object, kindSchema)
 	} else if meant := meantVersion(object, kind); meant != "" {
-		l.warn(apiVersion, "%s is skipped, because its apiVersion is %q: write %s", subject, apiVersion.Value, meant)
+		l.warn(apiVersion, "%s is skipped because its apiVersion is %q. Change it to %s", subject, apiVersion.Value, meant)
 	}
 }
 
@@ -121,7 +123,8 @@ func (l *linter) checkUnique(object *yaml.Node, id identity) {
 		return
 	}
 	if first, isRepeated := l.places[id]; isRepeated {
-		l.warn(object, "%s %s is also at %s, and replaces it: remove or rename one", id.Kind, id.name, first)
+		l.warn(object, "%s %s replaces the object with the same name at %s. Remove or rename one of them",
+			id.Kind, id.name, first)
 		return
 	}
 	l.places[id] = l.place(object)
@@ -197,14 +200,15 @@ func (l *linter) checkNull(field string, key *yaml.Node, s *structural.Structura
 	if fields := required(s); len(fields) > 0 {
 		fix = "set " + strings.Join(fields, " and ")
 	}
-	l.warn(key, "%s has nothing under it, and counts as absent: %s, or remove the line", field, fix)
+	l.warn(key, "%s has no value, so it is treated as not set. Either %s, or remove the line", field, fix)
 }
 
 // checkPaths warns about keys of a `files` map that are not absolute paths. Kubernetes does not reject them.
 func (l *linter) checkPaths(field string, files *yaml.Node) {
 	for _, e := range entries(files) {
 		if !strings.HasPrefix(e.key.Value, "/") {
-			l.warn(e.key, "%s: %s is no absolute path in the container: write one such as /app/config.ini", field, e.key.Value)
+			l.warn(e.key, "%s: %s is not an absolute path in the container. Use a path such as /app/config.ini",
+				field, e.key.Value)
 		}
 	}
 }

@@ -109,7 +109,8 @@ func evictionNotes(cache *steward.Cache, workers []process) []warning.Warning {
 		return nil
 	}
 	return []warning.Warning{warning.Hint(
-		"spec.workers[%s] runs Sidekiq, whose jobs a full or restarted cache loses: set spec.cache.storage", workers[i].Name)}
+		"spec.workers[%s] runs Sidekiq, which loses its queued jobs when the cache is full or restarts. Set "+
+			"spec.cache.storage", workers[i].Name)}
 }
 
 // notesInList returns the warnings for a worker or a scheduled job. It adds a hint if the process would start the same
@@ -120,7 +121,7 @@ func (p *process) notesInList(list string, workload *process) []warning.Warning 
 	notes := p.notes(field, workload)
 	if p.Image == "" && len(p.Command)+len(p.Args)+len(p.Env) == 0 {
 		notes = append(notes, warning.Hint(
-			"%s has neither command nor args, and so starts the program of the workload: set one of them", field))
+			"%s sets neither command nor args, so it runs the same program as the workload. Set one of them", field))
 	}
 	return notes
 }
@@ -135,33 +136,34 @@ func (p *process) notes(field string, parent *process) []warning.Warning {
 	notes := programNotes(field+".command", p.Command)
 	if !hasShell(slices.Concat(command, p.Args)) {
 		notes = append(notes, argumentNotes(field+".args", command, p.Args)...)
-		notes = append(notes, variableNotes(field+".command", p.Command, "write $(%s)")...)
-		notes = append(notes, variableNotes(field+".args", p.Args, "write $(%s)")...)
+		notes = append(notes, variableNotes(field+".command", p.Command, "Write $(%s) instead")...)
+		notes = append(notes, variableNotes(field+".args", p.Args, "Write $(%s) instead")...)
 		notes = append(notes, operatorNotes(field+".command", p.Command)...)
 		notes = append(notes, operatorNotes(field+".args", p.Args)...)
 	}
 	if p.extendsCommandLine(parent) {
-		notes = append(notes, warning.Hint("%s.args are appended to the whole command line in spec.workload.command, "+
-			"so the workload's program starts: to run another, write command instead of args", field))
+		notes = append(notes, warning.Hint("%s.args are appended to the full command line in spec.workload.command, "+
+			"so the workload's program runs. To run a different program, set command instead of args", field))
 	}
 	for _, v := range p.Env {
 		if strings.Contains(deliberateEscapes.Replace(v.Value), "$$") {
 			notes = append(notes, warning.Hint(
-				"%s.env[%s] has $$, which Kubernetes turns into one $: for two, write $$$$", field, v.Name))
+				"%s.env[%s] contains $$, which Kubernetes replaces with a single $. To keep both, write $$$$",
+				field, v.Name))
 		}
 	}
 
 	check := p.HealthCheck.Command
 	notes = append(notes, programNotes(field+".healthCheck.command", check)...)
 	if !hasShell(check) {
-		notes = append(notes, variableNotes(field+".healthCheck.command", check, `write [sh, -c, "... $%s"]`)...)
+		notes = append(notes, variableNotes(field+".healthCheck.command", check, `Write the command as [sh, -c, "... $%s"]`)...)
 		notes = append(notes, operatorNotes(field+".healthCheck.command", check)...)
 	}
 
 	usesPort := slices.ContainsFunc(slices.Concat(p.Command, p.Args, check), portVariable.MatchString)
 	if usesPort && !p.maySetPort() && !parent.maySetPort() {
 		notes = append(notes, warning.Hint(
-			"%s uses $PORT, which the operator does not set: add it to env, or write the number", field))
+			"%s uses $PORT, which the operator does not set. Add PORT to env, or use the port number directly", field))
 	}
 	for i := range p.Sidecars {
 		sidecar := &p.Sidecars[i]
@@ -191,8 +193,9 @@ func (p *process) extendsCommandLine(parent *process) bool {
 func operatorNotes(field string, words []string) []warning.Warning {
 	for _, word := range words {
 		if slices.Contains(shellOperators, word) && (word != ";" || !slices.Contains(words, "-exec")) {
-			const advice = `write the command as [sh, -c, "..."]`
-			return []warning.Warning{warning.Hint("%s has %q, which stays an argument without a shell: %s", field, word, advice)}
+			const advice = `Write the command as [sh, -c, "..."]`
+			return []warning.Warning{warning.Hint("%s contains %q, which is passed as an ordinary argument because "+
+				"the command does not run in a shell. %s", field, word, advice)}
 		}
 	}
 	return nil
@@ -213,13 +216,14 @@ func programNotes(field string, command []string) []warning.Warning {
 		return nil
 	case command[0] == "CMD":
 		return []warning.Warning{warning.Mistake(
-			"%s begins with CMD, which Kubernetes takes for the name of a program: remove it", field)}
+			"%s begins with CMD, which Kubernetes treats as the name of a program. Remove CMD", field)}
 	case command[0] == "CMD-SHELL":
 		return []warning.Warning{warning.Mistake(
-			"%s begins with CMD-SHELL, which Kubernetes takes for the name of a program: replace it with sh, -c", field)}
+			"%s begins with CMD-SHELL, which Kubernetes treats as the name of a program. Replace it with sh, -c", field)}
 	case strings.Contains(command[0], " "):
 		return []warning.Warning{warning.Mistake(
-			"%s has spaces in the name of its program: write each word as an item, as in [bundle, exec, puma]", field)}
+			"%s contains spaces in the program name. Write each word as a separate list item, as in [bundle, exec, puma]",
+			field)}
 	}
 	return nil
 }
@@ -236,8 +240,8 @@ func argumentNotes(field string, command, args []string) []warning.Warning {
 	if !hasSpace || followsOption || hasOption {
 		return nil
 	}
-	return []warning.Warning{warning.Hint("%s has spaces in its first item, which stays one argument: "+
-		"write each word as an item, as in [bundle, exec, puma]", field)}
+	return []warning.Warning{warning.Hint("%s contains spaces in its first item, which is passed as a single "+
+		"argument. Write each word as a separate list item, as in [bundle, exec, puma]", field)}
 }
 
 // variableNotes returns a hint for each variable reference, such as $HOME, that is not expanded without a shell. The
@@ -245,7 +249,8 @@ func argumentNotes(field string, command, args []string) []warning.Warning {
 func variableNotes(field string, words []string, advice string) (notes []warning.Warning) {
 	for _, match := range shellVariable.FindAllStringSubmatch(strings.Join(words, " "), -1) {
 		name := match[1]
-		note := warning.Hint("%s has $%s, which stays as text without a shell: %s", field, name, fmt.Sprintf(advice, name))
+		note := warning.Hint("%s contains $%s, which is not expanded because the command does not run in a shell. %s",
+			field, name, fmt.Sprintf(advice, name))
 		if name != "" && !slices.Contains(notes, note) {
 			notes = append(notes, note)
 		}

@@ -22,7 +22,8 @@ const maxIndicators = 2_000_000
 var (
 	errTooManyValues  = fmt.Errorf("the input has more than about %d million values: pass fewer or smaller files", maxIndicators/1_000_000)
 	errTooLarge       = fmt.Errorf("the input is larger than %d MiB: pass fewer files at a time", MaxSize>>20)
-	errAliasesTooMany = fmt.Errorf("its aliases expand to more than %d MiB: use fewer, or pass fewer files at a time", MaxSize>>20)
+	errAliasesTooMany = fmt.Errorf("the YAML aliases expand to more than %d MiB: use fewer aliases, or pass fewer "+
+		"files at a time", MaxSize>>20)
 )
 
 // budget tracks how much input has been read. It limits the bytes to MaxSize, and the estimated number of YAML values

@@ -15,7 +15,8 @@ func timeZoneNotes(jobs []steward.Job) (notes []warning.Warning) {
 		job := &jobs[i]
 		if _, err := time.LoadLocation(job.TimeZone); err != nil || job.TimeZone == "Local" {
 			notes = append(notes, warning.Mistake(
-				"spec.jobs[%s].timeZone %q is unknown, so Kubernetes refuses the CronJob: write a name such as Europe/Stockholm",
+				"spec.jobs[%s].timeZone %q is not a known time zone, so Kubernetes will reject the CronJob. Use a "+
+					"name such as Europe/Stockholm",
 				job.Name, job.TimeZone))
 		}
 	}

@@ -112,7 +112,8 @@ func (o Operator) Skew(plugin string) string {
 	if o.Version() == "" || o.Version() == plugin {
 		return ""
 	}
-	return fmt.Sprintf("%s is %s, and this plugin %s: its results may be wrong until both are the same", o.Key(), o.Version(), plugin)
+	return fmt.Sprintf("%s runs operator version %s, but this plugin is version %s. The plugin's results may be "+
+		"wrong until the versions match", o.Key(), o.Version(), plugin)
 }
 
 // IsRolledOut reports whether all pods of the Deployment use its current pod template.

@@ -182,11 +182,12 @@ func notes(desired *unstructured.Unstructured, fields []preview.Field) (out []wa
 func note(o *unstructured.Unstructured, f preview.Field) warning.Warning {
 	switch secret := any(v1alpha1.WebhookSecretName(o.GetName())); {
 	case f.Field == annotationPath+v1alpha1.AnnotationRotate && f.After != nil && resource.NewKey(o) != "":
-		return warning.Hint("gets %s", resource.NewKey(o))
+		return warning.Hint("the operator creates %s", resource.NewKey(o))
 	case f.Field == "spec.webhookSecretName" && cmp.Or(f.Before, secret) != cmp.Or(f.After, secret):
-		return warning.Hint("moves URL and key to another Secret: change what reads the old one")
+		return warning.Hint("the webhook URL and key move to a different Secret. Update everything that reads the " +
+			"old Secret")
 	case o.GetKind() == "TerdutDeadmanSwitch" && f.Below("spec.name", "spec.matcher", "spec.timeout", "spec.severity"):
-		return warning.Hint("creates the switch anew, and its timer starts again")
+		return warning.Hint("the dead man's switch is recreated, which resets its timer")
 	case o.GetKind() == "App":
 		return sandboxNote(f)
 	}
@@ -198,9 +199,9 @@ func sandboxNote(f preview.Field) warning.Warning {
 	case f.Field == "spec.suspended" && (f.Before == true || f.After == true):
 		return warning.Hint("stops or starts everything in the sandbox")
 	case f.Field == "spec.expiry" && err == nil && expiry.Before(time.Now()):
-		return warning.Hint("the expiry has passed: stops everything in the sandbox")
+		return warning.Hint("the expiry date is in the past, so everything in the sandbox will be stopped")
 	case f.Field == "spec.deletionPolicy" && f.After == "Delete":
-		return warning.Data("the sandbox and its data will be destroyed with the App")
+		return warning.Data("the sandbox and its data will be destroyed when the App is deleted")
 	}
 	return warning.Warning{}
 }

@@ -94,7 +94,8 @@ func mergeClientSide(stored, o *unstructured.Unstructured) error {
 	last := &unstructured.Unstructured{Object: map[string]any{"spec": stored.Object["spec"]}}
 	if record := stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; record != "" {
 		if err := last.UnmarshalJSON([]byte(record)); err != nil {
-			return fmt.Errorf("its annotation %s is no object: see kubectl apply set-last-applied", corev1.LastAppliedConfigAnnotation)
+			return fmt.Errorf("the %s annotation of the stored resource is not a valid object. To repair it, see "+
+				"kubectl apply set-last-applied", corev1.LastAppliedConfigAnnotation)
 		}
 		DropServerFields(last)
 	}

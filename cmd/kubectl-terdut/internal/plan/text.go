@@ -39,7 +39,7 @@ var wordings = []wording{
 	{preview.Waiting, "wait", "waiting", ""},
 	{preview.Stalled, "stall", "stalled", ""},
 	{preview.Unchanged, "warn", "with a warning", ""},
-	{skipped, "skip", "not looked at", ""},
+	{skipped, "skip", "skipped", ""},
 }
 
 // Text formats a plan as human-readable text that ends with a summary line. The red function highlights the loss of
@@ -70,10 +70,12 @@ func Text(changes []Change, red, complete func(string) string) string {
 	// Do not list the operator's flags here, because each row that depends on them states its own assumption.
 	unseen.Delete(OperatorFlags)
 	if hasGuess {
-		out.WriteString("Could not read the settings of the site. The platform team knows whether the assumptions above hold.\n")
+		out.WriteString("Could not read the operator's site settings. Ask the platform team whether the assumptions " +
+			"above are correct.\n")
 	}
 	if len(unseen) > 0 {
-		fmt.Fprintf(&out, "Could not read, and assumed to be as the spec expects: %s\n", strings.Join(sets.List(unseen), ", "))
+		fmt.Fprintf(&out, "Could not read the following, so the plan assumes that they are as the spec expects: %s\n",
+			strings.Join(sets.List(unseen), ", "))
 	}
 	out.WriteString("Plan: " + totals(counts) + ".")
 	if Destroys(changes) {

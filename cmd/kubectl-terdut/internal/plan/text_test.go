@@ -19,14 +19,14 @@ func TestFieldsAndNotes(t *testing.T) {
 		{"TerdutServer", "spec: {extraEnv: [{name: A}, {name: B}]}", "spec: {extraEnv: [{name: B}, {name: A}]}", "spec.extraEnv[0].name: A -> B; spec.extraEnv[1].name: B -> A"},
 		{"TerdutServer", "spec: {a: " + long + "1}", "spec: {a: " + long + "2}", "spec.a: …" + long[:20] + "1 -> …" + long[:20] + "2"},
 		{"TerdutServer", "metadata: {labels: {of: flux}}", "", ""},
-		{"TerdutServer", "", "metadata: {annotations: {terdut.ryuvia.com/rotate: a}}", "metadata.annotations.terdut.ryuvia.com/rotate: (none) -> a; gets a new API key"},
+		{"TerdutServer", "", "metadata: {annotations: {terdut.ryuvia.com/rotate: a}}", "metadata.annotations.terdut.ryuvia.com/rotate: (none) -> a; the operator creates a new API key"},
 		{
 			"TerdutTeam", "", "metadata: {namespace: shop, name: web, annotations: {terdut.ryuvia.com/paused: 'true'}}",
 			"metadata.annotations.terdut.ryuvia.com/paused: (none) -> true; " +
-				"it is paused: nothing happens before kubectl terdut resume -n shop tteam/web",
+				"it is paused. The operator will not act on it until you run kubectl terdut resume -n shop tteam/web",
 		},
-		{"App", "", "spec: {expiry: '2020-01-01T00:00:00Z'}", "spec.expiry: (none) -> 2020-01-01T00:00:00Z; the expiry has passed: stops everything in the sandbox"},
-		{"App", "", "spec: {deletionPolicy: Delete}", "spec.deletionPolicy: (none) -> Delete; the sandbox and its data will be destroyed with the App"},
+		{"App", "", "spec: {expiry: '2020-01-01T00:00:00Z'}", "spec.expiry: (none) -> 2020-01-01T00:00:00Z; the expiry date is in the past, so everything in the sandbox will be stopped"},
+		{"App", "", "spec: {deletionPolicy: Delete}", "spec.deletionPolicy: (none) -> Delete; the sandbox and its data will be destroyed when the App is deleted"},
 	} {
 		head := "apiVersion: " + resource.KindOf(c.kind).GroupVersion().String() + "\nkind: " + c.kind + "\n"
 		after := clustertest.Parse(t, head+c.after)
@@ -73,8 +73,8 @@ TerdutTeam payments/a
 Namespace payments
   skip  Namespace  payments  see kubectl diff
 
-Could not read, and assumed to be as the spec expects: Secret
-Plan: 1 to create, 2 to change, 1 to run, 1 to restart, 1 to delete, 1 waiting, 1 not looked at. <DATA IS DESTROYED.>
+Could not read the following, so the plan assumes that they are as the spec expects: Secret
+Plan: 1 to create, 2 to change, 1 to run, 1 to restart, 1 to delete, 1 waiting, 1 skipped. <DATA IS DESTROYED.>
 `))
 	g.Expect(Text(nil, red, strings.Clone)).To(Equal("nothing changes\n"))
 	g.Expect(team.Effects).To(ConsistOf("is created"), "programs read the effects")
@@ -95,7 +95,7 @@ func TestFooterOnlyWithAGuess(t *testing.T) {
   create  Application      shop
   create  ScheduledBackup  shop-db  assumes that there is a store
 
-Could not read the settings of the site. The platform team knows whether the assumptions above hold.
+Could not read the operator's site settings. Ask the platform team whether the assumptions above are correct.
 Plan: 2 to create.
 `))
 }

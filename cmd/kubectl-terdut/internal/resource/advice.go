@@ -25,6 +25,6 @@ func ScheduleAdvice(o *unstructured.Unstructured) string {
 			}
 		}
 	}
-	return "it reaches only whoever is on call, so nobody is paged while the schedule is empty or has run out: " +
-		"add a target of the kind user, or spec.fallbackTopic"
+	return "this rule only pages the person on call, so nobody is paged while the on-call schedule is empty or has " +
+		"run out. Add a target of kind user, or set spec.fallbackTopic"
 }

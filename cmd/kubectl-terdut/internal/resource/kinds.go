@@ -91,7 +91,8 @@ func Find(args []string) (*Kind, string, error) {
 	argument := strings.Join(args, "/")
 	word, name, found := strings.Cut(strings.ToLower(argument), "/")
 	if !found || name == "" {
-		return nil, "", fmt.Errorf("%q is no resource: write kind/name, such as application/payments", argument)
+		return nil, "", fmt.Errorf("%q does not identify a resource. Use the form kind/name, such as application/payments",
+			argument)
 	}
 	if k := KindCalled(word); k != nil {
 		return k, name, nil
@@ -100,7 +101,7 @@ func Find(args []string) (*Kind, string, error) {
 	for _, k := range Kinds {
 		known = append(known, strings.ToLower(k.Kind))
 	}
-	return nil, "", fmt.Errorf("there is no kind %q: use %s", word, strings.Join(known, ", "))
+	return nil, "", fmt.Errorf("unknown kind %q. Use one of %s", word, strings.Join(known, ", "))
 }
 
 // FindOrApplication is like [Find], but also accepts a name without a kind, which refers to an Application.

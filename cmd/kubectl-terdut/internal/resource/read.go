@@ -14,7 +14,8 @@ import (
 )
 
 // ErrNotInstalled is returned if the cluster has none of the operator's CRDs installed.
-var ErrNotInstalled = errors.New("the cluster has no definitions of terdut-operator: install it, or choose another --context")
+var ErrNotInstalled = errors.New("the CRDs of terdut-operator are not installed in this cluster. Install the " +
+	"operator, or choose another --context")
 
 // Get reads the custom resource that has the same kind, namespace and name as the given object.
 func Get(ctx context.Context, c client.Reader, identity *unstructured.Unstructured) (*Resource, error) {

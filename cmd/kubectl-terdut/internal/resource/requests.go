@@ -65,7 +65,7 @@ func (k *Kind) Command(verb string, o metav1.Object) string {
 // PausedNote returns a message that explains that changes and requests have no effect while the object is paused. It
 // includes the command that resumes reconciliation.
 func (k *Kind) PausedNote(o metav1.Object) string {
-	return "it is paused: nothing happens before " + k.Command("resume", o)
+	return "it is paused. The operator will not act on it until you run " + k.Command("resume", o)
 }
 
 // PausedNote returns a message that explains that the resource is paused, and how to resume it.
@@ -84,7 +84,7 @@ func NewKey(o *unstructured.Unstructured) string {
 		return "a new API key"
 	case Source:
 		grace := cmp.Or(Text(o, "spec", "rotationGrace"), duration.ShortHumanDuration(v1alpha1.DefaultRotationGrace))
-		return "a new webhook key; the old one works for " + grace
+		return "a new webhook key; the old key remains valid for " + grace
 	}
 	return ""
 }

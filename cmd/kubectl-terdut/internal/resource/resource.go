@@ -95,10 +95,12 @@ func (r *Resource) Ready() metav1.Condition {
 	c := meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionReady)
 	switch {
 	case r.IsNew():
-		return unknown(v1alpha1.ReasonProgressing, "it is new, and the operator has not handled it yet")
+		return unknown(v1alpha1.ReasonProgressing, "the resource was just created, and the operator has not handled "+
+			"it yet")
 	case c == nil:
 		return unknown(ReasonNotSeen,
-			"the operator has not looked at it: is it installed, with this module, and does it watch the namespace?")
+			"the operator has not reconciled this resource. Check that the operator is installed, runs the module "+
+				"for this kind, and watches the namespace")
 	case r.IsOutdated() && c.Status == metav1.ConditionTrue:
 		return unknown(v1alpha1.ReasonProgressing, "the operator has not handled the last change yet")
 	}

@@ -32,7 +32,7 @@ Backup (secretRef)     True    saved
 	c.Put(fmt.Sprintf(owner, "", `{type: DatabaseReady, status: "False", message: down}`))
 	report := load(t, c, "shop")
 	g.Expect(report.IsReady()).To(BeTrue())
-	g.Expect(report.Text(style)).To(And(ContainSubstring("The database of its secretRef is not ready"), HaveSuffix(`
+	g.Expect(report.Text(style)).To(And(ContainSubstring("The database that spec.database.secretRef refers to is not ready"), HaveSuffix(`
 <Database (secretRef)   False   down (does not affect Ready)>
 <Backup (secretRef)     False   the database has no backups (does not affect Ready)>
 `)))
@@ -46,7 +46,7 @@ func TestRetainedDatabaseBehindASecretRef(t *testing.T) {
 	g := NewWithT(t)
 	c := clustertest.New(t).WithDefinitions().Put(userOfCopy, fmt.Sprintf(cluster, "a", `{type: LastBackupSucceeded, status: "True"}`))
 	g.Expect(load(t, c, "shop").Text(style)).To(And(
-		ContainSubstring("Cluster copy-db (retained: it has no Application and no urgent alerts)"), HaveSuffix(`
+		ContainSubstring("Cluster copy-db (retained: no Application manages it, and it has no urgent alerts)"), HaveSuffix(`
 Database (secretRef)   True    Cluster copy-db accepts writes
 Backup (secretRef)     True    the last backup has succeeded
 `)))

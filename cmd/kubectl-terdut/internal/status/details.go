@@ -162,14 +162,14 @@ func (r *Report) databaseAlarm(style Style) string {
 	if !r.Roots[0].IsReady() || !meta.IsStatusConditionFalse(r.database.Conditions(), steward.ConditionDatabaseReady) {
 		return ""
 	}
-	return style.Red("The database of its secretRef is not ready") + "\n"
+	return style.Red("The database that spec.database.secretRef refers to is not ready") + "\n"
 }
 
 // usedDatabase returns the name of the database that the Application uses. It returns "" if the Application uses only
 // its own database, or none.
 func (r *Report) usedDatabase(*resource.Resource, Style) string {
 	if r.database.Retained != nil {
-		return r.database.String() + " (retained: it has no Application and no urgent alerts)"
+		return r.database.String() + " (retained: no Application manages it, and it has no urgent alerts)"
 	}
 	return r.database.String()
 }
@@ -233,9 +233,9 @@ func revision(r *resource.Resource, _ Style) string {
 	case wanted == 0:
 		return ""
 	case running == 0:
-		return fmt.Sprintf("none runs; %d is wanted", wanted)
+		return fmt.Sprintf("none is running; the spec describes revision %d", wanted)
 	case running == wanted:
 		return fmt.Sprintf("%d, %s", running, image)
 	}
-	return fmt.Sprintf("%d, %s; %d is wanted", running, image, wanted)
+	return fmt.Sprintf("%d, %s; the spec describes revision %d", running, image, wanted)
 }

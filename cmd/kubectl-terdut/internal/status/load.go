@@ -73,7 +73,7 @@ func (s Selection) isFiltered() bool {
 }
 
 // ErrNothing is wrapped by the error that [Load] returns if no resource matches the selection.
-var ErrNothing = errors.New("no resources of the operator")
+var ErrNothing = errors.New("no terdut-operator resources")
 
 func (s Selection) nothing() error {
 	place := "the cluster"
@@ -82,7 +82,7 @@ func (s Selection) nothing() error {
 	}
 	var filter string
 	if s.Kind != nil {
-		filter += " of the kind " + s.Kind.Kind
+		filter += " of kind " + s.Kind.Kind
 	}
 	if s.Name != "" {
 		filter += fmt.Sprintf(" with the name %q", s.Name)
@@ -93,7 +93,7 @@ func (s Selection) nothing() error {
 	if place == "the cluster" {
 		return fmt.Errorf("%s has %w%s", place, ErrNothing, filter)
 	}
-	return fmt.Errorf("%s has %w%s: use --namespace or --all-namespaces", place, ErrNothing, filter)
+	return fmt.Errorf("%s has %w%s. Use --namespace or --all-namespaces to look elsewhere", place, ErrNothing, filter)
 }
 
 // Report holds the current state of the selected resources.

@@ -29,8 +29,9 @@ func ignoredRestores(all []*resource.Resource, style Style) (sections []string) 
 				continue
 			}
 			heading := fmt.Sprintf("%s has not restored its %s", r.Key(), data.block)
-			message := fmt.Sprintf("spec.%s.restore was ignored, because a %[1]s of this name existed already. "+
-				"It has the data that it had before. Restore into an Application with a new name, and remove restore here.", data.block)
+			message := fmt.Sprintf("spec.%s.restore was ignored because a %[1]s with this name already existed. The "+
+				"%[1]s still contains its previous data. Restore into an Application with a new name, and remove the "+
+				"restore field from this one.", data.block)
 			sections = append(sections, style.Red(heading)+"\n"+style.paragraph(message))
 		}
 	}

@@ -56,7 +56,7 @@ func load(t *testing.T, c client.Client, args ...string) *Report {
 func TestDetails(t *testing.T) {
 	NewWithT(t).Expect(load(t, duringRollout(t), "shop").Text(style)).To(Equal(`<Application payments/shop is not ready: ImagePullFailed>
 
-Revision:      1, shop:1; 2 is wanted
+Revision:      1, shop:1; the spec describes revision 2
 Address:       https://shop.example.com
 Last backup:   10h ago
 
@@ -192,10 +192,10 @@ func TestUntilReady(t *testing.T) {
 		failure  string
 	}{
 		"a release":              {[]string{state(1, "Ready"), state(2, "RolloutInProgress"), ready}, []string{unhandled, "RolloutInProgress: why"}, ""},
-		"a release that fails":   {[]string{state(1, "Ready"), state(2, "MigrationFailed")}, []string{unhandled}, "needs your help: MigrationFailed: why"},
+		"a release that fails":   {[]string{state(1, "Ready"), state(2, "MigrationFailed")}, []string{unhandled}, "needs manual action (MigrationFailed): why"},
 		"a fix after a failure":  {[]string{state(1, "MigrationFailed"), ready}, []string{unhandled}, ""},
-		"a retry":                {[]string{state(2, "MigrationFailed", "platform.steward.sh/reconcile: a"), ready}, []string{"the request to reconcile yet"}, ""},
-		"an outage":              {[]string{state(1, "Ready"), outage, ready}, []string{unhandled, "does not answer: connection refused"}, ""},
+		"a retry":                {[]string{state(2, "MigrationFailed", "platform.steward.sh/reconcile: a"), ready}, []string{"the reconcile request yet"}, ""},
+		"an outage":              {[]string{state(1, "Ready"), outage, ready}, []string{unhandled, "is not responding: connection refused"}, ""},
 		"an outage at the start": {[]string{outage, ready}, nil, "connection refused"},
 		"a pause":                {[]string{state(1, "Ready", `platform.steward.sh/paused: "true"`)}, nil, "is not ready, and it is paused"},
 	} {
@@ -221,6 +221,6 @@ func TestUntilReadyGivesUp(t *testing.T) {
 	w := Waiter{duringRollout(t), time.Millisecond, 0, func(string) {}}
 	report, err := w.UntilReady(t.Context(), Selection{Namespace: "payments"})
 	g := NewWithT(t)
-	g.Expect(err).To(MatchError(HavePrefix("gave up after 0s: Application payments/shop: ImagePullFailed: the image cannot be pulled")))
+	g.Expect(err).To(MatchError(HavePrefix("timed out after 0s: Application payments/shop: ImagePullFailed: the image cannot be pulled")))
 	g.Expect(report.Roots).To(HaveLen(1))
 }

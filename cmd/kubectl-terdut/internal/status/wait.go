@@ -88,7 +88,7 @@ func (w Waiter) UntilHandled(ctx context.Context, r *resource.Resource, request 
 		case !r.Awaits(request):
 			return "", nil
 		case resource.IsPaused(r.Object):
-			return "", Lasting("%s has the request, but %s", r.Key(), r.PausedNote())
+			return "", Lasting("the request was recorded on %s, but %s", r.Key(), r.PausedNote())
 		case r.IsReady():
 			return r.Key() + ": the operator has not handled the request yet", nil
 		}
@@ -121,7 +121,8 @@ type Look = func(context.Context) (awaited string, err error)
 func (w Waiter) Poll(ctx context.Context, look Look) error {
 	pending, err := w.poll(ctx, look)
 	if pending != "" {
-		return cmp.Or(ctx.Err(), fmt.Errorf("gave up after %s: %s. Raise --timeout, or see kubectl terdut doctor", w.Timeout, pending))
+		return cmp.Or(ctx.Err(), fmt.Errorf("timed out after %s: %s. Increase --timeout, or run kubectl terdut doctor",
+			w.Timeout, pending))
 	}
 	return err
 }
@@ -147,7 +148,7 @@ func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
 		case errors.Is(err, context.Canceled), errors.Is(err, context.Cause(ctx)):
 			return cmp.Or(pending, "interrupted"), nil
 		default:
-			pending = "the API server does not answer: " + oneLine(err.Error())
+			pending = "the API server is not responding: " + oneLine(err.Error())
 		}
 		w.Progress(pending)
 		select {
@@ -181,9 +182,9 @@ func (r *Report) awaited() (string, error) {
 		case o.IsOutdated():
 			first = cmp.Or(first, o.Key()+": the operator has not handled the last change yet")
 		case o.Awaits(resource.Reconcile):
-			first = cmp.Or(first, o.Key()+": the operator has not handled the request to reconcile yet")
+			first = cmp.Or(first, o.Key()+": the operator has not handled the reconcile request yet")
 		case stalled != nil:
-			return "", Lasting("%s needs your help: %s: %s", o.Key(), stalled.Reason, stalled.Message)
+			return "", Lasting("%s needs manual action (%s): %s", o.Key(), stalled.Reason, stalled.Message)
 		default:
 			first = cmp.Or(first, o.Key()+": "+describeReady(o))
 		}
@@ -204,7 +205,7 @@ func (r *Report) awaitedRestart() string {
 			continue
 		}
 		if slices.ContainsFunc(spec.Sources(app), func(source kinds.Ref) bool { return source.Kind == kinds.ConfigMap }) {
-			return o.Key() + ": ready, unless a changed ConfigMap is about to restart it"
+			return o.Key() + ": ready; waiting briefly in case a ConfigMap change restarts the pods"
 		}
 	}
 	return ""
