@@ -1,4 +1,4 @@
-# Runs the checks that need no node. .ci/run has the others.
+# Runs the checks that do not need root, and the kind tutorial. .ci/run contains the remaining checks.
 name: check
 
 on:
@@ -66,3 +66,30 @@ jobs:
           check-latest: true
       - name: make test, with only Go and the tools of macOS
         run: PATH="$(go env GOROOT)/bin:/usr/bin:/bin" make test
+
+  # Runs the shell blocks of the kind tutorial, so that the page and this job cannot differ. The runner provides Docker,
+  # kubectl and Helm.
+  kind:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@924ae3a1cded613372ab5595356fb5720e22ba16 # v6.5.0
+        with:
+          go-version: "1.26"
+          check-latest: true
+      - run: go install sigs.k8s.io/kind@v0.33.0
+      - name: Follow docs/start/local-cluster.md
+        run: |
+          # Keep the password out of the log, and run the port forwarding in the background.
+          awk '/^```/ { inside = /^```sh$/; next } inside' docs/start/local-cluster.md |
+            sed -e '/^kubectl get secret/s|$| >/dev/null|' -e '/^kubectl port-forward/s|$| \&|' >"$RUNNER_TEMP/tutorial.sh"
+          bash -euxo pipefail "$RUNNER_TEMP/tutorial.sh"
+          curl --fail --silent --show-error --retry 10 --retry-all-errors http://localhost:8080/healthcheck
+      - name: Show the state of the cluster
+        if: failure()
+        run: |
+          kubectl get pods --all-namespaces
+          kubectl describe sapp miniflux

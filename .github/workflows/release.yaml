@@ -1,6 +1,6 @@
-# Publishes a release when a version is tagged. Image and chart go to the registry of the variable REGISTRY, with the secrets
-# REGISTRY_USER and REGISTRY_PASSWORD. Without these, they go to the packages of the repository's owner.
-# Started by hand, it runs the checks and publishes nothing.
+# Publishes a version when its tag is pushed. The image and the chart go to the registry in the REGISTRY variable, using the
+# REGISTRY_USER and REGISTRY_PASSWORD secrets. If these are not set, they go to the GitHub packages of the repository's owner.
+# A manual run performs the checks, but does not publish anything.
 name: release
 
 on:
@@ -50,6 +50,10 @@ jobs:
     permissions:
       contents: write
       packages: write
+      # The provenance attestations need the following three.
+      id-token: write
+      attestations: write
+      artifact-metadata: write
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
@@ -73,13 +77,33 @@ jobs:
           } >>"$GITHUB_ENV"
       - run: make release
       - name: Push the image and the chart
+        id: push
+        shell: bash # sets pipefail
         env:
           REGISTRY_USER: ${{ secrets.REGISTRY_USER || github.actor }}
           # The token of the workflow is sent to no other registry.
           REGISTRY_PASSWORD: ${{ secrets.REGISTRY_PASSWORD || !vars.REGISTRY && github.token || '' }}
         run: |
           docker login "${REGISTRY%%/*}" --username "$REGISTRY_USER" --password-stdin <<<"$REGISTRY_PASSWORD"
-          make publish
+          make publish | tee "$RUNNER_TEMP/publish.log"
+          # make publish prints the pushed image as NAME:TAG@DIGEST.
+          image=$(grep -F "/terdut-operator:$GITHUB_REF_NAME@sha256:" "$RUNNER_TEMP/publish.log")
+          {
+            echo "image=${image%:"$GITHUB_REF_NAME"@*}"
+            echo "digest=${image##*@}"
+          } >>"$GITHUB_OUTPUT"
+      # GitHub stores the attestations. A private repository would need an Enterprise Cloud plan for that.
+      - name: Attest the provenance of the image
+        if: ${{ !github.event.repository.private }}
+        uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-name: ${{ steps.push.outputs.image }}
+          subject-digest: ${{ steps.push.outputs.digest }}
+      - name: Attest the provenance of the plugin's archives
+        if: ${{ !github.event.repository.private }}
+        uses: actions/attest@1e69f48acb82d1966a394da916b4c1698aa569d6 # v4.2.2
+        with:
+          subject-path: bin/release/kubectl-terdut_*.tar.gz
       - name: Publish the plugin, its manifest for krew, and the other files
         env:
           GH_TOKEN: ${{ github.token }}
