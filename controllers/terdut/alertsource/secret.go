@@ -49,7 +49,8 @@ func (m *member) secret(ctx context.Context, name string, live bool) (*corev1.Se
 		"Secret %q exists and does not belong to this resource: delete it, or name another one in spec.webhookSecretName", name)
 }
 
-// isOurs reports whether a Secret belongs to this alert source, which may therefore write to it.
+// isOurs reports whether a Secret belongs to this alert source, which may therefore write to it. Normally the Secret's
+// controller reference decides.
 //
 // A Secret has no controller reference if it was restored from a backup, or if deletionPolicy is Orphan. It is then
 // identified by its owner annotation. Without that annotation, the Secret must have the operator's managed-by label,
@@ -69,8 +70,8 @@ func (m *member) isOurs(secret *corev1.Secret) bool {
 func (m *member) ownerName() string { return "TerdutAlertSource/" + m.source.Name }
 
 // emptySecret returns the apply configuration for the webhook Secret, without any data. If deletionPolicy is Orphan,
-// the Secret has no owner reference. Otherwise, a foreground deletion of the alert source would delete the key that the
-// orphaned integration still needs.
+// the Secret has no owner reference. With an owner reference, a foreground deletion of the alert source would delete
+// the key that the orphaned integration still needs.
 func (m *member) emptySecret(name string) *corev1ac.SecretApplyConfiguration {
 	secret := secrets.New(types.NamespacedName{Namespace: m.source.Namespace, Name: name}).
 		WithAnnotations(map[string]string{apply.OwnerAnnotation: m.ownerName()})
@@ -151,10 +152,10 @@ func (m *member) moveSecret(ctx context.Context) error {
 
 // addresses returns the data for a webhook Secret: the public URL, the internal URL and the key.
 //
-// The given argument is the webhook address that the server returned, which is only a path if the server does not know
-// its own public URL. Both URLs are normally built from that address's path and the TerdutServer's URLs. If an external
-// server returned a complete URL, that is used as the public URL, because it may be more accurate than the URL in the
-// spec.
+// The parameter named "given" is the webhook address that the server returned, which is only a path if the server does
+// not know its own public URL. Both URLs are normally built from that address's path and the TerdutServer's URLs. If an
+// external server returned a complete URL, that is used as the public URL, because it may be more accurate than the URL
+// in the spec.
 func addresses(server *v1alpha1.TerdutServer, given, key string) map[string][]byte {
 	path := terdut.WebhookPath(given)
 	if rest, isBelow := strings.CutPrefix(given, terdut.BaseURL(server)+"/"); isBelow {

@@ -79,7 +79,7 @@ func (m *member) syncPolicy(ctx context.Context) error {
 }
 
 // checkPrecedence returns an error if another TerdutEscalationRule for the same team takes precedence over this one. In
-// that case this rule does not manage the team's escalation policy, so the policy is also removed from its
+// that case this rule does not manage the team's escalation policy, so checkPrecedence also clears this rule's
 // status.remote.
 func (m *member) checkPrecedence(ctx context.Context) error {
 	rules, err := record.List(ctx, m.Cache, m.rule, record.InTeam(record.TeamOf(m.rule)))

@@ -83,8 +83,8 @@ const (
 	noClaim claim = iota
 	// lost means that the rule managed the escalation policy before the team was recreated on the server.
 	lost
-	// changed means that the rule's status records the team's escalation policy, but the rule has been edited since it
-	// was applied. For example, its teamRef may have been changed to another team and back.
+	// changed means that the rule's status records the team's escalation policy, but the rule's current spec has not
+	// been applied. For example, its teamRef may have been changed to another team and back.
 	changed
 	// holding means that the rule's current spec has been applied as the team's escalation policy.
 	holding
@@ -103,7 +103,7 @@ func claimOf(rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity)
 	return noClaim
 }
 
-// precedes reports whether the escalation rule in the other argument takes precedence over rule for managing a team's
+// precedes reports whether one escalation rule (other) takes precedence over a second one (rule) for managing a team's
 // escalation policy. If both have the same claim, the older rule wins. A rule that is being deleted and has no claim
 // never takes precedence.
 func precedes(other, rule *v1alpha1.TerdutEscalationRule, team *v1alpha1.RemoteIdentity) bool {

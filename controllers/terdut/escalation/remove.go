@@ -83,9 +83,9 @@ func (m *member) clear(ctx context.Context, teams []*v1alpha1.TerdutTeam) error 
 // hasOwnPolicy reports whether the team's escalation policy on the server was set by this rule. If the team has a
 // different policy, it emits an Event to explain that the policy is kept.
 //
-// The team being recorded in the rule's status only proves that the operator attempted to set the policy. The response
-// to that request may have been lost, and operator versions before 0.8 kept the record even if the server rejected the
-// request. If the rule was never in sync with the team, the policy is therefore compared with the spec.
+// A team in the rule's status.remote only proves that the operator attempted to set that team's policy. The response to
+// the request may have been lost, and operator versions before 0.8 kept status.remote even if the server rejected the
+// request. If the rule was never applied successfully to the team, the policy is therefore compared with the spec.
 func (m *member) hasOwnPolicy(ctx context.Context) (bool, error) {
 	if m.wasAppliedHere() {
 		return true, nil

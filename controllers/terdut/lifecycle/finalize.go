@@ -114,7 +114,8 @@ func cleanUpUnrecorded(ctx context.Context, resolver *access.Resolver, resource 
 //
 //   - The TerdutServer no longer exists.
 //   - The TerdutServer is being deleted and has the `force-orphan` annotation.
-//   - The cleanup fails while both the TerdutServer and its namespace are being deleted.
+//   - The cleanup fails while both the TerdutServer and its namespace are being deleted. A cleanup that was only
+//     postponed by the rate limiter is retried.
 func cleanUpAt(ctx context.Context, resolver *access.Resolver, place record.Place, cleanUp CleanUp) (orphaned string, err error) {
 	server := &v1alpha1.TerdutServer{}
 	switch err = resolver.Live.Get(ctx, place.ServerKey(), server); {

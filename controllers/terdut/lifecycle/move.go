@@ -31,7 +31,7 @@ const formerRetry = time.Minute
 // previous team to status.former, so that those objects are deleted later. If the resource is returning to a team in
 // which its earlier object has not been deleted yet, that object becomes the current one again.
 //
-// A team that was recreated on the same server does not count as a move, even though its ID has changed.
+// If teamRef is unchanged and the team was recreated on the same server, the team's new ID does not count as a move.
 func (r *Reconciler[T]) move(ctx context.Context, w *status.Writer, resource T, member Member, to record.Place) error {
 	from := record.PlaceOf(resource)
 	hasSameTeamRef := w.IsApplied() || record.HasStayed(resource)

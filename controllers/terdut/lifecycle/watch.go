@@ -170,8 +170,8 @@ func serverState(server *v1alpha1.TerdutServer) string {
 		bootstrapped.Status == metav1.ConditionTrue, bootstrapped.Reason == v1alpha1.ReasonKeyRejected)
 }
 
-// teamState summarizes the fields of a TerdutTeam that the other controllers of this module read. It is used to filter
-// watch events.
+// teamState summarizes the fields of a TerdutTeam that the controllers of servers, escalation rules, dead man's
+// switches and alert sources read. It is used to filter watch events.
 func teamState(team *v1alpha1.TerdutTeam) string {
 	cannotPage := ptr.Deref(paging.Current(team), metav1.Condition{})
 	return fmt.Sprint(

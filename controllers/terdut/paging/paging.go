@@ -5,8 +5,8 @@
 // passes them to a pure function that computes the condition. [ReportOutage] handles a server that is down or that
 // rejects the operator's API key.
 //
-// A healthy team has no CannotPage condition at all. This keeps status updates to a minimum: the condition needs none
-// for a new team, and two per team for an outage.
+// A healthy team has no CannotPage condition at all, which keeps status updates to a minimum. A new team needs no
+// update for this condition. An outage costs two updates per team: one to add the condition, and one to remove it.
 package paging
 
 import (

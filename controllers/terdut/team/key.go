@@ -62,8 +62,8 @@ func (k Keys) Ensure(
 	if isAccountRequestRejected(err) && access.RequestedMode(at.Object) == v1alpha1.CredentialsAuto {
 		return []metav1.Condition{noNewKey(err)}, nil
 	}
-	// Only a forced reconcile tests whether the server still accepts the key. That test may not have run because of the
-	// error, so keep the next reconcile forced.
+	// The operator only tests whether the server still accepts the key when the `reconcile` annotation changes. The
+	// error may have prevented that test, so do not mark the annotation as handled yet.
 	if err != nil && !status.IsStalled(err) {
 		w.KeepForced()
 	}
@@ -214,8 +214,9 @@ func (k Keys) replace(
 	}
 	err := deleteAccounts(ctx, at, old)
 	if cause := undeletable(err); cause != nil {
-		// The server may have rejected the key in the Secret, which only a forced reconcile detects. Keep the next
-		// reconcile forced, so that it does not report the key as valid.
+		// The server may have rejected the key in the Secret, but the operator only tests the key when the `reconcile`
+		// annotation changes. Do not mark the annotation as handled, or the next reconcile would report the key as
+		// valid.
 		if secret != nil {
 			w.KeepForced()
 		}
@@ -285,7 +286,7 @@ func (k Keys) deleteSecret(ctx context.Context, team *v1alpha1.TerdutTeam) error
 
 // RevokeOwn revokes the API key of a deleted TerdutTeam whose server-side team has been taken over by another
 // TerdutTeam. It only deletes a service account that the deleted TerdutTeam's status or Secret refers to, or that
-// operator version 0.1 named after that TerdutTeam. Any other account of the team belongs to the new TerdutTeam.
+// operator version 0.1 named after the deleted TerdutTeam. Any other account of the team belongs to the new TerdutTeam.
 func (k Keys) RevokeOwn(ctx context.Context, team *v1alpha1.TerdutTeam, at *terdut.Server) error {
 	secret, err := secrets.Read(ctx, teamSecretName(team), k.Client)
 	if err != nil {

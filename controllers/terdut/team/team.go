@@ -109,9 +109,9 @@ func (r *Reconciler) sync(
 	return append(keys, resolved, synced), err
 }
 
-// withdrawKey revokes a team's API key if the TerdutServer no longer admits the team's namespace, or if its credentials
-// mode no longer allows team keys. It runs before the other steps of a reconcile, so that a tenant cannot delay the
-// revocation by pausing the TerdutTeam or by writing a spec that the server rejects.
+// withdrawKey revokes a team's API key if the TerdutServer no longer admits the team's namespace, or if the server's
+// credentials mode no longer allows team keys. It runs before the reconcile checks for a pause or syncs the team. A
+// tenant therefore cannot delay the revocation by pausing the TerdutTeam or by writing a spec that the server rejects.
 func (r *Reconciler) withdrawKey(ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam) error {
 	if record.Of(team) == nil || !r.Keys.MayHaveKey(ctx, team) {
 		return nil

@@ -102,10 +102,11 @@ func (k *kind) hasMembers(ctx context.Context) (bool, error) {
 	return false, nil
 }
 
-// keepLostRecord updates status.former before the TerdutTeam's status is changed to refer to the team next. If next is
-// a replacement for a team that seems lost, and still has its temporary name, the identity of the lost team is saved so
-// that undoCreation can restore it. The saved identity is removed once the replacement has been renamed, or if next is
-// nil.
+// keepLostRecord preserves the identity of a team that seems to be missing from the server, while the operator creates
+// a replacement. The next parameter is the team that is about to be recorded in the TerdutTeam's status.
+//
+// As long as that team has its temporary name, the missing team's identity is kept in status.former, so that
+// undoCreation can restore it. status.former is cleared once the replacement has been renamed, or if next is nil.
 func (k *kind) keepLostRecord(next *remote.Record) {
 	switch lost := record.Of(k.team); {
 	case next == nil || next.Name != k.Provisional():
