@@ -27,17 +27,17 @@ func TestEachExitNamesItsRemedy(t *testing.T) {
 		code         int32
 		reason, want string
 	}{
-		{3, "Error", "make them readable for spec.workload.runAsUser"},
-		{10, "Error", "the store has no such repository"},
-		{11, "Error", "somebody else has locked the repository"},
+		{3, "Error", "Make them readable for the user in spec.workload.runAsUser"},
+		{10, "Error", "repository does not exist"},
+		{11, "Error", "locked by another restic process"},
 		{12, "Error", "the password in Secret password"},
-		{21, "Error", "check ObjectStore backups"},
-		{22, "Error", "correct spec.volume.restore"},
-		{23, "Error", "save them, and delete the claim"},
-		{24, "Error", "raise spec.volume.storage"},
+		{21, "Error", "Check ObjectStore backups"},
+		{22, "Error", "Correct spec.volume.restore"},
+		{23, "Error", "Save those files, then delete the claim"},
+		{24, "Error", "Raise spec.volume.storage"},
 		{25, "Error", "rename its folder in the bucket"},
-		{137, "OOMKilled", "raise spec.workload.resources.limits.memory"},
-		{137, "Error", "restic has ended with exit code 137"},
+		{137, "OOMKilled", "Raise spec.workload.resources.limits.memory"},
+		{137, "Error", "restic exited with code 137"},
 	} {
 		exit := &corev1.ContainerStateTerminated{ExitCode: c.code, Reason: c.reason, Message: "private.pdf"}
 		pod := &corev1.Pod{}

@@ -56,29 +56,34 @@ func ExitOf(pod *corev1.Pod) *corev1.ContainerStateTerminated {
 func ExplainExit(settings site.Settings, exit *corev1.ContainerStateTerminated) string {
 	switch exit.ExitCode {
 	case exitUnreadFiles:
-		return "some files could not be read: make them readable for spec.workload.runAsUser"
+		return "some files could not be read. Make them readable for the user in spec.workload.runAsUser"
 	case ExitNoRepository:
-		return "the store has no such repository: check its name, that the bucket can be written, " +
-			"and that no lifecycle rule expires its objects"
+		return "the restic repository does not exist in the backup store. Check that its name is correct, that the " +
+			"bucket is writable, and that no lifecycle rule expires its objects"
 	case exitLocked:
-		return "somebody else has locked the repository: end that use of restic"
+		return "the repository is locked by another restic process. Stop that process"
 	case ExitWrongPassword:
-		return fmt.Sprintf("the password in Secret %s does not open the repository: put back the repository's original password",
+		return fmt.Sprintf("the password in Secret %s does not open the repository. Put the repository's original "+
+			"password back into the Secret",
 			settings.VolumeBackupSecret)
 	case exitNoBucket:
-		return fmt.Sprintf("the bucket does not answer, or refuses the credentials: check ObjectStore %s", settings.BackupStore)
+		return fmt.Sprintf("the bucket is unreachable or rejects the credentials. Check ObjectStore %s",
+			settings.BackupStore)
 	case ExitNoSnapshot:
-		return "the repository has no complete snapshot of that time or before: correct spec.volume.restore"
+		return "the repository has no complete snapshot from the requested time or earlier. Correct spec.volume.restore"
 	case ExitHasFiles:
-		return "the claim has other files, which are never overwritten: save them, and delete the claim"
+		return "the PersistentVolumeClaim already contains other files, which a restore never overwrites. Save those " +
+			"files, then delete the claim"
 	case ExitNoRoom:
-		return "the snapshot is larger than the claim: raise spec.volume.storage, and delete the claim if it cannot grow"
+		return "the snapshot does not fit into the PersistentVolumeClaim. Raise spec.volume.storage, and delete the " +
+			"claim if it cannot be expanded"
 	case exitDamaged:
-		return "the repository is damaged, and its snapshots may lack files: ask the platform team to remove any lifecycle rule " +
-			"that matches it, and to rename its folder in the bucket, so that the next backup starts a new repository"
+		return "the repository is damaged, so files may be missing from its snapshots. Ask the platform team to " +
+			"remove any bucket lifecycle rule that matches the repository, and to rename its folder in the bucket so " +
+			"that the next backup starts a new repository"
 	}
 	if exit.Reason == "OOMKilled" {
-		return "restic is out of memory: raise spec.workload.resources.limits.memory"
+		return "restic ran out of memory. Raise spec.workload.resources.limits.memory"
 	}
-	return fmt.Sprintf("restic has ended with exit code %d", exit.ExitCode)
+	return fmt.Sprintf("restic exited with code %d", exit.ExitCode)
 }

@@ -73,7 +73,8 @@ func recordPlace(ctx context.Context, w *status.Writer, snap *live.Snapshot, ref
 	}
 	snap.Objects[ref] = data
 	if place.HasMoved() {
-		w.Event(string(apply.Updated), "Updated %s, whose backups have moved: earlier backups stay at the old place, in the folder %s",
+		w.Event(string(apply.Updated), "Updated %s because its backups have moved to another location. Earlier "+
+			"backups remain at the old location, in the folder %s",
 			ref, place.OldFolder)
 	}
 	return nil

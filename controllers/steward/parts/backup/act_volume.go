@@ -21,8 +21,9 @@ import (
 func AnnounceEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
 	isWanted := spec.VolumeBackupSchedule(app, site.Settings{VolumeBackupSecret: "any"}) != ""
 	if snap.Volume.Schedule != nil && isWanted && spec.VolumeBackupSchedule(app, snap.Site) == "" {
-		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up, because the operator has no volumeBackupSecret "+
-			"and the Secret or the ObjectStore of its backups is gone: ask the platform team")
+		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up because the operator has no "+
+			"volumeBackupSecret setting, and the Secret or ObjectStore that the backups used no longer exists. Ask "+
+			"the platform team to set up volume backups again")
 	}
 }
 
@@ -59,7 +60,7 @@ func DeleteRunWithoutPod(
 	if err = apply.Delete(ctx, w.Client, job, apply.Background); err != nil {
 		return err
 	}
-	change := apply.Change{Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it got no pod"}
+	change := apply.Change{Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it could not create a pod"}
 	change.Tell(w)
 	return nil
 }

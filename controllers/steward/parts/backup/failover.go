@@ -101,14 +101,14 @@ func failoverBackupState(app *v1alpha1.Application, snap *live.Snapshot, facts *
 		return problem
 	}
 	if backup := facts.FailoverBackup; isForCurrentPrimary(snap, backup) && cnpg.BackupHasFailed(backup) {
-		return status.Waiting("", v1alpha1.ReasonNotReady, "%s has failed, and will be repeated: %s. %s",
+		return status.Waiting("", v1alpha1.ReasonNotReady, "%s failed and will be retried: %s. %s",
 			failoverBackupRef(app), status.Shorten(backup.Status.Error), howToCheckBackups(app, snap.Site))
 	}
 	if isThrottled(app, snap, facts) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
-			"That backup starts soon; to take it now, run kubectl terdut backup -n %s %s", app.Namespace, app.Name)
+			"The next backup will start soon. To start it now, run kubectl terdut backup -n %s %s", app.Namespace, app.Name)
 	}
-	return status.Waiting("", v1alpha1.ReasonProgressing, "%s is under way", failoverBackupRef(app))
+	return status.Waiting("", v1alpha1.ReasonProgressing, "%s is in progress", failoverBackupRef(app))
 }
 
 // FailoverGrace returns how long the backup after a change of primary may take before an alert fires: one hour, plus

@@ -74,9 +74,9 @@ func renderSchedule(app *v1alpha1.Application, snap *live.Snapshot) []child.Chil
 	switch {
 	case snap.Database != nil && snap.Database.Spec.Archiver() == nil:
 		schedule.SkipApply = status.Waiting("", v1alpha1.ReasonProgressing,
-			"backups wait until %s has the backup plugin", cluster)
+			"backups will start once the backup plugin is configured on %s", cluster)
 	case snap.Database == nil, database.WritesToOriginal(app, snap), !app.Spec.Suspended && !snap.ClusterServes():
-		waiting := status.Waiting("", v1alpha1.ReasonProgressing, "backups wait until %s is ready", cluster)
+		waiting := status.Waiting("", v1alpha1.ReasonProgressing, "backups will start once %s is ready", cluster)
 		schedule.SkipApply = cmp.Or(archivingProblem(app, snap), waiting)
 	}
 	schedule.CheckSchedule("database.backup", times)
@@ -146,8 +146,8 @@ func databaseRetryInterval(failure string) time.Duration {
 
 // howToCheckBackups returns a sentence that tells the user how to find out why database backups are failing.
 func howToCheckBackups(app *v1alpha1.Application, settings site.Settings) string {
-	return fmt.Sprintf("Check that the bucket of ObjectStore %s answers, "+
-		"and see kubectl -n %s logs -l cnpg.io/cluster=%s -c plugin-barman-cloud --tail=200",
+	return fmt.Sprintf("Check that the bucket of ObjectStore %s is reachable, and see kubectl -n %s logs -l "+
+		"cnpg.io/cluster=%s -c plugin-barman-cloud --tail=200",
 		settings.BackupStore, app.Namespace, spec.Database(app).Name)
 }
 
@@ -165,21 +165,22 @@ func archivingProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 // failedCondition converts a failing backup-related condition of the Cluster into an error for the Application's
 // status. The name and failure parameters are the condition's type and message.
 func failedCondition(app *v1alpha1.Application, snap *live.Snapshot, name, failure string) *status.Error {
-	return status.Waiting("", v1alpha1.ReasonNotReady, "%s: %s. %s", name, status.Shorten(failure), howToCheckBackups(app, snap.Site))
+	return status.Waiting("", v1alpha1.ReasonNotReady, "the %s condition of the database Cluster reports a failure: %s. %s",
+		name, status.Shorten(failure), howToCheckBackups(app, snap.Site))
 }
 
 // lacksDatabaseStore returns an error if the site settings do not name an ObjectStore, or the named ObjectStore does
 // not exist in the Application's namespace.
 func lacksDatabaseStore(snap *live.Snapshot) *status.Error {
-	const problem = "the database is not backed up, because %s: ask the platform team"
+	const problem = "the database is not backed up because %s. Ask the platform team to set up the backup store"
 	switch store := snap.Site.BackupStore; {
 	case store == "":
 		return status.Waiting("", v1alpha1.ReasonNoBackupStore, problem, "the operator is installed without a backup store")
 	case !snap.BackupStoreExists && snap.ArchiveDigest != "":
 		inUse, _ := cnpg.Archive(snap.Database)
-		return status.Waiting("", v1alpha1.ReasonNoBackupStore, "scheduled backups and WAL still go to ObjectStore %q, but no backup "+
-			"can be requested or restored, because the namespace has no ObjectStore %q: ask the platform team to create it, "+
-			"or to correct backupStore", inUse, store)
+		return status.Waiting("", v1alpha1.ReasonNoBackupStore, "scheduled backups and WAL files still go to "+
+			"ObjectStore %q, but no backup can be requested or restored because the namespace has no ObjectStore %q. "+
+			"Ask the platform team to create the missing ObjectStore, or to correct the backupStore setting", inUse, store)
 	case !snap.BackupStoreExists:
 		return status.Waiting("", v1alpha1.ReasonNoBackupStore, problem, fmt.Sprintf("the namespace has no ObjectStore %q",
 			store))

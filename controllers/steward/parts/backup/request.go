@@ -57,7 +57,7 @@ func NextStatus(
 	}
 	if request.Volume.Is(steward.BackupRunning) {
 		if request.Database.Is(steward.BackupRunning) {
-			request.Volume = runningPart("waiting for the backup of the database")
+			request.Volume = runningPart("waiting for the database backup to finish")
 		} else {
 			begun := cmp.Or(ptr.Deref(request.Database, steward.BackupPart{}).CompletionTime, &request.StartTime)
 			progress := volumeProgress(app, snap, request)
@@ -76,7 +76,8 @@ func NextStatus(
 func takeRequest(app *steward.Application, snap *live.Snapshot, token string) *steward.BackupStatus {
 	first := runningPart("")
 	if app.Status.Effective == nil {
-		first = failedPart(snap, "the request came with a new or restored Application, and may be an old one: ask again")
+		first = failedPart(snap, "the request was ignored because it was already present when the Application was "+
+			"created or restored, so it may be outdated. Request the backup again")
 	}
 	request := &steward.BackupStatus{Request: token, StartTime: *timestamp(snap)}
 	if spec.Effective(app).BackupSchedule != "" {
@@ -101,7 +102,7 @@ func failIfOverdue(snap *live.Snapshot, part *steward.BackupPart, begun metav1.T
 	case rejection != "":
 		return runningPart("%s", rejection)
 	case age >= runTimeout:
-		return failedPart(snap, "it has no result after %.0f hours (%s)", runTimeout.Hours(), part.Message)
+		return failedPart(snap, "the backup did not finish within %.0f hours (%s)", runTimeout.Hours(), part.Message)
 	}
 	return part
 }

@@ -59,23 +59,25 @@ func databaseObstacle(app *v1alpha1.Application, snap *live.Snapshot, dbFacts *d
 	stopped := database.WhyStopped(app, snap, dbFacts)
 	switch noStore := lacksDatabaseStore(snap); {
 	case spec.Effective(app).BackupSchedule == "":
-		return failedPart(snap, "its backups were turned off")
+		return failedPart(snap, "database backups were turned off")
 	case app.Spec.Suspended:
-		return failedPart(snap, "the Application is suspended: %s, and ask again", spec.ResumeAdvice(app))
+		return failedPart(snap, "the Application is suspended: %s. Request the backup again once the Application is "+
+			"resumed", spec.ResumeAdvice(app))
 	case noStore != nil:
 		return failedPart(snap, "%s", noStore.Message)
 	case !cnpg.HasStarted(cluster), cluster.DeletionTimestamp != nil:
-		return failedPart(snap, "it has no data to back up, because it is new, lost or being restored: "+seeStatus,
+		return failedPart(snap, "the database has no data to back up because it is new, lost or being restored. For "+
+			"details, "+seeStatus,
 			app.Namespace, app.Name)
 	case cnpg.IsUpgrading(cluster), database.StopsForUpgrade(app, snap, dbFacts):
-		return runningPart("waiting for the major upgrade to end")
+		return runningPart("waiting for the major upgrade to finish")
 	case stopped != "":
-		return failedPart(snap, "it is stopped (%s): "+seeStatus, stopped, app.Namespace, app.Name)
+		return failedPart(snap, "the database is stopped (%s). For details, "+seeStatus, stopped, app.Namespace, app.Name)
 	case databaseIsMoving(snap):
-		return runningPart("waiting until the database writes to the new place of its backups")
+		return runningPart("waiting until the database writes to the new backup location")
 	case folder == "", database.WritesToOriginal(app, snap),
 		!snap.ClusterServes(), cluster.Annotations[cnpg.AnnotationHibernation] == "on":
-		return runningPart("waiting until %s is ready; if that lasts, "+seeStatus, spec.Database(app).Ref, app.Namespace, app.Name)
+		return runningPart("waiting until %s is ready. If this persists, "+seeStatus, spec.Database(app).Ref, app.Namespace, app.Name)
 	}
 	return nil
 }
@@ -88,7 +90,7 @@ func databaseProgress(
 	backup := backupOfRequest(snap, facts, request)
 	switch obstacle := databaseObstacle(app, snap, dbFacts); {
 	case backup != nil && backup.Status.Phase == "completed" && backup.Status.BackupID == "":
-		return failedPart(snap, "%s has completed without an ID: ask the platform team to check the barman-cloud plugin",
+		return failedPart(snap, "%s completed without a backup ID. Ask the platform team to check the barman-cloud plugin",
 			requestedBackupRef(app))
 	case backup != nil && backup.Status.Phase == "completed":
 		_, folder := cnpg.Archive(snap.Database)
@@ -104,7 +106,7 @@ func databaseProgress(
 	case backup == nil, backup.Status.Phase == "":
 		return runningPart("starting %s", requestedBackupRef(app))
 	case backup.Status.Phase == "pending":
-		return runningPart("waiting for another backup to end, or for the primary")
+		return runningPart("waiting for another backup to finish, or for the primary to be ready")
 	case cnpg.PluginPending(backup.Status.Error):
 		return runningPart("waiting for the database to restart with the backup plugin")
 	case cnpg.BackupHasFailed(backup):

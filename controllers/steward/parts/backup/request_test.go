@@ -69,25 +69,25 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 		},
 		"old token": {
 			func(f *stewardtest.Fixture) { f.App.Status.Effective = nil },
-			"Failed: the request came with", "Failed: the request came with",
+			"Failed: the request was ignored", "Failed: the request was ignored",
 		},
 		"lost": {
 			func(f *stewardtest.Fixture) {
 				f.Snap.Database = nil
 				f.Snap.Claims = nil
-			}, "Failed: it has no data", "Failed: it has no files",
+			}, "Failed: the database has no data", "Failed: the volume has no files",
 		},
 		"being restored": {
 			func(f *stewardtest.Fixture) {
 				f.Snap.Database.Status = cnpg.ClusterStatus{}
 				f.Snap.Claims["shop-data"].Annotations[guard.AnnotationRestoreState] = guard.RestorePending
-			}, "Failed: it has no data", "Failed: it has no files",
+			}, "Failed: the database has no data", "Failed: the volume has no files",
 		},
 		"no store": {
 			func(f *stewardtest.Fixture) {
 				f.Snap.BackupStoreExists = false
 				f.Snap.Volume.Store = nil
-			}, "Failed: the database is not backed up, because the namespace has no", "Failed: scheduled backups keep their bucket",
+			}, "Failed: the database is not backed up because the namespace has no", "Failed: scheduled backups still go to their current bucket",
 		},
 		"major upgrade": {
 			func(f *stewardtest.Fixture) { f.Snap.Database.Status.Data.MajorVersion = 16 },
@@ -120,14 +120,14 @@ func TestRequestOnAStoppedDatabase(t *testing.T) {
 		isResumed          bool
 		want               string
 	}{
-		"a full disk": {status: down + ", phase: Not enough disk space}", want: "Failed: it is stopped (its disk is full)"},
-		"given up":    {status: down + ", phase: Invalid cluster definition}", want: "Failed: it is stopped (Invalid cluster"},
-		"fenced":      {status: down + "}", annotation: cnpg.AnnotationFenced, want: "Failed: it is stopped (somebody has fenced it)"},
+		"a full disk": {status: down + ", phase: Not enough disk space}", want: "Failed: the database is stopped (its disk is full)"},
+		"given up":    {status: down + ", phase: Invalid cluster definition}", want: "Failed: the database is stopped (Invalid cluster"},
+		"fenced":      {status: down + "}", annotation: cnpg.AnnotationFenced, want: "Failed: the database is stopped (it was fenced manually)"},
 		"hibernated": {
 			status: down + ", conditions: [{type: cnpg.io/hibernation, status: 'True'}]}", annotation: cnpg.AnnotationHibernation,
-			want: "Failed: it is stopped (somebody has hibernated it)",
+			want: "Failed: the database is stopped (it was hibernated manually)",
 		},
-		"down for long": {status: down + "}", downFor: time.Hour, want: "Failed: it is stopped (a pod cannot be scheduled)"},
+		"down for long": {status: down + "}", downFor: time.Hour, want: "Failed: the database is stopped (a pod cannot be scheduled)"},
 		"restarting":    {status: down + "}", downFor: time.Minute, want: "Running: waiting until"},
 		"resumed":       {status: down + "}", downFor: time.Hour, isResumed: true, want: "Running: waiting until"},
 	} {
@@ -180,7 +180,7 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Database = nil
 	f.Snap.Volume.Schedule.Status.Active = []corev1.ObjectReference{{Name: "nightly"}}
-	f.Expect(f.AnswerBackupRequest().Volume.Message).To(Equal("waiting for another backup to end"))
+	f.Expect(f.AnswerBackupRequest().Volume.Message).To(Equal("waiting for another backup to finish"))
 	f.Expect(f.Child(requestedJob).Object).To(BeNil())
 
 	f.Snap.Volume.Schedule.Status.Active = nil

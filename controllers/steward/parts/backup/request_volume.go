@@ -49,13 +49,15 @@ func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1a
 		ended := cmp.Or(job.Status.CompletionTime.DeepCopy(), timestamp(snap))
 		return &v1alpha1.BackupPart{Phase: v1alpha1.BackupSucceeded, CompletionTime: ended, Folder: repositoryName(app, snap)}
 	case spec.VolumeBackupSchedule(app, snap.Site) == "":
-		return failedPart(snap, "its backups were turned off")
+		return failedPart(snap, "volume backups were turned off")
 	case app.Spec.Suspended:
-		return failedPart(snap, "the Application is suspended: %s, and ask again", spec.ResumeAdvice(app))
+		return failedPart(snap, "the Application is suspended: %s. Request the backup again once the Application is "+
+			"resumed", spec.ResumeAdvice(app))
 	case obstacle != nil:
 		return failedPart(snap, "%s", obstacle.Message)
 	case repositoryName(app, snap) == "", snap.ClaimOrEmpty(spec.Volume(app)).Status.Phase != corev1.ClaimBound:
-		return failedPart(snap, "it has no files to back up, because it is new, lost or being restored: "+seeStatus,
+		return failedPart(snap, "the volume has no files to back up because it is new, lost or being restored. For "+
+			"details, "+seeStatus,
 			app.Namespace, app.Name)
 	case live.JobCondition(job, batchv1.JobFailed) != nil:
 		return failedPart(snap, "%s", runFailure(app, snap).Message)
@@ -67,9 +69,9 @@ func volumeProgress(app *v1alpha1.Application, snap *live.Snapshot, request *v1a
 		return runningPart("starting %s", spec.VolumeBackupJob(app))
 	}
 	if stuck := stuckRun(app, snap); stuck != nil {
-		return runningPart("waiting for another backup to end, but %s", stuck.Message)
+		return runningPart("waiting for another backup to finish, but %s", stuck.Message)
 	}
-	return runningPart("waiting for another backup to end")
+	return runningPart("waiting for another backup to finish")
 }
 
 // runProgress returns the status of a requested volume backup whose Job exists and has not finished.

@@ -34,7 +34,7 @@ func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	case noStore != nil:
 		return "", noStore
 	case app.Spec.Suspended:
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the database hibernates")
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "no backups are taken while the database is hibernated")
 	}
 	if primaryIsNewerThanBackup(snap) {
 		return "", status.RetryAfter(failoverProblem(app, snap, facts), status.PollInterval)
@@ -45,7 +45,7 @@ func DatabaseStatus(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 		waiting := status.Waiting("", v1alpha1.ReasonProgressing, "waiting for a backup to succeed")
 		err = status.RetryAfter(cmp.Or[error](err, waiting), status.PollInterval)
 	}
-	return "the last backup has succeeded, and WAL is archived", err
+	return "the last backup has succeeded, and WAL archiving is working", err
 }
 
 // lastBackupProblem returns an error unless the Cluster's conditions show that WAL archiving works and the last backup

@@ -74,7 +74,8 @@ func RenderVolume(app *v1alpha1.Application, snap *live.Snapshot) []child.Child 
 		Warnings: append(keptVolumeWarnings(snap), volume.ResticWarnings(app, snap)...),
 	}
 	if repositoryName(app, snap) == "" {
-		schedule.SkipApply = cmp.Or(schedule.SkipApply, spec.Progressing("%s to have its files", spec.Volume(app).Ref))
+		schedule.SkipApply = cmp.Or(schedule.SkipApply, spec.Progressing("%s to be created or restored",
+			spec.Volume(app).Ref))
 	}
 	schedule.CheckSchedule("volume.backup", times)
 	return append([]child.Child{schedule}, jobs...)
@@ -200,7 +201,8 @@ func missedBackup(app *v1alpha1.Application, snap *live.Snapshot) bool {
 // unusable. An existing backup CronJob is left unchanged while this error persists.
 func lacksVolumeStore(snap *live.Snapshot) *status.Error {
 	if schedule := snap.Volume.Schedule; schedule != nil && !live.IsStopped(schedule) && snap.Volume.HasPassword {
-		return volume.LacksStore(snap, "scheduled backups keep their bucket, but no backup can be requested or restored")
+		return volume.LacksStore(snap, "scheduled backups still go to their current bucket, but no backup can be "+
+			"requested or restored")
 	}
 	return volume.LacksStore(snap, "the volume is not backed up")
 }

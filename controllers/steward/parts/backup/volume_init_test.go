@@ -38,7 +38,7 @@ func TestVolumeBackupNamesAFailedInitContainer(t *testing.T) {
 	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(ContainSubstring(initFailure)))
 
 	pod.CreationTimestamp = metav1.NewTime(f.App.Status.Volume.LastSuccessfulBackup.Add(-time.Hour))
-	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(ContainSubstring("has had no pod")), "a backup has succeeded since")
+	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(ContainSubstring("could not create a pod")), "a backup has succeeded since")
 }
 
 func TestVolumeRestoreNamesAFailedInitContainer(t *testing.T) {

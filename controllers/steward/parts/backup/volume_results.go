@@ -129,10 +129,10 @@ func volumeProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 		return problem
 	}
 	if app.Spec.Suspended {
-		return status.Waiting("", v1alpha1.ReasonSuspended, "there are no backups while the Application is suspended")
+		return status.Waiting("", v1alpha1.ReasonSuspended, "no backups are taken while the Application is suspended")
 	}
 	if repositoryName(app, snap) == "" {
-		return spec.Progressing("%s to have its files", spec.Volume(app).Ref)
+		return spec.Progressing("%s to be created or restored", spec.Volume(app).Ref)
 	}
 	if problem := volume.AwaitSELinuxLevel(app, snap); problem != nil {
 		return problem
@@ -145,7 +145,7 @@ func volumeProblem(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 	if problem == nil && last == nil {
 		problem = spec.Progressing("the first backup, which begins when the workload is ready")
 		if job := snap.Volume.Backup; job != nil {
-			problem = spec.Progressing("the first backup; if that lasts, see kubectl -n %s describe job %s",
+			problem = spec.Progressing("the first backup. If this persists, see kubectl -n %s describe job %s",
 				job.Namespace, job.Name)
 		}
 	}
@@ -170,7 +170,7 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 		}
 		return nil
 	}
-	cause := "it was stopped, or has had no pod"
+	cause := "its Job was stopped or could not create a pod"
 	for i := range runs {
 		if exit := restic.ExitOf(&runs[i]); exit != nil && exit.ExitCode != 0 && isAfterLastSnapshot(app, snap, &exit.FinishedAt) {
 			cause = restic.ExplainExit(snap.VolumeSite(), exit)
@@ -179,8 +179,8 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 			cause = cmp.Or(pods.InitFailure(&runs[i]), cause)
 		}
 	}
-	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs --tail=-1 -l %s=%s. "+
-		"It is tried again every %.0f minutes, or at once with %s",
+	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the last backup has failed: %s. See kubectl -n %s logs "+
+		"--tail=-1 -l %s=%s. The backup is retried every %.0f minutes. To retry now, run %s",
 		cause, app.Namespace, v1alpha1.LabelApplication, spec.BackupLabel(app),
 		volumeRetryInterval.Minutes(), spec.RetryCommand(app))
 }
@@ -189,15 +189,15 @@ func runFailure(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 func stuckRun(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if job := snap.Volume.Backup; job != nil && getsNoPod(snap, job) {
 		return status.Waiting("", v1alpha1.ReasonBackupFailed,
-			"the backup does not start: Job %s has no pod, perhaps because a quota or a policy rejects it: "+
-				"see kubectl -n %s describe job %[1]s",
+			"the backup cannot start because Job %s has no pod. A quota or a policy may be rejecting the pod. See "+
+				"kubectl -n %s describe job %[1]s",
 			job.Name, job.Namespace)
 	}
 	stuck := pods.Problem(slices.DeleteFunc(runPods(app, snap), func(pod corev1.Pod) bool { return pods.HasEnded(&pod) }))
 	if stuck == nil {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup does not start: %s", stuck.Message)
+	return status.Waiting("", v1alpha1.ReasonBackupFailed, "the backup cannot start: %s", stuck.Message)
 }
 
 // getsNoPod reports whether a Job has existed long enough to have created a pod, but has none. A Job whose only pods

@@ -23,7 +23,7 @@ func TestFailedBackupIsRetried(t *testing.T) {
 	f.Expect(apply.As[batchv1.CronJob](f.Child("CronJob shop.backup").Object).Spec.Suspend).To(HaveValue(BeTrue()), "one run at a time")
 
 	existing.Backup = f.EndedJob("shop.backup-now", batchv1.JobFailed)
-	for code, want := range map[int32]string{3: "could not be read", 12: "password in Secret restic", 21: "bucket does not answer"} {
+	for code, want := range map[int32]string{3: "could not be read", 12: "password in Secret restic", 21: "bucket is unreachable"} {
 		f.ResticExits(existing.Backup, code, "")
 		f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(And(HavePrefix("BackupFailed"), ContainSubstring(want))))
 	}
@@ -53,7 +53,8 @@ func TestBackupWithoutAPodFails(t *testing.T) {
 	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(BeNil(), "the last backup has succeeded, and the Job is new")
 
 	f.Snap.Now = f.Snap.Now.Add(2 * time.Minute)
-	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(HavePrefix("BackupFailed: the backup does not start: Job shop.backup-now has no pod")))
+	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(
+		HavePrefix("BackupFailed: the backup cannot start because Job shop.backup-now has no pod")))
 	job.Status.Active = 1
 	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(BeNil())
 }
@@ -61,8 +62,8 @@ func TestBackupWithoutAPodFails(t *testing.T) {
 func TestWhyAVolumeHasNoBackup(t *testing.T) {
 	for _, c := range []struct{ change, inputs, want string }{
 		{"", "", "Progressing: waiting for the first backup, which begins when the workload is ready"},
-		{"", "claims: null", "Progressing: waiting for PersistentVolumeClaim shop-data to have its files"},
-		{"suspended: true", "", "Suspended: there are no backups while the Application is suspended"},
+		{"", "claims: null", "Progressing: waiting for PersistentVolumeClaim shop-data to be created or restored"},
+		{"suspended: true", "", "Suspended: no backups are taken while the Application is suspended"},
 	} {
 		f := stewardtest.WithVolume(t, "")
 		f.Edit(c.change)

@@ -45,7 +45,7 @@ func GrowDisks(ctx context.Context, w *status.Writer, app *v1alpha1.Application,
 			return err
 		default:
 			disk.Claim = grown
-			w.Event(string(apply.Updated), "Updated %s, which grows to %s", kinds.Claim.Named(grown.Name), &size)
+			w.Event(string(apply.Updated), "Updated %s to expand it to %s", kinds.Claim.Named(grown.Name), &size)
 		}
 	}
 	return nil

@@ -76,12 +76,13 @@ func patchStoreRefs(
 	})
 	switch {
 	case err != nil:
-		return fmt.Errorf("change the stores and the archive of the database: %w", err)
+		return fmt.Errorf("update the ObjectStore and archive settings of the database: %w", err)
 	case changesArchiver:
-		w.Event(string(apply.Updated), "Updated Cluster %s, which now has the archive %s in ObjectStore %s",
+		w.Event(string(apply.Updated), "Updated Cluster %s to write its backups to the archive %s in ObjectStore %s",
 			cluster.Name, refs.archive, refs.store)
 	default:
-		w.Event(string(apply.Updated), "Updated Cluster %s, whose finished restore no longer needs ObjectStore %s",
+		w.Event(string(apply.Updated), "Updated Cluster %s so that its completed restore no longer refers to "+
+			"ObjectStore %s",
 			cluster.Name, before.sourceStore)
 	}
 	return nil

@@ -33,7 +33,7 @@ func retryBootstrap(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts
 	}
 	if bootstrap.ClaimWithData != "" {
 		cluster.Warnings = append(cluster.Warnings, warning.Hint(
-			"%s is not created again, because its claim %s may have data: ask the platform team",
+			"%s is not recreated because its PersistentVolumeClaim %s may contain data. Ask the platform team for help",
 			cluster.Ref, bootstrap.ClaimWithData))
 		return
 	}

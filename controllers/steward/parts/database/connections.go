@@ -51,8 +51,8 @@ func connectionWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) []
 	memory := desired.Resources.Limits.Memory()
 	if fitting := memory.Value() / connectionMemory; wanted > fitting {
 		return []warning.Warning{warning.Hint(
-			"spec.database.maxConnections is %d, and the %s of an instance suffice for about %d busy "+
-				"connections: raise spec.database.size, or make the pools smaller", wanted, memory, fitting)}
+			"spec.database.maxConnections is %d, but the %s of memory per instance is only enough for about %d busy "+
+				"connections. Raise spec.database.size, or use smaller connection pools", wanted, memory, fitting)}
 	}
 	return nil
 }

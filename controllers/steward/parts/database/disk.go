@@ -67,19 +67,23 @@ func fullDiskProblem(cluster *cnpg.Cluster, disks []Disk, members []corev1.Pod, 
 	if len(full) == 0 {
 		full = disks
 	}
-	problem := status.Stalled("", v1alpha1.ReasonDiskFull, "raise spec.database.storage above %s", cluster.Spec.Storage.Size)
+	problem := status.Stalled("", v1alpha1.ReasonDiskFull, "Raise spec.database.storage above %s",
+		cluster.Spec.Storage.Size)
 	for _, disk := range full {
 		if growth := growthProblem(disk, cluster.Spec.Storage.Size, now); growth != nil {
 			problem = growth
 		}
 	}
-	problem.Message = fmt.Sprintf("the disk of %s is full: %s", cmp.Or(strings.Join(names, ", "), cluster.Name), problem.Message)
+	problem.Message = fmt.Sprintf("the disk of %s is full. %s",
+		cmp.Or(strings.Join(names, ", "), cluster.Name), problem.Message)
 	if failure := cnpg.ArchivingError(cluster); failure != "" {
 		store, _ := cnpg.Archive(cluster)
-		problem.Message += fmt.Sprintf(". WAL piles up until it can be archived to ObjectStore %s: %s", store, status.Shorten(failure))
+		problem.Message += fmt.Sprintf(". WAL files are accumulating because archiving to ObjectStore %s is failing: %s",
+			store, status.Shorten(failure))
 	}
 	if missing := standbysWithRoom(cluster, members); len(missing) > 0 && cluster.Spec.KeepsAllWAL() {
-		problem.Message += fmt.Sprintf(". WAL also piles up for a standby that is not ready: %s", rebuildAdvice(missing))
+		problem.Message += fmt.Sprintf(". WAL files are also accumulating for a standby that is not ready; %s",
+			rebuildAdvice(missing))
 	}
 	problem.After = status.PollInterval // PVCs and pods are not watched
 	return problem
@@ -104,15 +108,18 @@ func growthProblem(disk Disk, size string, now time.Time) *status.Error {
 	capacity := claim.Status.Capacity.Storage()
 	switch {
 	case disk.Refusal != "":
-		return status.Stalled("", v1alpha1.ReasonDiskFull, "it cannot grow to the %s of spec.database.storage: %s. "+
-			"Ask the platform team for allowVolumeExpansion on StorageClass %q, or for more quota. "+
-			"If the class cannot grow, restore a backup into a larger database", size, disk.Refusal, class)
+		return status.Stalled("", v1alpha1.ReasonDiskFull, "Expanding the disk to %s (spec.database.storage) was "+
+			"rejected: %s. Ask the platform team to enable allowVolumeExpansion on StorageClass %q, or to raise the "+
+			"quota. If the StorageClass does not support expansion, restore a backup into a larger database",
+			size, disk.Refusal, class)
 	case now.Sub(grown) < growthTimeout:
 		return status.Waiting("", v1alpha1.ReasonDiskFull,
-			"it grows to the %s of spec.database.storage, and PostgreSQL then restarts within five minutes", size)
+			"The disk is being expanded to %s (spec.database.storage), after which PostgreSQL restarts within five "+
+				"minutes", size)
 	case !capacity.IsZero() && capacity.Value() < spec.QuantityBytes(size):
-		return status.Stalled("", v1alpha1.ReasonDiskFull, "StorageClass %q has not grown it from %s to the %s of "+
-			"spec.database.storage: see kubectl -n %s describe pvc %s", class, capacity, size, claim.Namespace, claim.Name)
+		return status.Stalled("", v1alpha1.ReasonDiskFull, "StorageClass %q has not expanded the disk from %s to %s "+
+			"(spec.database.storage). For the cause, see kubectl -n %s describe pvc %s",
+			class, capacity, size, claim.Namespace, claim.Name)
 	}
 	return nil
 }

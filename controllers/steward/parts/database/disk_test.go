@@ -23,14 +23,14 @@ func TestFullDisk(t *testing.T) {
 		want                     string
 		stalled                  bool
 	}{
-		"not raised": {"2Gi", "", "", "the disk of shop-db-2 is full: raise spec.database.storage above 2Gi", true},
+		"not raised": {"2Gi", "", "", "the disk of shop-db-2 is full. Raise spec.database.storage above 2Gi", true},
 		"refused": {
-			"1Gi", "", "no resize", `no resize. Ask the platform team for allowVolumeExpansion on StorageClass "local"`, true,
+			"1Gi", "", "no resize", `no resize. Ask the platform team to enable allowVolumeExpansion on StorageClass "local"`, true,
 		},
-		"growing":        {"1Gi", "2026-12-03T08:59:00Z", "", "it grows to the 2Gi", false},
+		"growing":        {"1Gi", "2026-12-03T08:59:00Z", "", "being expanded to 2Gi", false},
 		"restarting":     {"2Gi", "2026-12-03T08:56:00Z", "", "restarts within five minutes", false},
-		"never grows":    {"1Gi", "2026-12-03T08:00:00Z", "", `StorageClass "local" has not grown it from 1Gi`, true},
-		"full once more": {"2Gi", "2026-12-03T08:00:00Z", "", "raise spec.database.storage above 2Gi", true},
+		"never grows":    {"1Gi", "2026-12-03T08:00:00Z", "", `StorageClass "local" has not expanded the disk from 1Gi`, true},
+		"full once more": {"2Gi", "2026-12-03T08:00:00Z", "", "Raise spec.database.storage above 2Gi", true},
 	} {
 		var disks []Disk
 		for _, instance := range []string{"shop-db-1", "shop-db-2"} {
@@ -69,7 +69,7 @@ func TestFullDiskNamesTheStandbyThatKeepsWAL(t *testing.T) {
 		{State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: exitDiskFull}}},
 	}
 	g := NewWithT(t)
-	g.Expect(fullDiskProblem(cluster, nil, []corev1.Pod{full}, time.Now()).Message).To(ContainSubstring("if shop-db-3 does not return"))
+	g.Expect(fullDiskProblem(cluster, nil, []corev1.Pod{full}, time.Now()).Message).To(ContainSubstring("if shop-db-3 does not recover"))
 	cluster.Spec.PostgreSQL.Parameters.MaxSlotWAL = "1GB"
 	g.Expect(fullDiskProblem(cluster, nil, []corev1.Pod{full}, time.Now()).Message).NotTo(ContainSubstring("standby"))
 }

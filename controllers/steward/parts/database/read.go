@@ -263,7 +263,7 @@ func listClaims(ctx context.Context, reader *live.Reader, cluster *cnpg.Cluster)
 	claims := &corev1.PersistentVolumeClaimList{}
 	ofCluster := client.MatchingLabels{cnpg.LabelCluster: cluster.Name}
 	if err := reader.API.List(ctx, claims, client.InNamespace(cluster.Namespace), ofCluster); err != nil {
-		return nil, fmt.Errorf("list the claims of Cluster %s: %w", cluster.Name, err)
+		return nil, fmt.Errorf("list the PersistentVolumeClaims of Cluster %s: %w", cluster.Name, err)
 	}
 	return claims.Items, nil
 }

@@ -208,7 +208,8 @@ func storageSize(app *v1alpha1.Application) string {
 func storageWarnings(app *v1alpha1.Application, desired *cnpg.ClusterSpec) (warnings []warning.Warning) {
 	if desired.Storage.Size != storageSize(app) {
 		warnings = append(warnings, warning.Hint(
-			"the database keeps its %s, because volumes "+phrase.CannotShrink+": set spec.database.storage to that", desired.Storage.Size))
+			"the database storage stays at %s because volumes "+phrase.CannotShrink+". Set spec.database.storage to the "+
+				"current size", desired.Storage.Size))
 	}
 	if spec.QuantityBytes(desired.Storage.Size) < 1<<30 {
 		warnings = append(warnings, warning.Mistake(
@@ -233,11 +234,13 @@ func changeWarnings(
 	case after == nil:
 		warnings = append(warnings, endOfBackupsWarning(app, before))
 	case isArchiveOfOriginal(app, snap, before):
-		warnings = append(warnings, warning.Hint("the database is a copy, and leaves the archive %s to its original: "+
-			"it has a new one, which can be restored once BackupReady is True", before.Parameters.ServerName))
+		warnings = append(warnings, warning.Hint("the database is a copy of another Cluster, so it writes its "+
+			"backups to a new archive instead of the original's archive %s. The new archive can be restored once "+
+			"BackupReady is True", before.Parameters.ServerName))
 	case before.Parameters.ServerName != after.Parameters.ServerName && snap.Database.Spec.Major() != desired.Major():
 		warnings = append(warnings, warning.Hint(
-			"the new major version has a new archive, which can be restored once BackupReady is True again"))
+			"the new PostgreSQL major version writes its backups to a new archive, which can be restored once "+
+				"BackupReady is True again"))
 	}
 	return warnings
 }

@@ -100,7 +100,7 @@ func TestWarnings(t *testing.T) {
 		{"{tier: critical, database: {}}", "tier: development", "loses its standbys"},
 		{"{tier: critical, database: {}}", "tier: development", "no longer backed up"},
 		{"database: {version: '17'}", "database: {version: '18'}", "new archive"},
-		{"database: {storage: 50Gi}", "database: {storage: 20Gi}", "keeps its 50Gi"},
+		{"database: {storage: 50Gi}", "database: {storage: 20Gi}", "stays at 50Gi"},
 		{"", "database: {storage: 100Mi}", "at least 1Gi"},
 	} {
 		f := stewardtest.New(t, c.before)
@@ -156,7 +156,7 @@ func TestMaxConnections(t *testing.T) {
 	f.Snap.Database.Status.CurrentPrimary = "shop-db-1"
 	f.Expect(cluster().MaxConnections()).To(BeEquivalentTo(128))
 
-	tooMany := ContainElement(ContainSubstring("raise spec.database.size"))
+	tooMany := ContainElement(ContainSubstring("Raise spec.database.size"))
 	f.Expect(f.Child("Cluster shop-db").Warnings).NotTo(tooMany)
 	f.App.Spec.Database.MaxConnections = 129
 	f.Expect(f.Child("Cluster shop-db").Warnings).To(tooMany)

@@ -73,12 +73,12 @@ func versionAdvice(app *v1alpha1.Application, cluster *cnpg.Cluster) string {
 	if archiveMajor(app, cluster.Spec.RestoredFrom().Archive) != 0 {
 		return ""
 	}
-	version := "the default version of CloudNativePG"
+	version := "CloudNativePG's default PostgreSQL version"
 	if major := cluster.Spec.Major(); major != 0 {
 		version = fmt.Sprint("PostgreSQL ", major)
 	}
-	return fmt.Sprintf("It runs %s, which cannot read an archive of another version: "+
-		"set spec.database.version to the version of the original. ", version)
+	return fmt.Sprintf("The database runs %s, which cannot read an archive of another version. Set "+
+		"spec.database.version to the original database's version. ", version)
 }
 
 // imageSource returns the Cluster spec from which to take the PostgreSQL image, which is normally the live spec. When a
@@ -105,16 +105,18 @@ func checkRestore(app *v1alpha1.Application, snap *live.Snapshot, major int) *st
 	switch needed := restoreMajor(app, snap); {
 	case !snap.BackupStoreExists:
 		problem := status.Waiting("", v1alpha1.ReasonNoBackupStore,
-			"spec.database.restore needs a backup store: ask the platform team to set backupStore to an ObjectStore of the namespace")
+			"spec.database.restore needs a backup store. Ask the platform team to set backupStore to an ObjectStore "+
+				"that exists in this namespace")
 		// Poll, because ObjectStores are not watched until a reconcile has found that their CRD is installed.
 		problem.After = status.PollInterval
 		return problem
 	case needed != 0 && needed != major:
 		return status.Stalled("", v1alpha1.ReasonInvalid,
-			"spec.database.version: the archive is of PostgreSQL %d: set it to \"%[1]d\", and upgrade after the restore", needed)
+			"the archive was written by PostgreSQL %d and can only be restored with that version. Set "+
+				"spec.database.version to \"%[1]d\", and upgrade after the restore", needed)
 	case target.After(snap.Now):
 		return status.Stalled("", v1alpha1.ReasonInvalid,
-			"spec.database.restore.time is in the future: correct it, or remove it to restore all that was archived")
+			"spec.database.restore.time is in the future. Correct the time, or remove it to restore all archived data")
 	}
 	return nil
 }
@@ -133,11 +135,11 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 		return []warning.Warning{warning.Mistake("spec.database.restore changes nothing in an existing database: " +
 			"remove it, or restore into a second Application")}
 	case spec.Database(app).Policy(snap.Database.Annotations) != v1alpha1.RetentionRetain:
-		return []warning.Warning{warning.Hint("the database was restored from %s: remove spec.database.restore, "+
-			"unless a deleted database should be restored from it again", restore.Archive)}
+		return []warning.Warning{warning.Hint("the database was restored from %s. Remove spec.database.restore, "+
+			"unless you want the same restore to run again if the database is deleted", restore.Archive)}
 	}
-	return []warning.Warning{warning.Hint("the database was restored from %s: remove spec.database.restore, "+
-		"which is not used again", restore.Archive)}
+	return []warning.Warning{warning.Hint("the database was restored from %s. Remove spec.database.restore, because "+
+		"it will not be used again", restore.Archive)}
 }
 
 // foreignArchiveWarnings returns a warning if the database is restored from an archive whose name shows that it belongs

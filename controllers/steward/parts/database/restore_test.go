@@ -26,7 +26,7 @@ func TestRestoreOfOneBackup(t *testing.T) {
 func TestImpossibleRestore(t *testing.T) {
 	for _, c := range []struct{ database, inputs, want string }{
 		{"{restore: {archive: a}}", "backupStoreExists: false", "needs a backup store"},
-		{"{restore: {archive: a-20261103t0912-17}, version: '18'}", "", `set it to "17"`},
+		{"{restore: {archive: a-20261103t0912-17}, version: '18'}", "", `Set spec.database.version to "17"`},
 		{"{restore: {archive: a, time: '2027-01-01T00:00:00Z'}}", "", "in the future"},
 	} {
 		f := stewardtest.New(t, "database: "+c.database)

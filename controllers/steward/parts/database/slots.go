@@ -98,7 +98,8 @@ func specDigest(app *v1alpha1.Application) string {
 
 // rebuildAdvice returns a message that points the user to the instructions for rebuilding the named standbys.
 func rebuildAdvice(missing []string) string {
-	return fmt.Sprintf("if %s does not return, rebuild it as docs/operate/availability.md says", strings.Join(missing, " or "))
+	return fmt.Sprintf("if %s does not recover, rebuild it as described in docs/operate/availability.md",
+		strings.Join(missing, " or "))
 }
 
 // unlimitedWALWarning returns a warning that the disks will fill up, because the Cluster retains an unlimited amount of

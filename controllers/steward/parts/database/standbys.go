@@ -140,6 +140,6 @@ func standbyWarnings(
 	if len(desired.Affinity.NodeSelector) > 0 {
 		enoughNodes = "three nodes match " + labels.Set(desired.Affinity.NodeSelector).String()
 	}
-	return []warning.Warning{warning.Hint("instances of the database may share a node, and writes wait if such a node is lost: "+
-		"set spec.database.antiAffinity to Required if %s, or to Preferred to accept that", enoughNodes)}
+	return []warning.Warning{warning.Hint("database instances may share a node, and writes are blocked if that node "+
+		"fails. Set spec.database.antiAffinity to Required if %s, or to Preferred to accept the risk", enoughNodes)}
 }

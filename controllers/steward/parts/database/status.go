@@ -40,7 +40,8 @@ func Status(
 	switch written := snap.Owned(service.Ref); {
 	case stopped && written != nil && !live.IsStopped(written):
 		return "", status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
-			"somebody has woken %s: set its annotation %s=on", service.Ref, cnpg.AnnotationHibernation)
+			"%s should be hibernated, but its hibernation was turned off manually. To stop it again, annotate it "+
+				"with %s=on", service.Ref, cnpg.AnnotationHibernation)
 	// Check for a full disk before reporting a suspension, because a Cluster with a full disk does not hibernate.
 	case hasFullDisk(app, snap):
 		return fullDiskStatus(ctx, reader, app, facts, rep, cluster)
@@ -64,7 +65,7 @@ func Status(
 // intervention although the failed bootstrap is still being retried, it returns a message about the retry instead.
 func describePhase(cluster *cnpg.Cluster, facts *Facts) string {
 	if cluster.Status.AsksForHelp() && !facts.GivenUp {
-		return "setting up an instance has failed, and is retried"
+		return "an instance failed to initialize and is being retried"
 	}
 	return strings.TrimSuffix(cluster.Status.Phase+": "+cluster.Status.PhaseReason, ": ")
 }
@@ -123,15 +124,16 @@ func shortageStatus(
 	}
 	missing := cluster.Status.MissingStandbys()
 	if shortage.Serves && len(missing) > 0 && cnpg.NeedsRestart(cluster, members) {
-		shortage.State += "; a change of spec.database waits until all instances are ready, and then restarts them"
+		shortage.State += "; a change to spec.database is pending and will restart the instances once all of them " +
+			"are ready"
 	}
 	if store, _ := cnpg.Archive(cluster); store != "" && cluster.Status.ChangesPrimary() {
-		shortage.State += fmt.Sprintf(" (a change of primary waits for the bucket of ObjectStore %s, "+
-			"so check that it answers if this lasts)", store)
+		shortage.State += fmt.Sprintf(" (changing the primary requires the bucket of ObjectStore %s, so check that "+
+			"the bucket is reachable if this persists)", store)
 	}
 	if isBlockedByAntiAffinity(cause) && cluster.Spec.NeedsOwnNodes() {
-		shortage.Cause.Message = "each needs a node of its own: uncordon or add one, " +
-			"or set spec.database.antiAffinity to Preferred; " + cause.Message
+		shortage.Cause.Message = "each instance needs its own node. Uncordon or add a node, or set " +
+			"spec.database.antiAffinity to Preferred; " + cause.Message
 	}
 	message, err := rep.ClassifyShortage(app, shortage)
 	if err != nil || len(missing) == 0 {
@@ -198,9 +200,10 @@ func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCa
 	case cnpg.AcceptsWrites(cluster):
 		return report.ServesWith(ref, ready, wanted) + missing
 	case cnpg.LacksStandby(cluster):
-		return fmt.Sprintf("writes to %s wait until a standby is ready", ref) + missing
+		return fmt.Sprintf("writes to %s are blocked until a standby is ready", ref) + missing
 	case cnpg.LacksQuorum(cluster) && ready > 0:
-		return fmt.Sprintf("writes to %s wait: only %d of %d instances is ready, and a failover to it could lose commits",
+		return fmt.Sprintf("writes to %s are blocked because only %d of %d instances is ready, and a failover to "+
+			"that instance could lose committed transactions",
 			ref, ready, wanted)
 	case meta.IsStatusConditionTrue(cluster.Status.Conditions, "Ready") && cluster.Status.IsDown() && !hasCause:
 		phase = "it is hibernated or fenced, or its instances are starting"
@@ -215,7 +218,8 @@ func describeInstances(ref kinds.Ref, cluster *cnpg.Cluster, phase string, hasCa
 func stalledProblem(app *v1alpha1.Application, cluster *cnpg.Cluster, phase string) error {
 	problem := status.Stalled("", v1alpha1.ReasonNotReady, "%s is not ready: %s", spec.Database(app).Ref, status.Shorten(phase))
 	if !cnpg.HasStarted(cluster) && app.Spec.Database.Locale != "" {
-		problem.Message += ". If its image lacks the locale, correct spec.database.locale, and create it again with " +
+		problem.Message += ". If the PostgreSQL image does not include the requested locale, correct " +
+			"spec.database.locale, then recreate the database with " +
 			spec.RetryCommand(app)
 	}
 	return problem
@@ -230,12 +234,12 @@ func logicalDatabasesProblem(app *v1alpha1.Application, snap *live.Snapshot, fac
 		if existing != nil && existing.Status.Applied && existing.Status.ObservedGeneration >= snap.Owned(ref).GetGeneration() {
 			continue
 		}
-		state := "it is not created yet"
+		state := "the database has not been created yet"
 		if len(app.Spec.Database.GetExtensions()) > 0 {
 			state = "the extensions are not installed yet"
 		}
 		describe := fmt.Sprintf("kubectl -n %s describe databases.postgresql.cnpg.io %s", app.Namespace, ref.Name)
-		return report.NotReady(app, ref, state+"; if that lasts, see "+describe)
+		return report.NotReady(app, ref, state+". If this persists, see "+describe)
 	}
 	return nil
 }
@@ -252,15 +256,15 @@ func restoreProblem(
 	archive := cluster.Spec.RestoredFrom().Archive
 	problem := status.Waiting("", v1alpha1.ReasonProgressing, "the database is being restored from %s", archive)
 	if stuck := pods.Problem(attempts); stuck != nil {
-		problem = status.Waiting("", stuck.Reason, "the restore from %s does not start: %s", archive, stuck.Message)
+		problem = status.Waiting("", stuck.Reason, "the restore from %s cannot start: %s", archive, stuck.Message)
 	}
 	if failsToStart(cluster, attempts) {
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
-			"the restore from %s fails (%s): see kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers --tail=-1. %s"+
-				"Check that the store answers, that it has the archive and the backup, "+
-				"and that the time is after a backup and before the last archived transaction: "+
-				"for a recent time, back up the original first. "+
-				"Fix that or correct spec.database.restore, and then start again with %s",
+			"the restore from %s is failing (%s). See kubectl -n %s logs -l cnpg.io/cluster=%s --all-containers "+
+				"--tail=-1. %sCheck that the backup store is reachable and contains the archive and the backup. The "+
+				"restore time must be after a backup and before the last archived transaction, so for a recent time, "+
+				"back up the original database first. Fix the cause or correct spec.database.restore, then retry "+
+				"with %s",
 			archive, status.Shorten(phase), cluster.Namespace, cluster.Name, versionAdvice(app, cluster), spec.RetryCommand(app))
 		problem.Stalled = facts.GivenUp
 	}
@@ -279,16 +283,18 @@ func pendingUpgradeProblem(
 	job := facts.Upgrade.Check
 	check := ImageCheckRef(app)
 	problem := status.Waiting("", v1alpha1.ReasonProgressing,
-		"the image of PostgreSQL %d is checked before the upgrade stops the database", upgrade.Major)
-	remedy := fmt.Sprintf("The upgrade to PostgreSQL %d has not begun, and the database is unchanged: "+
-		"correct that, or spec.database.version", upgrade.Major)
+		"testing the PostgreSQL %d image before stopping the database for the upgrade", upgrade.Major)
+	remedy := fmt.Sprintf("The upgrade to PostgreSQL %d has not started, and the database is unchanged. Fix the "+
+		"image problem or correct spec.database.version", upgrade.Major)
 	switch {
 	case upgrade.Image == "" && !facts.Upgrade.CatalogHidden:
-		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image of this version: ask the platform team. %s",
+		problem = status.Stalled("", v1alpha1.ReasonInvalid, "%s has no image for the requested version. Ask the "+
+			"platform team to add one. %s",
 			kinds.ImageCatalog.Named(upgrade.Catalog), remedy)
 	case job != nil && live.JobCondition(job, batchv1.JobFailed) != nil:
-		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the image %s does not run postgres --version: "+
-			"see kubectl -n %s describe job %s, and delete that Job to try again. %s",
+		problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed,
+			"the image %s failed to run postgres --version. See kubectl -n %s describe job %s, and delete that Job "+
+				"to try again. %s",
 			upgrade.Image, app.Namespace, check.Name, remedy)
 	case job != nil:
 		attempts, err := live.ListPods(ctx, app, reader.API, map[string]string{batchv1.ControllerUidLabel: string(job.UID)})
@@ -298,7 +304,8 @@ func pendingUpgradeProblem(
 		if stuck := pods.Problem(attempts); stuck != nil {
 			problem = status.Waiting("", stuck.Reason, "%s: %s. %s", upgrade.Image, stuck.Message, remedy)
 		} else if len(attempts) == 0 {
-			problem.Message += fmt.Sprintf("; if that lasts, see kubectl -n %s describe job %s", app.Namespace, check.Name)
+			problem.Message += fmt.Sprintf(". If this persists, see kubectl -n %s describe job %s",
+				app.Namespace, check.Name)
 		}
 	}
 	return status.RetryAfter(problem, status.PollInterval)
@@ -311,7 +318,8 @@ func upgradeProblem(
 ) error {
 	if !cnpg.IsUpgrading(cluster) {
 		return status.Waiting("", v1alpha1.ReasonProgressing,
-			"the database stops for its upgrade, once all its instances are ready: %s", status.Shorten(phase))
+			"the database will be stopped for its major upgrade once all of its instances are ready: %s",
+			status.Shorten(phase))
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))
 	if err != nil {
@@ -326,8 +334,9 @@ func upgradeProblem(
 	}
 	for i := range members {
 		if pod := &members[i]; pod.Labels["cnpg.io/jobRole"] == "major-upgrade" && pod.Status.Phase == corev1.PodFailed {
-			problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed, "the upgrade has failed, and the database is stopped: "+
-				"see kubectl -n %s logs %s --all-containers. To start it again, set spec.database.version to \"%d\"",
+			problem = status.Stalled("", v1alpha1.ReasonUpgradeFailed,
+				"the major upgrade failed, and the database is stopped. See kubectl -n %s logs %s --all-containers. "+
+					"To start the database again with its previous version, set spec.database.version to \"%d\"",
 				pod.Namespace, pod.Name, oldMajor)
 		}
 	}

@@ -52,11 +52,11 @@ func AwaitedRestart(ctx context.Context, api client.Reader, app *v1alpha1.Applic
 	case hasBrokenStandby(cluster, members, now):
 		return "", nil
 	case !cnpg.IsComplete(cluster):
-		return fmt.Sprintf("%s applies a change: %s", service.Ref, status.Shorten(cluster.Status.Phase)), nil
+		return fmt.Sprintf("%s is applying a change: %s", service.Ref, status.Shorten(cluster.Status.Phase)), nil
 	case cnpg.NeedsRestart(cluster, members):
-		return fmt.Sprintf("%s has yet to restart for a change", service.Ref), nil
+		return fmt.Sprintf("%s still has to restart to apply a change", service.Ref), nil
 	case now.Sub(changed) < reactionTime:
-		return fmt.Sprintf("ready, unless a change is about to restart %s", service.Ref), nil
+		return fmt.Sprintf("ready, but waiting to see whether a recent change restarts %s", service.Ref), nil
 	}
 	return "", nil
 }

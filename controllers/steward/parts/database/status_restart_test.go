@@ -87,11 +87,11 @@ func TestAwaitedRestart(t *testing.T) {
 		age               time.Duration
 		status, pod, want string
 	}{
-		"just applied":             {time.Second, allReady, currentPod, "ready, unless a change is about to restart Cluster shop-db"},
+		"just applied":             {time.Second, allReady, currentPod, "ready, but waiting to see whether a recent change restarts Cluster shop-db"},
 		"a change without restart": {time.Minute, allReady, currentPod, ""},
-		"a size that is not seen":  {time.Minute, allReady, smallerPod, "Cluster shop-db has yet to restart for a change"},
+		"a size that is not seen":  {time.Minute, allReady, smallerPod, "Cluster shop-db still has to restart to apply a change"},
 		"a standby restarts": {time.Minute, inactive, startingPod,
-			"Cluster shop-db applies a change: Waiting for the instances to become active"},
+			"Cluster shop-db is applying a change: Waiting for the instances to become active"},
 		"an earlier change":         {time.Hour, inactive, startingPod, ""},
 		"a standby crashes":         {time.Second, applying, crashingPod, ""},
 		"a standby is away so long": {time.Second, inactive, absentPod, ""},
@@ -119,7 +119,7 @@ func TestChangeWaitsForABrokenStandby(t *testing.T) {
 		rep := &report.Report{}
 		message, err := database.InstancesStatus(t.Context(), &live.Reader{API: api}, f.App, f.Snap, rep, api.cluster, "")
 		f.Expect(err).NotTo(HaveOccurred(), name)
-		named := ContainSubstring("(not ready: c); a change of spec.database waits until all instances are ready")
+		named := ContainSubstring("(not ready: c); a change to spec.database is pending and will restart the instances")
 		if !c.waits {
 			named = Not(named)
 		}

@@ -53,14 +53,14 @@ func TestInstances(t *testing.T) {
 		"the standby is back": {"Ready", true, "required", three + ", phase: Waiting",
 			"degraded: Cluster shop-db serves with 3 of 3"},
 		"no standby": {"Ready", true, "required", alone,
-			"down: NotReady: writes to Cluster shop-db wait until a standby is ready"},
+			"down: NotReady: writes to Cluster shop-db are blocked until a standby is ready"},
 		"no standby, old durability": {"Ready", true, "preferred", alone, "degraded: Cluster shop-db serves with 1 of 3 instances"},
 		"no primary": {"Ready", true, "required", headless + ", phase: Failing over",
 			"down: NotReady: Cluster shop-db is not ready: Failing over"},
 		"a restart of the primary": {"Ready", true, "required", three + ", phase: Primary instance is being restarted in-place",
 			"down: NotReady: Cluster shop-db is not ready: Primary instance is being restarted"},
 		"a switchover": {"Ready", true, "required", two + ", targetPrimary: b, phase: Switchover",
-			"down: NotReady: Cluster shop-db is not ready: Switchover (a change of primary waits for the bucket of ObjectStore backups"},
+			"down: NotReady: Cluster shop-db is not ready: Switchover (changing the primary requires the bucket of ObjectStore backups"},
 	} {
 		app := objects.Parse[v1alpha1.Application](t, "{metadata: {name: shop, generation: 2}, spec: {database: {}}}")
 		app.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionFalse, Reason: c.before}}
@@ -93,7 +93,7 @@ func TestInstances(t *testing.T) {
 func TestMissingStandbyIsNamed(t *testing.T) {
 	const (
 		archive = "plugins: [{name: " + cnpg.BackupPlugin + "}]"
-		named   = "Cluster shop-db serves with 2 of 3 instances (not ready: c); if c does not return, rebuild it"
+		named   = "Cluster shop-db serves with 2 of 3 instances (not ready: c); if c does not recover, rebuild it"
 	)
 	for settings, wayOut := range map[string]string{
 		archive + ", postgresql: {parameters: {max_slot_wal_keep_size: 1GB}}":  "",

@@ -33,9 +33,9 @@ func WhyStopped(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) st
 	case !cluster.Status.IsDown(), isChanging:
 		return ""
 	case cnpg.Hibernates(cluster):
-		return "somebody has hibernated it"
+		return "it was hibernated manually"
 	case cluster.Annotations[cnpg.AnnotationFenced] != "":
-		return "somebody has fenced it"
+		return "it was fenced manually"
 	case ready != nil && ready.Status == metav1.ConditionFalse && snap.Now.Sub(ready.LastTransitionTime.Time) >= restartTime:
 		return status.Shorten(ready.Message)
 	}

@@ -203,10 +203,11 @@ func checkDowngrade(app *v1alpha1.Application, snap *live.Snapshot, major int) *
 		return nil
 	}
 	problem := status.Stalled("", v1alpha1.ReasonInvalid,
-		"spec.database.version: %s has data of PostgreSQL %d, which "+phrase.CannotBeDowngraded+": set it to \"%[2]d\", or remove it",
+		"%s contains PostgreSQL %d data, which "+phrase.CannotBeDowngraded+". Set "+
+			"spec.database.version to \"%[2]d\", or remove the field",
 		spec.Database(app).Ref, stored)
 	if !cnpg.HasStarted(snap.Database) {
-		problem.Message += ". If it has never started, create it again with " + spec.RetryCommand(app)
+		problem.Message += ". If the database has never started, you can recreate it with " + spec.RetryCommand(app)
 	}
 	return problem
 }
@@ -218,10 +219,12 @@ func upgradeWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Fact
 	}
 	switch {
 	case app.Spec.Suspended:
-		return []warning.Warning{warning.Hint("the upgrade to PostgreSQL %d begins when the Application is resumed", upgrade.Major)}
+		return []warning.Warning{warning.Hint("the upgrade to PostgreSQL %d will start when the Application is resumed",
+			upgrade.Major)}
 	case facts.Upgrade.CatalogHidden:
-		return []warning.Warning{warning.Hint("the image of PostgreSQL %d is not checked before the database stops, "+
-			"because there is no right to read %s", upgrade.Major, kinds.ImageCatalog.Named(upgrade.Catalog))}
+		return []warning.Warning{warning.Hint("the PostgreSQL %d image is not tested before the database stops for "+
+			"the upgrade, because permission to read %s was denied",
+			upgrade.Major, kinds.ImageCatalog.Named(upgrade.Catalog))}
 	}
 	return nil
 }

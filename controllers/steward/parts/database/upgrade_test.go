@@ -118,9 +118,9 @@ func TestDowngrade(t *testing.T) {
 	f := stewardtest.New(t, "database: {version: '18'}")
 	f.Applied()
 	f.App.Spec.Database.Version = "16"
-	f.Expect(f.Child(stewardtest.Cluster).SkipApply.Message).To(ContainSubstring("If it has never started, create it again"))
+	f.Expect(f.Child(stewardtest.Cluster).SkipApply.Message).To(ContainSubstring("never started, you can recreate it"))
 	f.Expect(f.Child(stewardtest.Cluster).SkipApply).To(And(
-		HaveField("Stalled", true), HaveField("Message", ContainSubstring(`set it to "18"`))))
+		HaveField("Stalled", true), HaveField("Message", ContainSubstring(`Set spec.database.version to "18"`))))
 	f.Snap.Database.Status.Data.MajorVersion = 16
 	f.Expect(f.Child(stewardtest.Cluster).SkipApply).To(BeNil(), "a failed upgrade is taken back")
 }

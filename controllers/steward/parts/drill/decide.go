@@ -101,12 +101,12 @@ func decide(app *v1alpha1.Application, facts Facts) Decision {
 func (m *machine) start(leftover *kinds.Ref) {
 	switch {
 	case leftover != nil:
-		m.progress = fmt.Sprintf("a drill waits until %s of an earlier one is gone", leftover)
+		m.progress = fmt.Sprintf("a restore drill is waiting until %s from an earlier drill is deleted", leftover)
 	case !m.Serves:
-		m.progress = "a drill waits until the database is ready"
+		m.progress = "a restore drill is waiting until the database is ready"
 	default:
 		m.Status.Running = &v1alpha1.RunningDrill{StartTime: metav1.NewTime(m.Now), Subject: m.subject()}
-		m.progress = "a drill begins"
+		m.progress = "a restore drill is starting"
 		m.Busy = true
 	}
 }
@@ -203,7 +203,8 @@ func (m *machine) conflict() *status.Error {
 		for i := range objects {
 			if objects[i].Foreign {
 				return status.Waiting("", v1alpha1.ReasonNameConflict,
-					"%s exists and belongs to another owner, and a drill needs that name: delete or rename it", objects[i].Ref)
+					"restore drills need the name of %s, which already exists and belongs to another owner. Delete "+
+						"or rename that object", objects[i].Ref)
 			}
 		}
 	}

@@ -146,7 +146,7 @@ func TestDecide(t *testing.T) {
 		state, change func(*world)
 		want, says    string
 	}{
-		"the first one starts at once": {idle, idle, "Progressing, runs", "begins"},
+		"the first one starts at once": {idle, idle, "Progressing, runs", "is starting"},
 		"it waits for the database":    {idle, func(w *world) { w.Serves = false }, "Progressing", "until the database is ready"},
 		"it asks the database first":   {begun, idle, "Progressing, runs, creates " + start, ""},
 		"it waits for the answer":      {querying, idle, "Progressing, runs", "last archived WAL"},
@@ -163,7 +163,7 @@ func TestDecide(t *testing.T) {
 		"the pod with the answer is gone": {querying, func(w *world) { w.newest().Done = true },
 			"Progressing, runs, deletes [" + start + "]", ""},
 		"a Job gets no pod":    {querying, waits(podTimeout), "DrillFailed", "describe quota"},
-		"the copy gets no pod": {restoring, waits(podTimeout), "DrillFailed", restored + " got no pod"},
+		"the copy gets no pod": {restoring, waits(podTimeout), "DrillFailed", restored + " did not create a pod"},
 		"two attempts fail":    {restoring, func(w *world) { w.attempts("Failed", "Failed") }, "Progressing, runs", ""},
 		"three attempts fail": {restoring, func(w *world) { w.attempts("Failed", "Failed", "Failed") },
 			"RestoreFailed", "bucket"},
@@ -171,19 +171,19 @@ func TestDecide(t *testing.T) {
 		"the restore takes too long": {restoring, func(w *world) {
 			w.attempts("Running")
 			w.after(2 * time.Hour)
-		}, "DrillFailed", "no result after 2h0m0s (a drill restores archive)"},
+		}, "DrillFailed", "did not finish within 2h0m0s (a restore drill is restoring the archive archive)"},
 		"the copy is ready":   {restoring, func(w *world) { w.newest().Done = true }, "Progressing, runs, creates " + check, ""},
 		"the copy is deleted": {checking, func(w *world) { w.Objects = w.Objects[2:] }, "Progressing, runs, deletes [" + check + "]", ""},
 
-		"it passes, and deletes nothing yet": {checking, reports(wal7, "true"), "True", "has passed in 1m0s"},
+		"it passes, and deletes nothing yet": {checking, reports(wal7, "true"), "True", "passed in 1m0s"},
 		"replay went further":                {checking, reports("000000020000000100000000", "true"), "True", ""},
 		"replay ended early":                 {checking, reports(wal6, "true"), "ArchiveIncomplete", "ended in WAL file " + wal6},
 		"a later timeline ended early":       {checking, reports("000000020000000000000006", "true"), "ArchiveIncomplete", ""},
 		"an earlier timeline went further":   {checking, reports("000000000000000000000009", "true"), "ArchiveIncomplete", ""},
 		"the query is not true":              {checking, reports(wal7, "untrue"), "QueryFailed", "one row with the value true"},
 		"the query fails":                    {checking, reports(wal7, "error 42P01"), "QueryFailed", "SQLSTATE 42P01"},
-		"no other text reaches the status":   {checking, reports(wal7, "error alice@example.com"), "QueryFailed", "not understood"},
-		"the check fails":                    {checking, func(w *world) { w.newest().Failed = true }, "DrillFailed", "each attempt"},
+		"no other text reaches the status":   {checking, reports(wal7, "error alice@example.com"), "QueryFailed", "unexpected format"},
+		"the check fails":                    {checking, func(w *world) { w.newest().Failed = true }, "DrillFailed", "every attempt"},
 		"a stored result is cleaned up": {checking, func(w *world) {
 			reports(wal6, "true")(w)
 			w.step()
@@ -191,7 +191,7 @@ func TestDecide(t *testing.T) {
 
 		"a suspension ends it":     {checking, suspend, "Suspended, " + all, ""},
 		"a suspension prevents it": {idle, suspend, "Suspended", ""},
-		"a new archive ends it":    {checking, func(w *world) { w.Archive = "upgraded" }, "Progressing, " + all, "of an earlier one"},
+		"a new archive ends it":    {checking, func(w *world) { w.Archive = "upgraded" }, "Progressing, " + all, "from an earlier drill"},
 		"the block is removed":     {checking, func(w *world) { w.app.Spec.Database = nil }, "none, " + all, ""},
 		"the status is lost":       {checking, func(w *world) { w.app.Status.Drill = nil }, "Progressing, " + all, ""},
 		"the schedule is not valid": {idle, func(w *world) { w.app.Spec.Database.Backup.Drill.Schedule = "0 22-6 * * *" },
@@ -208,7 +208,7 @@ func TestDecide(t *testing.T) {
 		},
 
 		"it waits for the schedule":        {passed, waits(23 * time.Hour), "True", ""},
-		"the schedule starts the next":     {passed, waits(24 * time.Hour), "True, runs", "Now a drill begins"},
+		"the schedule starts the next":     {passed, waits(24 * time.Hour), "True, runs", "Currently, a restore drill is starting"},
 		"a failure stands during the next": {failed, waits(24 * time.Hour), "QueryFailed, runs", ""},
 		"a failure is not repeated unasked": {
 			failed, waits(time.Hour), "QueryFailed", "kubectl terdut reconcile -n prod application/shop",

@@ -106,7 +106,7 @@ func (d *driller) readRemains(ctx context.Context) error {
 	claims := &corev1.PersistentVolumeClaimList{}
 	err := d.reader.API.List(ctx, claims, client.InNamespace(d.app.Namespace), client.MatchingLabels(CopyLabels(d.app)))
 	if err != nil {
-		return fmt.Errorf("list the claims of %s: %w", copyRef(d.app), err)
+		return fmt.Errorf("list the PersistentVolumeClaims of %s: %w", copyRef(d.app), err)
 	}
 	for i := range claims.Items {
 		d.Remains = append(d.Remains, d.describe(kinds.Claim.Named(claims.Items[i].Name), &claims.Items[i]))

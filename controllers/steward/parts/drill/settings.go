@@ -68,15 +68,17 @@ func sourceOf(app *v1alpha1.Application, snap *live.Snapshot) Source {
 	_, source.Archive = cnpg.Archive(snap.Database)
 	switch {
 	case app.Spec.Suspended:
-		source.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended, "there are no drills while the Application is suspended")
+		source.Obstacle = status.Waiting("", v1alpha1.ReasonSuspended,
+			"restore drills do not run while the Application is suspended")
 	case spec.Effective(app).BackupSchedule == "":
 		source.Obstacle = status.Waiting("", v1alpha1.ReasonInvalid,
-			"a drill needs backups: set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
+			"restore drills need backups. Set spec.database.backup.enabled to true, or remove spec.database.backup.drill")
 	case !snap.BackupStoreExists:
-		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore, "a drill needs a backup store: ask the platform team")
+		source.Obstacle = status.Waiting("", v1alpha1.ReasonNoBackupStore,
+			"restore drills need a backup store. Ask the platform team to set one up")
 	case source.Archive == "", snap.Window.LastBackup == nil,
 		snap.Database.DeletionTimestamp != nil, database.WritesToOriginal(app, snap):
-		source.Obstacle = spec.Progressing("a backup that a drill can restore: see the condition %s",
+		source.Obstacle = spec.Progressing("a backup that a drill can restore. See the %s condition",
 			v1alpha1.ConditionBackupReady)
 	}
 	return source

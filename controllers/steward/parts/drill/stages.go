@@ -39,13 +39,13 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	check := m.find(checkJob(m.app))
 	switch {
 	case leftover != nil:
-		m.progress = fmt.Sprintf("a drill waits until %s is gone", leftover)
+		m.progress = fmt.Sprintf("a restore drill is waiting until %s is deleted", leftover)
 	case run.WAL == "":
 		m.queryDatabase()
 	// The temporary Cluster was deleted while it was being checked. Delete the check Job as well, and restore again.
 	case restored == nil && check != nil:
 		m.Delete = append(m.Delete, check.Ref)
-		m.progress = "a drill begins its restore again"
+		m.progress = "a restore drill is restarting because its temporary database was deleted"
 	case restored == nil, !restored.Done && check == nil:
 		m.restore()
 	default:
@@ -53,8 +53,8 @@ func (m *machine) advance(leftover *kinds.Ref) {
 	}
 	if m.Status.Running != nil && m.Now.Sub(run.StartTime.Time) >= m.settings.Timeout {
 		m.Create = nil
-		m.fail(v1alpha1.ReasonDrillFailed, "it has no result after %s (%s). If the database needs more time, "+
-			"raise spec.database.backup.drill.timeout", m.settings.Timeout, m.progress)
+		m.fail(v1alpha1.ReasonDrillFailed, "it did not finish within %s (%s). If the database needs more time, raise "+
+			"spec.database.backup.drill.timeout", m.settings.Timeout, m.progress)
 	}
 }
 
@@ -70,8 +70,9 @@ func (m *machine) await(ref kinds.Ref, doing string) *Object {
 		return nil
 	case len(o.Pods) == 0 && !o.Done && !o.Failed && m.Now.Sub(o.Created) >= podTimeout:
 		m.fail(v1alpha1.ReasonDrillFailed,
-			"%s got no pod within %s, perhaps because a quota or a policy rejects it. A drill needs room for one more "+
-				"instance of the database with its storage: see kubectl -n %s describe quota", ref, podTimeout, m.app.Namespace)
+			"%s did not create a pod within %s. A quota or a policy may be rejecting the pod. A drill needs enough "+
+				"quota for one more database instance and its storage. See kubectl -n %s describe quota",
+			ref, podTimeout, m.app.Namespace)
 		return nil
 	}
 	if stuck := pods.Problem(o.Pods); stuck != nil {
@@ -91,8 +92,8 @@ func (m *machine) queryResult(job *Object, container string) string {
 	}
 	switch {
 	case job.Failed:
-		m.fail(v1alpha1.ReasonDrillFailed, "container %s of %s has failed in each attempt. It may have lost its connection, "+
-			"or a query may return more rows than fit into its memory", container, job.Ref)
+		m.fail(v1alpha1.ReasonDrillFailed, "container %s of %s failed on every attempt. It may have lost its "+
+			"database connection, or a query may return more rows than fit into the container's memory", container, job.Ref)
 	// The Job has completed, but the pod with the result was deleted. Delete the Job so that it runs again.
 	case job.Done:
 		m.Delete = append(m.Delete, job.Ref)
@@ -103,7 +104,7 @@ func (m *machine) queryResult(job *Object, container string) string {
 // queryDatabase runs the first stage of a drill, which records the name of the last WAL file that the live database has
 // archived.
 func (m *machine) queryDatabase() {
-	job := m.await(startJob(m.app), "a drill asks the database for its last archived WAL file")
+	job := m.await(startJob(m.app), "a restore drill is querying the database for its last archived WAL file")
 	if job == nil {
 		return
 	}
@@ -119,21 +120,23 @@ func (m *machine) queryDatabase() {
 	case !m.Serves:
 		m.Status.Running = nil
 	default:
-		m.fail(v1alpha1.ReasonDrillFailed, "the database did not name its last archived WAL file: %s", m.explain(result))
+		m.fail(v1alpha1.ReasonDrillFailed, "querying the database for its last archived WAL file failed because %s",
+			m.explain(result))
 	}
 }
 
 // restore runs the second stage of a drill, which creates the temporary Cluster and waits for it to restore the
 // backups.
 func (m *machine) restore() {
-	restored := m.await(copyRef(m.app), "a drill restores "+m.Archive)
+	restored := m.await(copyRef(m.app), "a restore drill is restoring the archive "+m.Archive)
 	if restored == nil {
 		return
 	}
 	if restored.Failed || cnpg.FailedAttempts(restored.Pods) >= restoreAttempts {
-		m.fail(v1alpha1.ReasonRestoreFailed, "%s cannot be restored. Check that the bucket answers. If it does, the last backup "+
-			"may be damaged: take a new one with kubectl terdut backup -n %s %s. "+
-			"While a drill runs, kubectl -n %[2]s logs --tail=-1 -l cnpg.io/cluster=%[4]s --all-containers shows the cause",
+		m.fail(v1alpha1.ReasonRestoreFailed, "the archive %s could not be restored. Check that the bucket is "+
+			"reachable. If it is, the last backup may be damaged, so take a new one with kubectl terdut backup -n %s "+
+			"%s. While a drill is running, kubectl -n %[2]s logs --tail=-1 -l cnpg.io/cluster=%[4]s --all-containers "+
+			"shows the cause",
 			m.Archive, m.app.Namespace, m.app.Name, restored.Name)
 	}
 }
@@ -141,7 +144,7 @@ func (m *machine) restore() {
 // checkCopy runs the third stage of a drill. It verifies that the restored database has replayed the WAL up to the file
 // that the first stage recorded, and then evaluates the result of the user's query.
 func (m *machine) checkCopy() {
-	job := m.await(checkJob(m.app), "a drill checks the restored copy")
+	job := m.await(checkJob(m.app), "a restore drill is checking the restored database")
 	if job == nil {
 		return
 	}
@@ -152,11 +155,13 @@ func (m *machine) checkCopy() {
 	}
 	switch {
 	case !walFile.MatchString(replayed):
-		m.fail(v1alpha1.ReasonDrillFailed, "the copy did not say where its recovery has ended: %s", m.explain(replayed))
+		m.fail(v1alpha1.ReasonDrillFailed, "querying the restored database for the end of its recovery failed "+
+			"because %s", m.explain(replayed))
 	case !reaches(replayed, archived):
-		m.fail(v1alpha1.ReasonArchiveIncomplete, "the restore of %s ended in WAL file %s, but the database had archived %s. "+
-			"The file that follows is missing or cannot be read, and a restore would silently lose all later changes: "+
-			"take a new backup with kubectl terdut backup -n %s %s", m.Archive, replayed, archived, m.app.Namespace, m.app.Name)
+		m.fail(v1alpha1.ReasonArchiveIncomplete, "the restore of %s ended in WAL file %s, but the database had "+
+			"archived up to %s. The next WAL file is missing or unreadable, so a real restore would silently lose "+
+			"all later changes. Take a new backup with kubectl terdut backup -n %s %s",
+			m.Archive, replayed, archived, m.app.Namespace, m.app.Name)
 	default:
 		m.judgeQuery(m.queryResult(job, containerQuery), replayed)
 	}
@@ -177,13 +182,15 @@ func (m *machine) judgeQuery(result, replayed string) {
 	switch result {
 	case "true":
 		m.Status.LastSuccess = m.Status.Running.StartTime.DeepCopy()
-		m.end(v1alpha1.DrillPassed, fmt.Sprintf("has passed in %s: %s was restored up to WAL file %s, and the query returned true",
+		m.end(v1alpha1.DrillPassed, fmt.Sprintf("passed in %s. The archive %s was restored up to WAL file %s, and "+
+			"the query returned true",
 			m.Now.Sub(m.Status.Running.StartTime.Time), m.Archive, replayed))
 	case "untrue":
-		m.fail(v1alpha1.ReasonQueryFailed, "%s was restored, but the query did not return one row with the value true: "+
-			"check the data, and spec.database.backup.drill.query", m.Archive)
+		m.fail(v1alpha1.ReasonQueryFailed, "the archive %s was restored, but the query did not return exactly one "+
+			"row with the value true. Check the data and the query in spec.database.backup.drill.query", m.Archive)
 	default:
-		m.fail(v1alpha1.ReasonQueryFailed, "%s was restored, but the query has failed: %s. Check spec.database.backup.drill.query",
+		m.fail(v1alpha1.ReasonQueryFailed, "the archive %s was restored, but the query failed because %s. Check "+
+			"spec.database.backup.drill.query",
 			m.Archive, m.explain(result))
 	}
 }
@@ -191,12 +198,13 @@ func (m *machine) judgeQuery(result, replayed string) {
 // explain converts an error that a drill container has reported into a message for the user.
 func (m *machine) explain(result string) string {
 	if match := sqlError.FindStringSubmatch(result); match != nil {
-		return "PostgreSQL answered with SQLSTATE " + match[1]
+		return "PostgreSQL returned an error with SQLSTATE " + match[1]
 	}
 	if result == "unreachable" {
-		return fmt.Sprintf("no connection succeeded: see kubectl -n %s get networkpolicies", m.app.Namespace)
+		return fmt.Sprintf("no connection to the database could be established. See kubectl -n %s get networkpolicies",
+			m.app.Namespace)
 	}
-	return "the answer is not understood"
+	return "the result had an unexpected format"
 }
 
 // afterRejection returns the Decision to use after the API server has rejected the creation of a drill object. A quota
@@ -205,7 +213,7 @@ func (m *machine) explain(result string) string {
 func afterRejection(app *v1alpha1.Application, facts Facts, rejection *status.Error) Decision {
 	m := newMachine(app, facts)
 	m.Busy = true
-	m.progress = "a drill waits, because " + rejection.Message
+	m.progress = "a restore drill is waiting because " + rejection.Message
 	if m.Now.Sub(m.lastCreation()) >= podTimeout {
 		m.fail(v1alpha1.ReasonDrillFailed, "%s", rejection.Message)
 	}
@@ -229,7 +237,7 @@ func (m *machine) lastCreation() time.Time {
 // fail ends the running drill with a failure. The message includes the command that repeats the drill.
 func (m *machine) fail(reason, format string, args ...any) {
 	cause := fmt.Sprintf(format, args...)
-	m.end(reason, fmt.Sprintf("has failed: %s. To repeat it, run %s", cause, spec.RetryCommand(m.app)))
+	m.end(reason, fmt.Sprintf("failed: %s. To repeat the drill, run %s", cause, spec.RetryCommand(m.app)))
 }
 
 // end records the result of the running drill in the status. The drill's objects are deleted by a later reconcile,
@@ -237,8 +245,9 @@ func (m *machine) fail(reason, format string, args ...any) {
 func (m *machine) end(result, message string) {
 	run := m.Status.Running
 	m.Status.Last = &v1alpha1.DrillResult{
-		Result:          result,
-		Message:         fmt.Sprintf("the drill of %s %s", run.StartTime.UTC().Format(time.RFC3339), message),
+		Result: result,
+		Message: fmt.Sprintf("the restore drill that started at %s %s",
+			run.StartTime.UTC().Format(time.RFC3339), message),
 		StartTime:       run.StartTime,
 		DurationSeconds: int64(m.Now.Sub(run.StartTime.Time).Seconds()),
 		Archive:         m.Archive,

@@ -29,11 +29,12 @@ func (d *Decision) condition() (string, *status.Error) {
 	case d.obstacle != nil:
 		return "", d.obstacle
 	case last == nil, last.Result == v1alpha1.DrillPassed && last.Archive != d.archive:
-		return "", status.Waiting("", v1alpha1.ReasonProgressing, "%s", cmp.Or(d.progress, "the archive has had no drill"))
+		return "", status.Waiting("", v1alpha1.ReasonProgressing, "%s", cmp.Or(d.progress,
+			"no restore drill has tested the current archive yet"))
 	}
 	message := last.Message
 	if d.progress != "" {
-		message += ". Now " + d.progress
+		message += ". Currently, " + d.progress
 	}
 	if last.Result == v1alpha1.DrillPassed {
 		return message, nil
