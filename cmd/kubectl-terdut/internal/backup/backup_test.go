@@ -77,8 +77,9 @@ func TestRequest(t *testing.T) {
 		interrupt           bool
 		wantOutput, wantErr string
 	}{
-		"success": {operator: succeeds, wantOutput: "the database is backed up in prod-shop-db-20261203t091200\nthe volume is backed up in"},
-		"a later request": {wantOutput: "is backed up", operator: func(app *steward.Application) error {
+		"success": {operator: succeeds,
+			wantOutput: "the database was backed up to the folder prod-shop-db-20261203t091200\nthe volume was backed up to"},
+		"a later request": {wantOutput: "was backed up", operator: func(app *steward.Application) error {
 			app.Annotations[steward.AnnotationBackup] = "later"
 			return succeeds(app)
 		}},
@@ -88,7 +89,7 @@ func TestRequest(t *testing.T) {
 			}
 			return succeeds(app)
 		}},
-		"only a database": {operator: respond(func(b *steward.BackupStatus) { b.Volume = nil }), wantOutput: "warning: the volume has no backups"},
+		"only a database": {operator: respond(func(b *steward.BackupStatus) { b.Volume = nil }), wantOutput: "backups of the volume are disabled"},
 		"failure": {wantErr: "the volume was not backed up: no bucket", operator: respond(func(b *steward.BackupStatus) {
 			b.Volume = &steward.BackupPart{Phase: steward.BackupFailed, Message: "no bucket"}
 		})},
@@ -96,9 +97,9 @@ func TestRequest(t *testing.T) {
 			b.Database = nil
 			b.Volume = nil
 		})},
-		"no operator":      {operator: func(*steward.Application) error { return nil }, wantErr: "has not taken the request within 1m0s"},
-		"timeout":          {operator: runs, wantErr: "has not ended within 5m0s, and goes on (volume: copying the files)"},
-		"Ctrl-C":           {operator: runs, interrupt: true, wantErr: "interrupted: a backup that was requested goes on"},
+		"no operator":      {operator: func(*steward.Application) error { return nil }, wantErr: "did not accept the backup request within 1m0s"},
+		"timeout":          {operator: runs, wantErr: "did not finish within 5m0s and continues in the background (volume: copying the files)"},
+		"Ctrl-C":           {operator: runs, interrupt: true, wantErr: "interrupted. If the backup was already requested, it continues"},
 		"paused":           {before: pause, wantErr: "it is paused"},
 		"paused meanwhile": {operator: pause, wantErr: "it is paused"},
 		"suspended":        {before: suspend, wantErr: "shop is suspended"},
@@ -163,7 +164,7 @@ func TestListBeforeABackup(t *testing.T) {
 	g := NewWithT(t)
 	app := newShop(t)
 	app.Status = steward.ApplicationStatus{}
-	g.Expect(List(app, database.Usage{}).Text()).To(ContainSubstring("database: the operator has not reported on it: see kubectl"))
+	g.Expect(List(app, database.Usage{}).Text()).To(ContainSubstring("database: the operator has not reported its status yet. See kubectl"))
 
 	app.Status.Conditions = []metav1.Condition{
 		{Type: steward.ConditionBackupReady, Message: "waiting for a backup to succeed"},
@@ -171,7 +172,7 @@ func TestListBeforeABackup(t *testing.T) {
 	}
 	g.Expect(List(app, database.Usage{}).Text()).To(Equal(`Application shop has no backup yet.
   database: waiting for a backup to succeed
-  volume: backups are off: set spec.volume.backup.enabled
+  volume: backups are disabled. To enable them, set spec.volume.backup.enabled
 `))
 
 	app.Spec.Database = nil
@@ -186,7 +187,8 @@ func TestAfterASwitch(t *testing.T) {
 	app.Status.Retained = []string{"Cluster shop-db"}
 	usage := database.Usage{Wanted: "copy-db-app", Owner: &steward.Application{}}
 	usage.Owner.Name = "copy"
-	const note = "the database of shop is Cluster copy-db of Application copy: run kubectl terdut backup -n prod copy"
+	const note = "the database of shop is Cluster copy-db of Application copy. " +
+		"For the backups of that database, run kubectl terdut backup -n prod copy"
 
 	catalog := List(app, usage)
 	g.Expect(catalog.Text()).To(And(HavePrefix(note+" --list\n"), ContainSubstring("repository:"), Not(ContainSubstring("archive:"))))

@@ -82,7 +82,7 @@ func volumeBlock(app *steward.Application, restore steward.VolumeRestore) *stewa
 func (b *Blocks) text(what string) string {
 	comments := "# To restore " + what + ", paste this into the spec of a new Application,\n# or of one whose data is lost.\n"
 	if b.Volume != nil && b.Volume.Storage == "" {
-		comments += "# Set storage and paths of the volume as they were.\n"
+		comments += "# Set the volume's storage and paths to their original values.\n"
 	}
 	// Marshalling these API types cannot fail.
 	content, _ := yaml.Marshal(b)

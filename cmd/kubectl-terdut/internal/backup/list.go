@@ -61,7 +61,7 @@ const earlier = "earlier"
 
 // EarlierFolderNote is the advice that is printed whenever a command suggests restoring from a previous backup folder.
 const EarlierFolderNote = spec.EarlierFolderAdvice +
-	".\nFor other folders, list the bucket: see docs/services/restore.md#earlier-folders"
+	".\nTo find other folders, list the bucket as described in docs/services/restore.md#earlier-folders"
 
 // List builds the catalog of restorable backups from the status of an Application.
 func List(app *steward.Application, usage database.Usage) *Catalog {
@@ -146,23 +146,24 @@ func (c *Catalog) Text() string {
 	}
 	switch {
 	case c.offersEarlierFolder():
-		sections = append(sections, c.Latest.text("an earlier folder, which lacks all later data"))
+		sections = append(sections, c.Latest.text("from an earlier backup folder, which lacks all later data"))
 	case c.Latest != nil && database.IsReferenced(c.app):
-		sections = append(sections, c.Latest.text("the files that were saved"))
+		sections = append(sections, c.Latest.text("the latest backed-up files"))
 	case c.Latest != nil:
-		sections = append(sections, c.Latest.text("all that was saved"))
+		sections = append(sections, c.Latest.text("the latest backed-up data"))
 	case len(sections) == 0:
 		sections = append(sections, whyNoBackup(c.app))
 	}
 	if len(c.Forgotten) > 0 {
-		sections = append(sections, "The backups have moved. Earlier backups may be in:\n  "+strings.Join(c.Forgotten, "\n  ")+"\n")
+		sections = append(sections, "The backups have moved to another location. Earlier backups may be in these "+
+			"folders:\n  "+strings.Join(c.Forgotten, "\n  ")+"\n")
 	}
 	if requested := c.Requested; requested != nil {
 		switch {
 		case requested.Restore != nil:
 			sections = append(sections, requested.Text())
 		case requested.CompletionTime == nil:
-			sections = append(sections, fmt.Sprintf("The backup that was requested at %s goes on: %s\n",
+			sections = append(sections, fmt.Sprintf("The backup that was requested at %s is still running (%s)\n",
 				timeText(&requested.StartTime), progress(requested.BackupStatus)))
 		case failures(requested.BackupStatus) != "":
 			sections = append(sections, fmt.Sprintf("The backup that was requested at %s has failed: %s\n",
@@ -203,10 +204,11 @@ func whyNoBackup(app *steward.Application) string {
 		case condition != nil:
 			reasons = append(reasons, fmt.Sprintf("  %s: %s\n", part.Block, condition.Message))
 		case meta.FindStatusCondition(app.Status.Conditions, part.Condition) == nil:
-			reasons = append(reasons, fmt.Sprintf("  %s: the operator has not reported on it: see %s\n",
+			reasons = append(reasons, fmt.Sprintf("  %s: the operator has not reported its status yet. See %s\n",
 				part.Block, resource.Application.Command("status", app)))
 		default:
-			reasons = append(reasons, fmt.Sprintf("  %s: backups are off: set spec.%[1]s.backup.enabled\n", part.Block))
+			reasons = append(reasons, fmt.Sprintf("  %s: backups are disabled. To enable them, set "+
+				"spec.%[1]s.backup.enabled\n", part.Block))
 		}
 	}
 	if len(reasons) == 0 {
@@ -225,11 +227,12 @@ func otherDatabase(app *steward.Application, usage database.Usage, flags string)
 	note := fmt.Sprintf("the database of %s is %s", app.Name, usage)
 	switch {
 	case usage.Owner != nil:
-		return fmt.Sprintf("%s: run kubectl terdut backup -n %s %s%s", note, app.Namespace, usage.Owner.Name, flags)
+		return fmt.Sprintf("%s. For the backups of that database, run kubectl terdut backup -n %s %s%s",
+			note, app.Namespace, usage.Owner.Name, flags)
 	case database.IsReferenced(app):
-		return note + ". No Application manages it, so this command does not cover it"
+		return note + ". That database is not managed by any Application, so this command does not cover it"
 	}
-	return note + ". This command covers only the wanted one"
+	return note + ". This command covers only the wanted database, which is the one that the spec selects"
 }
 
 func (c *Catalog) table() string {

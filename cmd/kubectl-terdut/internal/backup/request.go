@@ -67,7 +67,8 @@ func (r Request) Run(ctx context.Context) (*Result, error) {
 		app, err = r.await(ctx, app)
 	}
 	if err != nil && ctx.Err() != nil {
-		return nil, fmt.Errorf("%w: a backup that was requested goes on: %s", ErrInterrupted, r.seeList())
+		return nil, fmt.Errorf("%w. If the backup was already requested, it continues in the background. For its "+
+			"result, %s", ErrInterrupted, r.seeList())
 	}
 	if err != nil {
 		return nil, err
@@ -88,7 +89,8 @@ func (r Request) send(ctx context.Context) (*steward.Application, error) {
 		return nil, err
 	}
 	if app.Spec.Suspended {
-		return nil, fmt.Errorf("%s is suspended, and is not backed up: %s, or %s", app.Name, spec.ResumeAdvice(app), r.seeList())
+		return nil, fmt.Errorf("%s is suspended and cannot be backed up: %s. For its existing backups, %s",
+			app.Name, spec.ResumeAdvice(app), r.seeList())
 	}
 	if err := checkAcceptsRequests(app); err != nil {
 		return nil, err
@@ -103,9 +105,9 @@ func (r Request) send(ctx context.Context) (*steward.Application, error) {
 func checkAcceptsRequests(app *steward.Application) error {
 	switch {
 	case app.DeletionTimestamp != nil:
-		return status.Lasting("%s is being deleted, and is not backed up any more", app.Name)
+		return status.Lasting("%s is being deleted and can no longer be backed up", app.Name)
 	case v1alpha1.IsOn(app, steward.Domain+"/paused"):
-		return status.Lasting("%s is not backed up, because %s", app.Name, resource.Application.PausedNote(app))
+		return status.Lasting("%s cannot be backed up because %s", app.Name, resource.Application.PausedNote(app))
 	}
 	return nil
 }
@@ -131,20 +133,23 @@ func (r Request) await(ctx context.Context, app *steward.Application) (*steward.
 		case isOurs:
 			awaited = progress(taken)
 		case token == "":
-			return "", status.Lasting("the annotation %s was removed before the operator saw it: ask again", steward.AnnotationBackup)
+			return "", status.Lasting("the %s annotation was removed before the operator saw the request. Request "+
+				"the backup again", steward.AnnotationBackup)
 		case taken != nil && taken.CompletionTime == nil:
-			awaited = "waiting for an earlier request: " + progress(taken)
+			awaited = "waiting for an earlier backup request: " + progress(taken)
 			idleSince = time.Now()
 		case time.Since(idleSince) >= r.Patience:
-			return "", status.Lasting("the operator has not taken the request within %s, and will when it can: "+
-				"see kubectl terdut doctor, and %s", r.Patience, resource.Application.Command("status", app))
+			return "", status.Lasting("the operator did not accept the backup request within %s. The request stays "+
+				"pending until the operator processes it. To find the cause, run kubectl terdut doctor, and then %s",
+				r.Patience, resource.Application.Command("status", app))
 		default:
 			awaited = "waiting for the operator"
 		}
 		return awaited, checkAcceptsRequests(app)
 	})
 	if pending != "" {
-		return nil, fmt.Errorf("the backup has not ended within %s, and goes on (%s): raise --timeout, or %s",
+		return nil, fmt.Errorf("the backup did not finish within %s and continues in the background (%s). Raise "+
+			"--timeout to wait longer, or %s",
 			r.Timeout, pending, r.seeList())
 	}
 	return app, err
@@ -158,7 +163,7 @@ func progress(taken *steward.BackupStatus) string {
 	if taken.Volume.Is(steward.BackupRunning) {
 		return "volume: " + taken.Volume.Message
 	}
-	return "ending"
+	return "finishing"
 }
 
 // report prints which data was backed up, and warns about a database or volume that has backups disabled. It returns an
@@ -170,7 +175,8 @@ func (r Request) report(app *steward.Application) error {
 	case isEmpty && database.IsReferenced(app):
 		return fmt.Errorf("nothing was backed up, because %s", note)
 	case isEmpty:
-		return fmt.Errorf("%s has no database or volume with backups: set spec.database.backup.enabled or spec.volume.backup.enabled",
+		return fmt.Errorf("%s has no database or volume with backups enabled. Set spec.database.backup.enabled or "+
+			"spec.volume.backup.enabled",
 			app.Name)
 	case note != "":
 		r.Status.Say("warning: %s", note)
@@ -178,9 +184,9 @@ func (r Request) report(app *steward.Application) error {
 	reportPart := func(name string, part *steward.BackupPart, exists bool) {
 		switch {
 		case part.Is(steward.BackupSucceeded):
-			r.Status.Say("the %s is backed up in %s", name, part.Folder)
+			r.Status.Say("the %s was backed up to the folder %s", name, part.Folder)
 		case part == nil && exists:
-			r.Status.Say("warning: the %s has no backups: set spec.%[1]s.backup.enabled", name)
+			r.Status.Say("warning: backups of the %s are disabled. To enable them, set spec.%[1]s.backup.enabled", name)
 		}
 	}
 	reportPart("database", taken.Database, spec.Database(app).Managed)

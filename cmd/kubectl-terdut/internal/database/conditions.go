@@ -41,7 +41,7 @@ func retainedDatabase(cluster *cnpg.Cluster) metav1.Condition {
 	case cnpg.AcceptsWrites(cluster):
 		return condition(steward.ConditionDatabaseReady, metav1.ConditionTrue, name+" accepts writes")
 	}
-	return condition(steward.ConditionDatabaseReady, metav1.ConditionFalse, name+" accepts no writes")
+	return condition(steward.ConditionDatabaseReady, metav1.ConditionFalse, name+" does not accept writes")
 }
 
 func retainedBackups(cluster *cnpg.Cluster) metav1.Condition {
@@ -50,13 +50,14 @@ func retainedBackups(cluster *cnpg.Cluster) metav1.Condition {
 	case cluster.Spec.Archiver() == nil:
 		return condition(steward.ConditionBackupReady, metav1.ConditionFalse, noBackups)
 	case failure != "":
-		return condition(steward.ConditionBackupReady, metav1.ConditionFalse, "WAL is not archived: "+failure)
+		return condition(steward.ConditionBackupReady, metav1.ConditionFalse, "WAL archiving is failing: "+failure)
 	case last.Status == metav1.ConditionTrue:
 		return condition(steward.ConditionBackupReady, metav1.ConditionTrue, "the last backup has succeeded")
 	case last.Status == metav1.ConditionFalse && last.Reason != "BackupStarted":
 		return condition(steward.ConditionBackupReady, metav1.ConditionFalse, "the last backup has failed: "+last.Message)
 	}
-	return condition(steward.ConditionBackupReady, metav1.ConditionUnknown, "no result of a backup is reported")
+	return condition(steward.ConditionBackupReady, metav1.ConditionUnknown,
+		"the Cluster has not reported the result of a backup")
 }
 
 func condition(name string, status metav1.ConditionStatus, message string) metav1.Condition {

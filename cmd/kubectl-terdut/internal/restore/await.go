@@ -77,7 +77,7 @@ func awaitedProtection(app *steward.Application, cluster *cnpg.Cluster) string {
 	wanted := spec.Effective(app)
 	switch ready := cluster.Status.ReadyInstances; {
 	case ready < int(wanted.DatabaseInstances):
-		return fmt.Sprintf("%s: %d of %d instances are ready; if that lasts, see %s",
+		return fmt.Sprintf("%s: %d of %d instances are ready. If this persists, see %s",
 			app.Name, ready, wanted.DatabaseInstances, resource.Application.Command("status", app))
 	case wanted.BackupSchedule != "":
 		return awaitedCondition(app, steward.ConditionBackupReady)

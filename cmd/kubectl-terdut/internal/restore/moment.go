@@ -9,7 +9,8 @@ import (
 	"time"
 )
 
-const timeAdvice = "give a duration ago, such as 10m, 36h or 2d, or a time with a zone, such as 2026-12-20T14:01:00Z"
+const timeAdvice = "specify a duration before now, such as 10m, 36h or 2d, or a timestamp with a time zone, such as " +
+	"2026-12-20T14:01:00Z"
 
 // leadingDays matches a number of days at the beginning of a duration, such as "2d" in "2d12h".
 var leadingDays = regexp.MustCompile(`^\d+(\.\d+)?d`)
@@ -40,10 +41,10 @@ func parseMoment(text string, now time.Time) (moment, error) {
 			}
 		}
 		if _, err := time.Parse(layout, normalized); err == nil {
-			return moment{}, fmt.Errorf("--time %q has no zone: add Z for UTC, or an offset such as +01:00", text)
+			return moment{}, fmt.Errorf("--time %q has no time zone: add Z for UTC, or an offset such as +01:00", text)
 		}
 	}
-	return moment{}, fmt.Errorf("--time %q is not understood: %s", text, timeAdvice)
+	return moment{}, fmt.Errorf("--time %q is invalid: %s", text, timeAdvice)
 }
 
 // parseAgo parses a Go duration, and also accepts the units "d" and "min". A leading minus sign is ignored, so both 15m

@@ -119,13 +119,16 @@ func (p *Plan) chooseName(given string, all applications) (string, error) {
 func (p *Plan) checkCopy(app *steward.Application) error {
 	switch original, at := originOf(app); {
 	case original != p.Original.Name, app.Name == original:
-		return fmt.Errorf("the Application %s exists, and is not a copy of %s: choose another --name", app.Name, p.Original.Name)
+		return fmt.Errorf("the Application %s already exists and is not a copy of %s. Choose another --name",
+			app.Name, p.Original.Name)
 	case app.DeletionTimestamp != nil:
-		return fmt.Errorf("the copy %s is being deleted: wait for that, or choose another --name", app.Name)
+		return fmt.Errorf("the restored copy %s is being deleted. Wait until it is gone, or choose another --name",
+			app.Name)
 	case at != p.moment.String():
 		return p.otherMoment(app.Name, at)
 	case !spec.Database(app).Managed, app.Spec.Database.Restore != nil && app.Spec.Database.Restore.Time != at:
-		return fmt.Errorf("the copy %s was edited, and no longer restores %s: choose another --name", app.Name, at)
+		return fmt.Errorf("the restored copy %s was edited and no longer restores the database to %s. Choose another "+
+			"--name", app.Name, at)
 	}
 	return decode.Check(app)
 }
@@ -133,8 +136,8 @@ func (p *Plan) checkCopy(app *steward.Application) error {
 // otherMoment returns the error for an existing copy that the user may have meant to continue with, but that was
 // restored to a different time than --time selects now.
 func (p *Plan) otherMoment(name, at string) error {
-	return fmt.Errorf("the copy %s is of %s, but --time now means %s. For a second copy, give a new --name. "+
-		"To continue with %[1]s: %[4]s",
+	return fmt.Errorf("the existing copy %s restores the database to %s, but --time now resolves to %s. To create a "+
+		"second copy, specify a new --name. To continue with %[1]s, run %[4]s",
 		name, at, p.moment, p.command(name, at, p.Production))
 }
 

@@ -65,15 +65,15 @@ func TestMoment(t *testing.T) {
 func TestRefusedMomentNamesTheRange(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                        "--time is missing",
-		"2026-12-20 14:01":        "has no zone",
-		"2026-12-20 14:01:00 CST": "is not understood",
-		"999999999d":              "is not understood",
+		"2026-12-20 14:01":        "has no time zone",
+		"2026-12-20 14:01:00 CST": "is invalid: specify a duration",
+		"999999999d":              "is invalid: specify a duration",
 		"2026-12-20T14:21:00Z":    "2026-12-20T14:21:00Z is in the future",
 		"2026-12-03T09:13:00Z":    "is before the earliest backup",
 	} {
 		_, err := newPlan(ownDatabase(newShop(t, "")), nil, Options{Time: text}, testNow)
 		NewWithT(t).Expect(err).To(MatchError(And(
-			ContainSubstring(want), HaveSuffix("from 2026-12-03T09:13:01Z until now, 2026-12-20T14:11:00Z"))))
+			ContainSubstring(want), HaveSuffix("between 2026-12-03T09:13:01Z and now (2026-12-20T14:11:00Z)"))))
 	}
 }
 
@@ -81,7 +81,7 @@ func TestMomentOutsideTheArchive(t *testing.T) {
 	for edit, want := range map[string]string{
 		"status: {database: null}":                             "has no backup",
 		"status: {database: {firstRecoverabilityPoint: null}}": "has no backup",
-		"status: {database: {previousArchive: older}}":         "For the earlier archive older, write a manifest",
+		"status: {database: {previousArchive: older}}":         "To restore the earlier archive older, write a manifest",
 	} {
 		_, err := newPlan(ownDatabase(newShop(t, edit)), nil, Options{Time: "1000h"}, testNow)
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(want)))
@@ -101,7 +101,8 @@ func TestOriginal(t *testing.T) {
 	g.Expect(find("", database.Usage{})).To(HaveField("Name", "shop"))
 	g.Expect(find(reference+"status: {database: null}", shared)).To(HaveField("Name", "other"))
 
-	const both = "For the archive second, name other in this command. For the archive first, write a manifest"
+	const both = "To restore the archive second, run this command for the Application other instead. " +
+		"To restore the archive first, write a manifest"
 	for _, c := range []struct {
 		edit  string
 		usage database.Usage
@@ -109,8 +110,8 @@ func TestOriginal(t *testing.T) {
 	}{
 		{reference + "status: {retained: [Cluster shop-db]}", shared, both},
 		{"", database.Usage{Wanted: "shop-db-app", Running: "other-db-app"}, both},
-		{"spec: {database: null}", database.Usage{}, "only a former database of shop has known backups. For the archive first"},
-		{reference + "status: {database: null}", database.Usage{Wanted: "hosted"}, "restore it where it is hosted"},
+		{"spec: {database: null}", database.Usage{}, "a database that it used in the past. To restore the archive first"},
+		{reference + "status: {database: null}", database.Usage{Wanted: "hosted"}, "Restore that database where it is hosted"},
 		{"{spec: {database: null}, status: {database: null}}", database.Usage{}, "shop has no database"},
 	} {
 		_, err := find(c.edit, c.usage)
@@ -167,7 +168,7 @@ func TestExistingCopy(t *testing.T) {
 	}{
 		{"", Options{Time: "1m"}, continuation},
 		{"", Options{Time: "1m", Name: copyName, Production: true}, continuation + " --production"},
-		{"", Options{Time: "2026-12-20T14:01:30Z"}, "give a new --name"},
+		{"", Options{Time: "2026-12-20T14:01:30Z"}, "specify a new --name"},
 		{"", Options{Time: "1m", Name: "shop"}, "is not a copy of shop"},
 		{"", Options{Time: "1m", Name: "My.Copy"}, "is invalid"},
 		{"metadata: {annotations: null}", same, "is not a copy of shop"},

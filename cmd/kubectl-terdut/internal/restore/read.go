@@ -44,7 +44,8 @@ func Read(ctx context.Context, c client.Reader, app *steward.Application, option
 	}
 	retained, err := readCluster(ctx, c, plan.Copy)
 	if err == nil {
-		return nil, fmt.Errorf("the Cluster %s exists, and the copy would get its data: choose another --name", retained.Name)
+		return nil, fmt.Errorf("the Cluster %s already exists, so the copy would use its data instead of the "+
+			"restored backup. Choose another --name", retained.Name)
 	}
 	return plan, client.IgnoreNotFound(err)
 }

@@ -35,7 +35,7 @@ const emptyTransaction = "SELECT txid_current()"
 // initial writes to a newly created Application.
 var conflictBackoff = wait.Backoff{Steps: 10, Duration: 10 * time.Millisecond, Factor: 2}
 
-var errRejected = errors.New("the cluster refuses the copy")
+var errRejected = errors.New("the cluster rejected the Application for the restored copy")
 
 // Console runs psql against the database of the original Application.
 type Console interface {
@@ -63,7 +63,7 @@ type Restorer struct {
 // is ready.
 func (r Restorer) Run(ctx context.Context) (*steward.Application, error) {
 	defer r.Status.Clear()
-	r.Status.Say("Restoring %s into %s. Files are not restored.", r.subject(), r.Copy.Name)
+	r.Status.Say("Restoring %s into %s. Volume files are not restored.", r.subject(), r.Copy.Name)
 	if r.source.note != "" {
 		r.Status.Say("%s", r.source.note)
 	}
@@ -92,7 +92,7 @@ func (r Restorer) create(ctx context.Context) error {
 		if err := r.submit(ctx, client.DryRunAll); err != nil {
 			return err
 		}
-		r.Status.Say("That moment may not be archived yet, so %s is backed up first.", r.Original.Name)
+		r.Status.Say("The data for the requested time may not be archived yet, so %s is backed up first.", r.Original.Name)
 		if err := r.archiveMoment(ctx); err != nil {
 			return err
 		}
@@ -123,7 +123,8 @@ func (r Restorer) retryIfFailed(ctx context.Context) error {
 	if err != nil || !hasFailed {
 		return err
 	}
-	r.Status.Say("The restore has failed, perhaps because no later transaction is archived. Backing up %s to try again.",
+	r.Status.Say("The restore failed, possibly because no transaction after the requested time is archived yet. "+
+		"Backing up %s before trying again.",
 		r.Original.Name)
 	if err = r.archiveMoment(ctx); err != nil {
 		return err
@@ -147,9 +148,10 @@ func (r Restorer) archiveMoment(ctx context.Context) error {
 	err := r.Console.PSQL(limited, oneoff.Database{Args: []string{"--command", emptyTransaction}}, false)
 	switch {
 	case limited.Err() != nil:
-		return fmt.Errorf("gave up before the backup of %s began: raise --timeout", r.Original.Name)
+		return fmt.Errorf("stopped waiting before the backup of %s could start. Raise --timeout", r.Original.Name)
 	case err != nil:
-		r.Status.Say("warning: the restore fails if %s has been idle since that moment, because psql has failed: %v",
+		r.Status.Say("warning: psql could not commit an empty transaction, so the restore will fail if the database "+
+			"of %s has been idle since the requested time: %v",
 			r.Original.Name, err)
 	}
 	request := backup.Request{
@@ -165,7 +167,8 @@ func (r Restorer) archiveMoment(ctx context.Context) error {
 	case r.isRecent, ctx.Err() != nil, r.timeLeft() == 0:
 		return failure
 	default:
-		r.Status.Say("warning: the restore fails unless that moment is archived already: %v", failure)
+		r.Status.Say("warning: the backup failed, so the restore will only succeed if the data for the requested "+
+			"time is already archived: %v", failure)
 	}
 	return nil
 }
@@ -179,7 +182,8 @@ func (r Restorer) checkRestored(ctx context.Context) error {
 		return err
 	}
 	if source := cluster.Spec.RestoredFrom(); source == nil || source.Time != r.moment.String() {
-		return fmt.Errorf("the Cluster %s was not restored to %s, and has other data: choose another --name", cluster.Name, r.moment)
+		return fmt.Errorf("the Cluster %s was not restored to %s and contains other data. Choose another --name",
+			cluster.Name, r.moment)
 	}
 	return nil
 }

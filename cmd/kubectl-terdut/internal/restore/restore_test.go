@@ -183,12 +183,12 @@ func TestRetainedDataIsNoCopy(t *testing.T) {
 	options := Options{Time: tenMinutesAgo, Production: true}
 	s.putCluster(copyName, "2025-12-20T14:01:00Z")
 	_, err := s.restore(options)
-	s.Expect(err).To(MatchError(ContainSubstring("the copy would get its data")))
+	s.Expect(err).To(MatchError(ContainSubstring("the copy would use its data")))
 
 	applied := existingCopy(t, "status: {conditions: [{type: Ready, status: 'True'}, {type: DatabaseReady, status: 'True'}]}")
 	s.Expect(s.Cluster.Create(t.Context(), applied)).To(Succeed())
 	_, err = s.restore(options)
-	s.Expect(err).To(MatchError(ContainSubstring("has other data")))
+	s.Expect(err).To(MatchError(ContainSubstring("contains other data")))
 	s.Expect(s.writes).To(BeEmpty())
 }
 
@@ -202,5 +202,5 @@ func TestGuideShowsTheOutput(t *testing.T) {
 	s.Expect(string(guide)).To(ContainSubstring(strings.ReplaceAll(skipIDs, "\n  ", "\n")))
 	plan.Production = true
 	s.Expect(plan.NextSteps()).To(HaveSuffix(
-		"block of shop with this line, and apply it:\n  database: {secretRef: {name: shop-dec20-1401-db-app}}"))
+		"manifest of shop with this line, and apply it:\n  database: {secretRef: {name: shop-dec20-1401-db-app}}"))
 }

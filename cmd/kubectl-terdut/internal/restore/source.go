@@ -16,7 +16,7 @@ import (
 
 // byManifest is the advice for an archive that this command cannot restore, because no Application provides its
 // database settings or its restorable time range.
-const byManifest = "write a manifest, as in docs/reference/backups.md#restore-by-manifest"
+const byManifest = "write a manifest as described in docs/reference/backups.md#restore-by-manifest"
 
 // applications is the list of all Applications in one namespace.
 type applications []steward.Application
@@ -100,7 +100,8 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 		possible = running
 	}
 	if len(possible) > 1 {
-		return source{}, fmt.Errorf("%s has used more than one database, and each may have that moment. %s",
+		return source{}, fmt.Errorf("%s has used more than one database, and the backups of each may cover the "+
+			"requested time. %s",
 			app.Name, archiveAdvice(possible, app))
 	}
 	chosen := slices.MinFunc(known, func(a, b *steward.Application) int {
@@ -116,8 +117,9 @@ func findSource(app *steward.Application, usage database.Usage, all applications
 		original: chosen.DeepCopy(),
 		inUse:    owner,
 		isFormer: !spec.Database(chosen).Managed,
-		note: fmt.Sprintf("%s has used more than one database. This is the archive %s of Cluster %s: "+
-			"check that %[1]s used it at that moment.", app.Name, archiveOf(chosen), steward.DatabaseName(chosen.Name)),
+		note: fmt.Sprintf("%s has used more than one database. This restore uses the archive %s of Cluster %s. Check "+
+			"that %[1]s was using that database at the requested time.",
+			app.Name, archiveOf(chosen), steward.DatabaseName(chosen.Name)),
 	}
 	// If the original Application no longer manages its database, its spec no longer contains the settings for that
 	// database. Use the settings of the database that replaced it.
@@ -151,9 +153,9 @@ func archiveAdvice(candidates []*steward.Application, named *steward.Application
 	for _, candidate := range candidates {
 		way := byManifest
 		if candidate.Name != named.Name && spec.Database(candidate).Managed {
-			way = "name " + candidate.Name + " in this command"
+			way = "run this command for the Application " + candidate.Name + " instead"
 		}
-		ways = append(ways, fmt.Sprintf("For the archive %s, %s", archiveOf(candidate), way))
+		ways = append(ways, fmt.Sprintf("To restore the archive %s, %s", archiveOf(candidate), way))
 	}
 	return strings.Join(ways, ". ")
 }
@@ -163,13 +165,17 @@ func archiveAdvice(candidates []*steward.Application, named *steward.Application
 func noOwner(app *steward.Application, usage database.Usage, former []*steward.Application) error {
 	switch {
 	case len(former) > 0:
-		return fmt.Errorf("only a former database of %s has known backups. %s", app.Name, archiveAdvice(former, app))
+		return fmt.Errorf("the only known backups of %s belong to a database that it used in the past. %s",
+			app.Name, archiveAdvice(former, app))
 	case usage.Retained != nil:
-		return fmt.Errorf("%s uses %s, which no Application manages any more: %s", app.Name, usage, byManifest)
+		return fmt.Errorf("%s uses %s, which is no longer managed by any Application. To restore that database, %s",
+			app.Name, usage, byManifest)
 	case database.IsReferenced(app):
-		return fmt.Errorf("%s uses the database of %s, which no Application manages: restore it where it is hosted", app.Name, usage)
+		return fmt.Errorf("%s uses the database of %s, which is not managed by any Application. Restore that "+
+			"database where it is hosted", app.Name, usage)
 	}
-	return fmt.Errorf("%s has no database: name an Application with spec.database. For files, see %s", app.Name, listCommand(app))
+	return fmt.Errorf("%s has no database. Specify an Application that sets spec.database. To restore the files of a "+
+		"volume, see %s", app.Name, listCommand(app))
 }
 
 // archiveOf returns the name of the database archive in the Application's status. It returns "" if app is nil or has no
@@ -196,9 +202,9 @@ func earliest(original *steward.Application) time.Time {
 func describeRange(original *steward.Application, now time.Time) string {
 	first := earliest(original)
 	if first.IsZero() {
-		return fmt.Sprintf("The database of %s has no backup: see %s", original.Name, listCommand(original))
+		return fmt.Sprintf("The database of %s has no backup. For details, see %s", original.Name, listCommand(original))
 	}
-	return fmt.Sprintf("The database of %s can be restored from %s until now, %s",
+	return fmt.Sprintf("The database of %s can be restored to any time between %s and now (%s)",
 		original.Name, first.UTC().Format(time.RFC3339), now.UTC().Format(time.RFC3339))
 }
 
@@ -207,7 +213,7 @@ func checkRange(original *steward.Application, at moment, now time.Time) error {
 	restorable := describeRange(original, now)
 	switch first := earliest(original); {
 	case first.IsZero():
-		return fmt.Errorf("%s cannot be restored. %s%s", at, restorable, earlierBackups(original))
+		return fmt.Errorf("cannot restore to %s. %s%s", at, restorable, earlierBackups(original))
 	case at.After(now):
 		return fmt.Errorf("%s is in the future. %s", at, restorable)
 	case !at.Before(first):
@@ -220,10 +226,12 @@ func checkRange(original *steward.Application, at moment, now time.Time) error {
 // appending to an error message. It returns "" if no older backups are known.
 func earlierBackups(app *steward.Application) (advice string) {
 	if original, _ := originOf(app); original != "" {
-		advice = fmt.Sprintf(". For a moment before the switch to this copy, name %s in this command", original)
+		advice = fmt.Sprintf(". To restore to a time before the cutover to this copy, run this command for the "+
+			"Application %s instead", original)
 	}
 	if last := app.Status.Database; last != nil && last.PreviousArchive != "" {
-		advice += fmt.Sprintf(". For the earlier archive %s, %s. %s", last.PreviousArchive, byManifest, backup.EarlierFolderNote)
+		advice += fmt.Sprintf(". To restore the earlier archive %s, %s. %s",
+			last.PreviousArchive, byManifest, backup.EarlierFolderNote)
 	}
 	return advice
 }

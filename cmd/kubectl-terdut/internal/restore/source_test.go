@@ -24,8 +24,8 @@ func TestArchiveAfterASwitch(t *testing.T) {
 	)
 	for name, c := range map[string]struct{ retained, editOfCopy, time, archive, wantErr string }{
 		"before the second archive":    {retained: retained, time: "7m", archive: "first"},
-		"in both archives":             {retained: retained, time: "1m", wantErr: "each may have that moment"},
-		"before both archives":         {retained: retained, time: "30d", wantErr: "from 2026-12-03T09:13:01Z"},
+		"in both archives":             {retained: retained, time: "1m", wantErr: "each may cover the requested time"},
+		"before both archives":         {retained: retained, time: "30d", wantErr: "between 2026-12-03T09:13:01Z"},
 		"no time":                      {retained: retained, wantErr: "--time is missing"},
 		"deleted, an early moment":     {time: "1h", archive: "first"},
 		"deleted, a late moment":       {time: "1m", archive: "second"},
@@ -58,7 +58,7 @@ func TestFormerDatabaseIsRestoredWithoutABackup(t *testing.T) {
 func TestDatabaseBetweenTwoSwitchesCounts(t *testing.T) {
 	s := newClusterAfterCutover(t, "Cluster shop-db", "metadata: {annotations: {"+annotationCopyOf+": between@"+tenMinutesAgo+"}}")
 	s.Expect(s.Cluster.Create(t.Context(), newShop(t, "metadata: {name: between}"))).To(Succeed())
-	s.Expect(s.restore(Options{Time: "1h"})).Error().To(MatchError(ContainSubstring("name between in this command")))
+	s.Expect(s.restore(Options{Time: "1h"})).Error().To(MatchError(ContainSubstring("for the Application between instead")))
 }
 
 func TestEarlierArchiveIsOnlyNamed(t *testing.T) {

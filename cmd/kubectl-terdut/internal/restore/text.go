@@ -41,26 +41,30 @@ func (p *Plan) subject() string {
 // DryRunNote returns the text that accompanies the manifest in a dry run. It explains what the manifest restores and
 // what to do after applying it.
 func (p *Plan) DryRunNote() string {
-	note := fmt.Sprintf("This manifest is for %s. Files are not restored.\n", p.subject())
+	note := fmt.Sprintf("This manifest restores %s. Volume files are not restored.\n", p.subject())
 	if p.source.note != "" {
 		note += p.source.note + "\n"
 	}
 	if p.needsBackup() {
-		note += "That moment may not be archived yet. The next command takes a backup if the restore fails.\n"
+		note += "The data for the requested time may not be archived yet. If the restore fails, the command below " +
+			"takes a backup and tries again.\n"
 	}
-	return note + "Once it is applied, wait for the copy:\n  " + p.command(p.Copy.Name, p.moment.String(), p.Production)
+	return note + "After you apply the YAML, run this command to wait for the restored copy:\n  " +
+		p.command(p.Copy.Name, p.moment.String(), p.Production)
 }
 
 // adviceAfter returns advice on how to continue after the restore has failed with err.
 func (p *Plan) adviceAfter(err error) string {
 	same := p.command(p.Copy.Name, p.moment.String(), p.Production)
 	if !errors.Is(err, errRejected) {
-		return "To continue with the same moment:\n  " + same
+		return "To continue the restore with the same target time, run:\n  " + same
 	}
-	advice := "Nothing was created. Write the copy's manifest, change what the rule refuses, and apply it:\n" +
+	advice := "Nothing was created. Save the copy's manifest with this command, correct the settings that were " +
+		"rejected, and apply it:\n" +
 		fmt.Sprintf("  %s --dry-run >%s.yaml", same, p.Copy.Name)
 	if !p.Production {
-		advice += fmt.Sprintf("\nOr give the copy the tier and settings of %s. Its data is then retained when you delete it:\n  %s",
+		advice += fmt.Sprintf("\nAlternatively, create the copy with the tier and settings of %s. Its data is then "+
+			"retained when you delete the copy:\n  %s",
 			p.Original.Name, p.command(p.Copy.Name, p.moment.String(), true))
 	}
 	return advice
@@ -72,24 +76,26 @@ func (p *Plan) NextSteps() string {
 	laterRows := fmt.Sprintf("Rows and changes after %s are not in the copy.", p.moment)
 	if p.Production {
 		return strings.Join([]string{
-			p.Copy.Name + " is ready for production. Keep its manifest with your others.",
-			laterRows + " They stay in the old database: see " + guide + "#fetch-the-later-rows",
-			"Before the switch, move the sequences ahead, or the IDs of those rows are used twice.",
-			"Each must skip more IDs than were used or skipped between that moment and the switch, so raise 1000000 if needed:",
+			p.Copy.Name + " is ready for production. Store its manifest together with your other manifests.",
+			laterRows + " They remain in the old database. To fetch them, see " + guide + "#fetch-the-later-rows",
+			"Before the cutover, advance the sequences in the copy. Otherwise the IDs of those later rows will be " +
+				"used again.",
+			"Each sequence must skip more IDs than were used or skipped between that time and the cutover, so raise " +
+				"1000000 if needed:",
 			"  kubectl terdut psql " + theCopy + ` -- -c "` + skipIDs + `"`,
-			fmt.Sprintf("To switch, replace the database block of %s with this line, and apply it:",
+			fmt.Sprintf("To cut over, replace spec.database in the manifest of %s with this line, and apply it:",
 				cmp.Or(strings.Join(p.users, " and "), "each service")),
 			fmt.Sprintf("  database: {secretRef: {name: %s}}", spec.Database(p.Copy).Secret),
 		}, "\n")
 	}
 	return strings.Join([]string{
 		p.Copy.Name + " is ready. " + laterRows,
-		"Check that it is from just before the damage:",
+		"Check that the copy contains the data from just before the damage:",
 		"  kubectl terdut psql " + theCopy,
-		"To bring rows or tables back, see " + guide + "#choose-the-recipe",
+		"To recover individual rows or tables, see " + guide + "#choose-the-recipe",
 		"Or prepare the copy to replace the whole database:",
 		"  " + p.command(p.Copy.Name, p.moment.String(), true),
-		"Delete the copy, unless a service has switched to it:",
+		"When you are done, delete the copy, unless a service now uses it as its database:",
 		"  kubectl delete sapp " + theCopy,
 	}, "\n")
 }
