@@ -20,12 +20,13 @@ func (s *cluster) delivery() []Finding {
 	if len(s.others["PrometheusRule"]) == 0 {
 		return nil
 	}
-	out := require("kube-state-metrics", kubeStateMetrics(s), "the alerts on pods, jobs and nodes never fire",
+	out := require("kube-state-metrics", kubeStateMetrics(s), "alerts about pods, Jobs and nodes cannot fire",
 		"kubectl get deployments,statefulsets -A -l app.kubernetes.io/name=kube-state-metrics"+forPlatform)
 	if s.otherRuler() != "" {
 		return out
 	}
-	return append(out, require("Prometheus", prometheus(s), "no alert of an Application fires", "kubectl get prometheus -A"+forPlatform)...)
+	return append(out, require("Prometheus", prometheus(s), "the alerts of Applications cannot fire",
+		"kubectl get prometheus -A"+forPlatform)...)
 }
 
 // otherRuler returns the name of a program other than Prometheus, such as Thanos Ruler, that may evaluate the
@@ -40,7 +41,7 @@ func (s *cluster) otherRuler() string {
 	case vmalert(s) == Yes:
 		return "VictoriaMetrics"
 	case api(monitoringGroup, "Prometheus")(s) == No:
-		return "another program than Prometheus"
+		return "a program other than Prometheus"
 	}
 	return ""
 }
@@ -66,10 +67,11 @@ func (s *cluster) deliveryGaps() []string {
 	}
 	var out []string
 	if ruler := s.otherRuler(); ruler != "" {
-		out = append(out, "not checked, because "+ruler+" may read the PrometheusRules: whether the alerts of Applications fire")
+		out = append(out, "could not check whether the alerts of Applications fire, because "+ruler+" may evaluate the PrometheusRules")
 	}
 	if s.mayHaveOtherAlertmanager() {
-		out = append(out, "not checked, because the Prometheus operator runs no Alertmanager: whether another one receives the alerts")
+		out = append(out, "could not check whether an Alertmanager receives the alerts, because the cluster has no "+
+			"Alertmanager that is managed by the Prometheus operator")
 	}
 	return out
 }
@@ -84,11 +86,13 @@ func (s *cluster) paging() []Finding {
 	mayBeExternal := s.isForbidden("Prometheus") || slices.ContainsFunc(s.others["Prometheus"], hasExternalAlertmanager)
 	needsAlertmanager := hasReceivers || (hasRules && !mayBeExternal)
 	if needsAlertmanager && !s.mayHaveOtherAlertmanager() {
-		out = require("Alertmanager", alertmanager(s), "alerts page nobody", "kubectl get alertmanager -A"+forPlatform)
+		out = require("Alertmanager", alertmanager(s), "alerts cannot page anyone",
+			"kubectl get alertmanager -A"+forPlatform)
 	}
 	if all := s.others["Prometheus"]; hasRules && len(all) > 0 && !slices.ContainsFunc(all, sendsAlerts) && s.otherRuler() == "" {
 		out = append(out, Finding{
-			"Prometheus", "none sends its alerts to an Alertmanager, so they page nobody: set spec.alerting.alertmanagers",
+			"Prometheus", "no Prometheus sends its alerts to an Alertmanager, so alerts cannot page anyone. Set " +
+				"spec.alerting.alertmanagers in the Prometheus",
 			"kubectl get prometheus -A -o custom-columns='NAME:.metadata.name,ALERTING:.spec.alerting'" + forPlatform,
 		})
 	}
@@ -100,9 +104,9 @@ func (s *cluster) paging() []Finding {
 func require(name string, found Presence, without, command string) []Finding {
 	switch found {
 	case No:
-		return []Finding{{name, "the cluster has none, so " + without, command}}
+		return []Finding{{name, "not found in the cluster, so " + without, command}}
 	case NotRunning:
-		return []Finding{{name, "no pod of it is available, so " + without, command}}
+		return []Finding{{name, "none of its pods are available, so " + without, command}}
 	}
 	return nil
 }
@@ -122,14 +126,14 @@ func isRoutedBySite(r *resource.Resource) bool {
 	return resource.At(r.Object, "spec", "onCall") != nil && resource.At(r.Object, "spec", "onCall", "teamRef") == nil
 }
 
-const siteLabels = ". Its labels are modules.steward.site.monitoringLabels of the chart"
+const siteLabels = ". The labels on this object come from the chart value modules.steward.site.monitoringLabels"
 
 // selections lists the monitoring kinds that take effect only if a Prometheus or an Alertmanager selects them by label.
 var selections = []struct{ kind, by, selector, without string }{
 	{"PrometheusRule", "Prometheus", "rule", "its alerts never fire" + siteLabels},
-	{"ServiceMonitor", "Prometheus", "serviceMonitor", "there are no metrics" + siteLabels},
-	{"PodMonitor", "Prometheus", "podMonitor", "there are no metrics" + siteLabels},
-	{"Probe", "Prometheus", "probe", "nothing checks the route from outside" + siteLabels},
+	{"ServiceMonitor", "Prometheus", "serviceMonitor", "its metrics are not collected" + siteLabels},
+	{"PodMonitor", "Prometheus", "podMonitor", "its metrics are not collected" + siteLabels},
+	{"Probe", "Prometheus", "probe", "the route is not probed from outside" + siteLabels},
 	{"AlertmanagerConfig", "Alertmanager", "alertmanagerConfig", "its alerts do not reach the team"},
 }
 
@@ -162,7 +166,8 @@ func (s *cluster) unselectedAmong(includes func(name string) bool) []Finding {
 				continue
 			}
 			out = append(out, Finding{
-				resource.Key(c.kind, o.GetNamespace(), o.GetName()), fmt.Sprintf("no %s selects it, so %s", c.by, c.without),
+				resource.Key(c.kind, o.GetNamespace(), o.GetName()), fmt.Sprintf("no %s selects this object, so %s",
+					c.by, c.without),
 				fmt.Sprintf("kubectl get %s -A -o custom-columns='NAME:.metadata.name,LABELS:.spec.%sSelector,"+
 					"NAMESPACES:.spec.%sNamespaceSelector'"+
 					forPlatform, strings.ToLower(c.by), c.selector, c.selector),

@@ -13,7 +13,7 @@ import (
 func TestOtherMonitoring(t *testing.T) {
 	const (
 		rules     = "whether the alerts of Applications fire"
-		receivers = "whether another one receives the alerts"
+		receivers = "whether an Alertmanager receives the alerts"
 	)
 	thanos := monitor("ThanosRuler", "ruleSelector: {}, ruleNamespaceSelector: {}", "")
 	scraper := "podMonitorSelector: {}, podMonitorNamespaceSelector: {}"
@@ -64,7 +64,7 @@ func TestOtherMonitoring(t *testing.T) {
 			}
 			g.Expect(report.Gaps).To(HaveLen(len(c.gaps)))
 			for i, gap := range c.gaps {
-				g.Expect(report.Gaps[i]).To(And(HavePrefix("not checked"), HaveSuffix(gap)))
+				g.Expect(report.Gaps[i]).To(HavePrefix("could not check " + gap))
 			}
 		})
 	}

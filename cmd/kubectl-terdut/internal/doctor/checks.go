@@ -72,7 +72,8 @@ func (s *cluster) reported(r *resource.Resource) []Finding {
 		out = append(out, Finding{r.Key(), c.Reason + ": " + c.Message, fill(command, r)})
 	}
 	if meta.IsStatusConditionTrue(r.Conditions, v1alpha1.ConditionPaused) {
-		out = append(out, Finding{r.Key(), "it is paused: the operator changes nothing", fill("kubectl terdut -n NS resume KIND/NAME", r)})
+		out = append(out, Finding{r.Key(), "reconciliation is paused, so the operator does not apply changes to this " +
+			"resource", fill("kubectl terdut -n NS resume KIND/NAME", r)})
 	}
 	return out
 }
@@ -133,21 +134,24 @@ func (s *cluster) unreported(r *resource.Resource) []Finding {
 	has := func(k *resource.Kind) bool {
 		return slices.ContainsFunc(s.resources, func(o *resource.Resource) bool { return o.Is(k) && o.Parent() == r.Key() })
 	}
-	check(r.Awaits(resource.Rotate), "a new key is requested, and the operator has not made it: the old one still works", describe)
+	check(r.Awaits(resource.Rotate), "a key rotation was requested, but the operator has not created the new key "+
+		"yet. The old key still works", describe)
 	switch {
 	case r.Is(resource.Server):
-		check(signInOf(r) == No, "nobody can sign in: passwordLogin is false, and oidc is not enabled",
+		check(signInOf(r) == No, "nobody can sign in, because spec.passwordLogin is false and spec.oidc is not enabled",
 			`kubectl -n NS patch tsrv NAME --type=merge -p '{"spec":{"passwordLogin":true}}'`+forPlatform+orManifest)
-		check(ntfyOf(r) == No, "it pages nobody, because it has no ntfy server",
+		check(ntfyOf(r) == No, "this server cannot page anyone because no ntfy server is configured",
 			"kubectl -n NS edit tsrv NAME"+forPlatform+": spec.notify.ntfyURL"+orManifest)
 	case r.Is(resource.Team) && meta.FindStatusCondition(r.Conditions, v1alpha1.ConditionCannotPage) == nil:
 		// This check is only for teams without a CannotPage condition. If the condition exists, the operator already
 		// reports whether the team can page, and its report takes the policy on terdut-server into account.
 		check(has(resource.Source) && !has(resource.Rule) && !s.isForbidden(resource.Rule.Kind),
-			"it gets alerts and has no TerdutEscalationRule: nobody is paged, unless its policy was set by hand",
+			"this team receives alerts but has no TerdutEscalationRule. Nobody is paged unless an escalation policy "+
+				"was set manually on terdut-server",
 			"kubectl explain tesc.spec")
 	case r.Is(resource.Application):
-		check(scales(r) && metricsServer(s) == No, "it is not scaled, because the cluster has no metrics-server",
+		check(scales(r) && metricsServer(s) == No, "autoscaling does not work because metrics-server is not "+
+			"installed in the cluster",
 			"kubectl get apiservices v1beta1.metrics.k8s.io --ignore-not-found"+forPlatform)
 	}
 	return out
@@ -169,7 +173,8 @@ func (s *cluster) storage() []Finding {
 	for _, o := range s.operators {
 		isNamed := func(class unstructured.Unstructured) bool { return class.GetName() == o.StorageClass }
 		if known && o.StorageClass != "" && !slices.ContainsFunc(classes, isNamed) {
-			problem := fmt.Sprintf("new data gets no volume, because the StorageClass %s of the site does not exist", o.StorageClass)
+			problem := fmt.Sprintf("new volumes cannot be provisioned because the operator is configured to use "+
+				"StorageClass %s, which does not exist", o.StorageClass)
 			out = append(out, Finding{o.Key(), problem, "kubectl get storageclasses" + forPlatform})
 		}
 	}
@@ -197,7 +202,8 @@ func (s *cluster) databases() []Finding {
 		// The API server has already validated the types of the fields.
 		_ = decode.Readable(o.Object, database)
 		if lacksClass && database.Spec.Storage.StorageClass == "" && !cnpg.HasStarted(database) {
-			const problem = "it waits for a volume: the cluster has no default StorageClass, and the site sets none"
+			const problem = "this database is waiting for a volume, because the cluster has no default StorageClass " +
+				"and the operator's site settings do not specify one"
 			out = append(out, Finding{name, problem, "kubectl get storageclasses" + forPlatform})
 		}
 	}

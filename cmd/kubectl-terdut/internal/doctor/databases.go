@@ -88,17 +88,18 @@ func (s *cluster) unmanaged() []Finding {
 		namespace, name := d.cluster.GetNamespace(), d.cluster.GetName()
 		finding := Finding{
 			Resource: resource.Key("Cluster", namespace, name),
-			Problem:  "it was kept at " + d.cluster.GetAnnotations()[steward.AnnotationRetained],
+			Problem:  "this database was retained at " + d.cluster.GetAnnotations()[steward.AnnotationRetained],
 			Command:  fmt.Sprintf("kubectl -n %s describe clusters.postgresql.cnpg.io %s", namespace, name),
 		}
 		switch {
 		case len(d.users) > 0:
-			finding.Problem += ", and is in use by " + strings.Join(d.users, ", ") +
-				": keep it running. No Application manages it, so it has no urgent alerts" + s.howToManage(d)
+			finding.Problem += " and is still in use by " + strings.Join(d.users, ", ") +
+				", so keep it running. No Application manages the database, so its urgent alerts are disabled" + s.howToManage(d)
 		case d.mayHaveMoreUsers:
-			finding.Problem += ", and still runs. Whether anything uses it was not checked"
+			finding.Problem += " and is still running. Could not check whether anything uses it"
 		default:
-			finding.Problem += ", and runs although no Application uses it. This stops it and keeps its data:"
+			finding.Problem += " and is still running, although no Application uses it. The following command stops " +
+				"the database and keeps its data:"
 			finding.Command = fmt.Sprintf(
 				"kubectl -n %s annotate clusters.postgresql.cnpg.io %s --overwrite cnpg.io/hibernation=on"+forPlatform, namespace, name)
 		}
@@ -117,5 +118,5 @@ func (s *cluster) howToManage(d retainedDatabase) string {
 	if ownerExists || s.isForbidden(resource.Application.Kind) {
 		return ""
 	}
-	return ". To get them back, apply the manifest of Application " + owner + " again"
+	return ". To restore the alerts, apply the manifest of Application " + owner + " again"
 }

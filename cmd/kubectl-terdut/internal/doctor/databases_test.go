@@ -17,9 +17,9 @@ func TestRetainedDatabase(t *testing.T) {
 		variable    = "env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: copy-db-app, key: uri}}}]"
 		oldPods     = `{apiVersion: apps/v1, kind: Deployment, metadata: {namespace: payments, name: shop},
   spec: {template: {spec: {containers: [{` + variable + `}]}}}}`
-		unused = "no Application uses it. This stops it and keeps its data:"
-		inUse  = ": keep it running. No Application manages it, so it has no urgent alerts"
-		apply  = ". To get them back, apply the manifest of Application copy again"
+		unused = "no Application uses it. The following command stops the database and keeps its data:"
+		inUse  = ", so keep it running. No Application manages the database, so its urgent alerts are disabled"
+		apply  = ". To restore the alerts, apply the manifest of Application copy again"
 	)
 	application := func(namespace, name, spec string) string {
 		return strings.NewReplacer("payments", namespace, "shop", name, "database: {}", spec).Replace(shop("", ""))
@@ -46,8 +46,8 @@ func TestRetainedDatabase(t *testing.T) {
 			want: "in use by Application web" + inUse,
 		},
 		"pods that have not switched yet": {others: []string{oldPods}, want: "in use by Deployment shop" + inUse + apply},
-		"Applications may not be read":    {forbidden: "Application", want: "Whether anything uses it was not checked"},
-		"Deployments may not be read":     {forbidden: "Deployment", want: "Whether anything uses it was not checked"},
+		"Applications may not be read":    {forbidden: "Application", want: "Could not check whether anything uses it"},
+		"Deployments may not be read":     {forbidden: "Deployment", want: "Could not check whether anything uses it"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

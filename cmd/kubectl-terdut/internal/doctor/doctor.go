@@ -83,19 +83,21 @@ func sorted(findings []Finding) []Finding {
 func (s *cluster) gaps(version string) []string {
 	var out []string
 	if len(s.resources) == 0 && s.hasCRDs {
-		out = append(out, "found no resources, and checked only the installation: see --namespace and --all-namespaces")
+		out = append(out, "found no resources, so only the installation was checked. Use --namespace or "+
+			"--all-namespaces to look elsewhere")
 	}
 	if len(s.forbidden) > 0 {
-		out = append(out, "not checked, because you may not read them: "+strings.Join(s.forbidden, ", "))
+		out = append(out, "could not check the following, because you do not have permission to read them: "+strings.Join(s.forbidden, ", "))
 	}
 	for _, p := range projects {
 		if s.uses(p) && p.find(s) == APIOnly && !s.isForbidden("Deployment") {
-			out = append(out, "not checked, because no Deployment has its usual image: whether "+p.name+" runs")
+			out = append(out, "could not check whether "+p.name+" is running, because no "+
+				"Deployment uses its standard image")
 		}
 	}
 	for _, r := range s.resources {
 		if r.IsOutdated() || r.IsNew() {
-			out = append(out, "not checked, because the operator has not handled its last change: "+r.Key())
+			out = append(out, "could not check "+r.Key()+", because the operator has not processed its latest change")
 		}
 		if r.Is(resource.Server) {
 			out = append(out, serverGaps(r)...)
@@ -103,7 +105,7 @@ func (s *cluster) gaps(version string) []string {
 	}
 	out = append(out, s.deliveryGaps()...)
 	if slices.ContainsFunc(s.resources, isRoutedBySite) {
-		out = append(out, "not checked, because only a test alert shows it: where Alertmanager sends critical alerts")
+		out = append(out, "could not check where Alertmanager sends critical alerts. Send a test alert to find out")
 	}
 	for _, o := range s.operators {
 		if skew := o.Skew(version); skew != "" {

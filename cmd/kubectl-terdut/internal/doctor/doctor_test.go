@@ -129,24 +129,25 @@ func TestUnselectedMonitorOfAQueueOrWorkerIsAdvice(t *testing.T) {
 // TestFindings wants exactly one finding for each fault, although all resources are Ready.
 func TestFindings(t *testing.T) {
 	for _, c := range []struct{ name, replacement, want string }{
-		{"prometheus", "", "Prometheus: the cluster has none"},
-		{"prometheus", monitor("Prometheus", selectors+", "+alerting, ""), "Prometheus: no pod of it is available"},
-		{"prometheus", monitor("Prometheus", selectors, "availableReplicas: 1"), "Prometheus: none sends its alerts to an Alertmanager"},
+		{"prometheus", "", "Prometheus: not found in the cluster"},
+		{"prometheus", monitor("Prometheus", selectors+", "+alerting, ""), "Prometheus: none of its pods are available"},
+		{"prometheus", monitor("Prometheus", selectors, "availableReplicas: 1"), "Prometheus: no Prometheus sends its alerts to an Alertmanager"},
 		{
 			"prometheus", monitor("Prometheus", "ruleSelector: {}, ruleNamespaceSelector: {}, "+alerting, "availableReplicas: 1"),
-			"PodMonitor payments/shop: no Prometheus selects it",
+			"PodMonitor payments/shop: no Prometheus selects this object",
 		},
-		{"alertmanager", "", "Alertmanager: the cluster has none, so alerts page nobody"},
-		{"metrics", "", "kube-state-metrics: the cluster has none"},
-		{"server", server(""), "TerdutServer oncall/terdut: it pages nobody"},
+		{"alertmanager", "", "Alertmanager: not found in the cluster, so alerts cannot page anyone"},
+		{"metrics", "", "kube-state-metrics: not found in the cluster"},
+		{"server", server(""), "TerdutServer oncall/terdut: this server cannot page anyone"},
 		{"server", server("notify: {ntfyURL: a}, passwordLogin: false"), "TerdutServer oncall/terdut: nobody can sign in"},
-		{"cnpg", deployment("cnpg", "cloudnative-pg@sha256:0", ""), "CloudNativePG: no pod of it is available"},
+		{"cnpg", deployment("cnpg", "cloudnative-pg@sha256:0", ""), "CloudNativePG: none of its pods are available"},
 		{"operator", "", "Deployment terdut-operator: the operator is not installed"},
 		{
 			"operator", operator(version, "", "replicas: 2, updatedReplicas: 1, availableReplicas: 1"),
-			"Deployment system/operator: its rollout has not ended, and old pods work with the new roles: check that example.com/operator:v0.4.0 is pushed",
+			"Deployment system/operator: the operator's rollout has not finished, so old pods are running with the new RBAC roles. " +
+				"Check that the image example.com/operator:v0.4.0 was pushed",
 		},
-		{"operator", operator(version, "--steward-storage-class=fast", available), "Deployment system/operator: new data gets no volume"},
+		{"operator", operator(version, "--steward-storage-class=fast", available), "Deployment system/operator: new volumes cannot be provisioned"},
 		{"shop", shop("", `{type: Degraded, status: "True", reason: NodeLost, message: n1}`), "Application payments/shop: NodeLost: n1"},
 	} {
 		var got []string
@@ -170,7 +171,7 @@ func TestAdvice(t *testing.T) {
 			shop("", `{type: DatabaseReady, status: "True", reason: Ready, message: "ready; a remark; warning: it can lose commits"}`),
 			"Application payments/shop: it can lose commits",
 		},
-		{"escalation", rule("levels: [" + onCall + "]"), "TerdutEscalationRule payments/rule: it reaches only whoever is on call"},
+		{"escalation", rule("levels: [" + onCall + "]"), "TerdutEscalationRule payments/rule: this rule only pages the person on call"},
 		{"escalation", rule("fallbackTopic: payments, levels: [" + onCall + "]"), ""},
 		{"escalation", rule("levels: [" + onCall + ", {timeout: 5m, targets: [{kind: user, username: alice}]}]"), ""},
 	} {
@@ -209,16 +210,16 @@ func TestAlertmanagerIsRequiredOnlyForOnCall(t *testing.T) {
 func TestGaps(t *testing.T) {
 	for _, c := range []struct{ name, replacement, want string }{
 		{"shop", strings.Replace(shop("", ""), "database: {}", "database: {}, onCall: {}", 1), "where Alertmanager sends critical alerts"},
-		{"cnpg", "", "whether CloudNativePG runs"},
+		{"cnpg", "", "whether CloudNativePG is running"},
 		{"server", server("external: {url: 'https://terdut.example.com'}"), "whether TerdutServer oncall/terdut has an ntfy server"},
 		{"server", server("args: [--ntfy-url=https://ntfy.example.com]"), "whether TerdutServer oncall/terdut has an ntfy server"},
 		{"server", server("extraEnv: [{name: NTFY_SERVER, value: a}]"), "whether TerdutServer oncall/terdut has an ntfy server"},
 		{
 			"server", server("notify: {ntfyURL: a}, passwordLogin: false, extraEnv: [{name: " + wire.EnvOIDCEnabled + ", value: 'true'}]"),
-			"whether anybody can sign in to TerdutServer oncall/terdut",
+			"whether anyone can sign in to TerdutServer oncall/terdut",
 		},
-		{"shop", shop("generation: 2", ""), "has not handled its last change: Application payments/shop"},
-		{"operator", operator("v0.5.0", "", available), "Deployment system/operator is v0.5.0, and this plugin v0.4.0"},
+		{"shop", shop("generation: 2", ""), "Application payments/shop, because the operator has not processed its latest change"},
+		{"operator", operator("v0.5.0", "", available), "Deployment system/operator runs operator version v0.5.0, but this plugin is version v0.4.0"},
 	} {
 		report := examine(t, c.name, c.replacement)
 		NewWithT(t).Expect(report.Findings).To(BeEmpty(), c.want)
@@ -231,7 +232,7 @@ func TestWithTheRightsOfATeam(t *testing.T) {
 	report := examine(t, "", "",
 		strings.Fields("Deployment StatefulSet Namespace StorageClass CustomResourceDefinition Prometheus Alertmanager TerdutServer")...)
 	g.Expect(report.Findings).To(BeEmpty())
-	g.Expect(report.Gaps).To(ConsistOf(MatchRegexp("you may not read them: .*Prometheus.*Deployment.*TerdutServer oncall/terdut")))
+	g.Expect(report.Gaps).To(ConsistOf(MatchRegexp("permission to read them: .*Prometheus.*Deployment.*TerdutServer oncall/terdut")))
 	g.Expect(slices.Collect(maps.Values(found(report)))).NotTo(ContainElement(Yes))
 	for project, want := range map[string]Presence{
 		"module steward": APIOnly, "CloudNativePG": APIOnly, "cert-manager": No, "a Prometheus": Unknown, "kube-state-metrics": Unknown, "ntfy": Unknown,

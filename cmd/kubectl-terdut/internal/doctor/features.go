@@ -128,7 +128,7 @@ func (s *cluster) stopped() []Finding {
 	var out []Finding
 	for _, p := range projects {
 		if s.uses(p) && p.find(s) == NotRunning {
-			problem := "no pod of it is available, and Applications need it for " + p.feature
+			problem := "none of its pods are available, but Applications need it for this feature: " + p.feature
 			out = append(out, Finding{p.name, problem, "kubectl get deployments -A" + forPlatform})
 		}
 	}

@@ -26,9 +26,11 @@ func (s *cluster) unavailable() []Finding {
 			o.Namespace, v1alpha1.LabelName, o.Labels[v1alpha1.LabelName])
 		switch {
 		case o.Status.AvailableReplicas == 0:
-			out = append(out, Finding{o.Key(), "no pod of the operator is available: changes have no effect", command})
+			out = append(out, Finding{o.Key(), "none of the operator's pods are available, so changes to resources " +
+				"have no effect", command})
 		case !o.IsRolledOut():
-			problem := fmt.Sprintf("its rollout has not ended, and old pods work with the new roles: check that %s is pushed and starts",
+			problem := fmt.Sprintf("the operator's rollout has not finished, so old pods are running with the new "+
+				"RBAC roles. Check that the image %s was pushed and can start",
 				o.Image())
 			out = append(out, Finding{o.Key(), problem, command})
 		}
@@ -50,7 +52,8 @@ func (s *cluster) outdated() []Finding {
 		if version := o.Annotations[v1alpha1.Domain+"/version"]; version != "" && semver.Compare(version, newest) < 0 {
 			out = append(out, Finding{
 				resource.Key("CustomResourceDefinition", "", o.Name),
-				fmt.Sprintf("it is of version %s, and the operator of %s: new fields are dropped", version, newest),
+				fmt.Sprintf("this CRD is from version %s, but the operator is version %s. The API server drops new "+
+					"fields until the CRD is updated", version, newest),
 				"kubectl apply --server-side --force-conflicts -f charts/terdut-operator/charts/" +
 					crd.Module(o.Name) + "/crds" + forPlatform,
 			})
@@ -65,19 +68,22 @@ func (s *cluster) unattended() []Finding {
 	const name = "Deployment " + v1alpha1.ManagedBy
 	switch {
 	case !s.hasCRDs:
-		const problem = "the operator is not installed: see docs/operate/install.md, or choose another --context"
+		const problem = "the operator is not installed. See docs/operate/install.md, or select another cluster with " +
+			"--context"
 		return []Finding{{name, problem, "kubectl config get-contexts"}}
 	case s.isForbidden("Deployment"):
 		return nil
 	case len(s.operators) == 0:
-		return []Finding{{name, "the operator is not installed: changes have no effect, and each status may be out of date", findOperators}}
+		return []Finding{{name, "the operator is not installed, so changes to resources have no effect and their " +
+			"status may be out of date", findOperators}}
 	}
 	var out []Finding
 	for _, r := range s.resources {
 		kind := resource.KindOf(r.Kind)
 		if len(operators.Of(s.operators, kind, r.Namespace)) == 0 {
 			module := strings.TrimSuffix("Module "+kind.Module+" in "+r.Namespace, " in ")
-			const problem = "it has resources, and no operator runs it there: enable the module, and check watchNamespaces"
+			const problem = "resources of this module exist, but no operator reconciles them. Enable the module, and " +
+				"check the chart value watchNamespaces"
 			out = append(out, Finding{module, problem, findOperators})
 		}
 	}
@@ -93,10 +99,12 @@ func (s *cluster) conflicts() []Finding {
 		for _, b := range running[:i] {
 			switch {
 			case overlap(a, b):
-				problem := " runs the same module for some of the same namespaces: remove one, or give both separate watchNamespaces"
+				problem := " runs the same module as this operator in some of the same namespaces. Remove one of the " +
+					"two, or set their watchNamespaces so that they do not overlap"
 				out = append(out, Finding{a.Key(), b.Key() + problem, findOperators})
 			case a.LeaderElect && b.LeaderElect && a.Lease == b.Lease:
-				problem := " uses the same lease, so only one of them works: set the chart value leaseSuffix, or --lease-suffix, for one"
+				problem := " uses the same leader election Lease as this operator, so only one of them is active. " +
+					"Set the chart value leaseSuffix, or the --lease-suffix flag, for one of them"
 				command := fmt.Sprintf("kubectl -n %s get lease %s"+forPlatform, a.Lease.Namespace, a.Lease.Name)
 				out = append(out, Finding{a.Key(), b.Key() + problem, command})
 			}

@@ -16,15 +16,15 @@ func TestOperators(t *testing.T) {
 	const first = "--leader-elect --modules=steward --watch-namespaces=a\n--leader-elect "
 	for deployments, want := range map[string]string{
 		"":                                 "the operator is not installed",
-		"--leader-elect":                   "no operator runs it",
+		"--leader-elect":                   "no operator reconciles them",
 		"--leader-elect --modules=steward": "^$",
-		"--modules=steward --watch-namespaces=other":                       "no operator runs it",
+		"--modules=steward --watch-namespaces=other":                       "no operator reconciles them",
 		"--modules=steward\n--modules steward,tend --watch-namespaces=a,b": "runs the same module",
 
 		first + "--modules=steward --watch-namespaces=b,a":                             "runs the same module",
 		first + "--modules=tend\n--modules=tend":                                       "runs the same module",
 		first + "--modules=tend":                                                       "^$",
-		first + "--modules=steward --watch-namespaces=b":                               "uses the same lease",
+		first + "--modules=steward --watch-namespaces=b":                               "uses the same leader election Lease",
 		first + "--modules=steward --watch-namespaces=b --lease-suffix=b":              "^$",
 		first + "--modules=steward --watch-namespaces=b --leader-election-namespace=b": "^$",
 	} {

@@ -48,19 +48,19 @@ func signInOf(r *resource.Resource) Presence {
 	return No
 }
 
-// serverGaps returns a "not checked" message for each setting that cannot be determined from the spec of a
+// serverGaps returns a "could not check" message for each setting that cannot be determined from the spec of a
 // TerdutServer.
 func serverGaps(r *resource.Resource) []string {
-	because := "not checked, because its args or extraEnv may set it: "
+	because := ", because its args or extraEnv may configure this"
 	if asServer(r).Spec.External != nil {
-		because = "not checked, because it is external: "
+		because = ", because it is an external server"
 	}
 	var out []string
 	if ntfyOf(r) == Unknown {
-		out = append(out, because+"whether "+r.Key()+" has an ntfy server")
+		out = append(out, "could not check whether "+r.Key()+" has an ntfy server"+because)
 	}
 	if signInOf(r) == Unknown {
-		out = append(out, because+"whether anybody can sign in to "+r.Key())
+		out = append(out, "could not check whether anyone can sign in to "+r.Key()+because)
 	}
 	return out
 }

@@ -115,9 +115,9 @@ func (r *Reader) whyEmpty() string {
 	case r.App.Spec.Suspended:
 		return r.App.Name + " is suspended, and has no pods"
 	case r.Previous:
-		return "no container has restarted"
+		return "there are no previous logs because no container has restarted"
 	}
-	return "no container has started: see " + resource.Application.Command("status", r.App)
+	return "there are no logs because no container has started. See " + resource.Application.Command("status", r.App)
 }
 
 // printEarlier prints the existing lines of all sources, sorted by timestamp. If a log cannot be read, the other logs
@@ -184,7 +184,7 @@ func (r *Reader) follow(parent context.Context) error {
 				})
 			}
 		case time.Since(lastSuccess) > maxOutage:
-			return fmt.Errorf("the connection to the cluster is lost: %w", err)
+			return fmt.Errorf("lost the connection to the cluster: %w", err)
 		}
 		select {
 		case <-time.After(pollInterval):
@@ -249,7 +249,7 @@ func (r *Reader) read(ctx context.Context, fail context.CancelCauseFunc, s sourc
 		t.isReported = false
 	case !t.isReported && ctx.Err() == nil && time.Since(t.failingSince) > maxOutage/4:
 		t.isReported = true
-		r.Status.Say("the log of pod %s cannot be read, and is tried again: %v", s.Pod, err)
+		r.Status.Say("cannot read the log of pod %s, still retrying: %v", s.Pod, err)
 	}
 }
 

@@ -91,7 +91,7 @@ func TestProcessesAreMergedByTime(t *testing.T) {
 
 		"mail":  "mail.bbbbb | second\n",
 		"run":   "run.ddddd | of a console\n",
-		"cache": `shop has no process "cache": use mail, run, workload`,
+		"cache": `shop has no process named "cache". Choose one of: mail, run, workload`,
 	} {
 		_, reader, out := newShop(Options{Processes: strings.Fields(process)})
 		if err := reader.Print(t.Context()); err != nil {

@@ -76,7 +76,8 @@ func (r *Reader) checkProcesses(pods []corev1.Pod) error {
 	known.Delete("")
 	for _, name := range r.Processes {
 		if !known.Has(name) {
-			return fmt.Errorf("%s has no process %q: use %s", r.App.Name, name, strings.Join(sets.List(known), ", "))
+			return fmt.Errorf("%s has no process named %q. Choose one of: %s",
+				r.App.Name, name, strings.Join(sets.List(known), ", "))
 		}
 	}
 	return nil

@@ -31,15 +31,17 @@ func (r *Runner) checkCutover(ctx context.Context, kind string) error {
 	specSecret := spec.WorkloadOf(app).DatabaseSecret()
 	switch {
 	case spec.IsStoppedForSwitch(workload) && kind != "dump":
-		return fmt.Errorf("%s is stopped for a switch of databases: try again when %s shows its new pods",
+		return fmt.Errorf("%s is stopped for a cutover to another database. Try again when %s shows its new pods",
 			app.Name, resource.Application.Command("status", app))
 	case !spec.IsSwitch(podSecret, specSecret):
 		return nil
 	case kind == "run":
-		r.Status.Say("The command gets the database of Secret %s, as the pods of %s do. The spec names Secret %s.",
+		r.Status.Say("The command uses the database of Secret %s, like the pods of %s. The spec selects a different "+
+			"database, in Secret %s.",
 			podSecret, app.Name, specSecret)
 	default:
-		r.Status.Say("This is the database of Secret %s, which the spec names. The pods of %s have Secret %s.",
+		r.Status.Say("Connecting to the database of Secret %s, which the spec selects. The pods of %s use a "+
+			"different database, in Secret %s.",
 			specSecret, app.Name, podSecret)
 	}
 	return nil

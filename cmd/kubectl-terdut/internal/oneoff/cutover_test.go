@@ -31,16 +31,16 @@ func TestCommandsDuringASwitch(t *testing.T) {
 		workload.Annotations[spec.AnnotationOldDatabase] = "old"
 		w.Expect(w.Update(ctx, workload)).To(Succeed())
 
-		isRefused := MatchError(HavePrefix("shop is stopped for a switch of databases: try again when kubectl terdut status"))
+		isRefused := MatchError(HavePrefix("shop is stopped for a cutover to another database. Try again when kubectl terdut status"))
 		w.Expect(w.runner.Run(ctx, Command{Args: []string{"true"}})).To(isRefused)
 		w.Expect(w.runner.PSQL(ctx, Database{}, false)).To(isRefused)
 		w.Expect(w.jobs()).To(BeEmpty())
 		w.Expect(w.runner.Dump(ctx, Database{}, false)).To(Succeed())
-		w.Expect(w.status.String()).To(ContainSubstring("Secret shop-db-app, which the spec names. The pods of shop have Secret old."))
+		w.Expect(w.status.String()).To(ContainSubstring("Secret shop-db-app, which the spec selects. The pods of shop use a different database, in Secret old."))
 
 		workload.Annotations[spec.AnnotationOldDatabase] = "older" // a pod has stayed behind in an earlier switch
 		w.Expect(w.Update(ctx, workload)).To(Succeed())
 		w.Expect(w.runner.Run(ctx, Command{Args: []string{"true"}, Detach: true})).To(Succeed())
-		w.Expect(w.status.String()).To(ContainSubstring("The command gets the database of Secret old"))
+		w.Expect(w.status.String()).To(ContainSubstring("The command uses the database of Secret old"))
 	})
 }

@@ -100,7 +100,7 @@ func (r *Runner) inDatabasePod(
 	app := r.App
 	database := spec.Database(app)
 	if database.Secret == "" {
-		return fmt.Errorf("%s has no database: name an Application with spec.database", app.Name)
+		return fmt.Errorf("%s has no database. Specify an Application that sets spec.database", app.Name)
 	}
 	instance, instanceImage, err := r.instance(ctx, spec.Provider(database.Secret))
 	if err != nil {
@@ -109,9 +109,11 @@ func (r *Runner) inDatabasePod(
 	image = cmp.Or(image, instanceImage)
 	if image == "" {
 		if database.Managed {
-			return fmt.Errorf("the database of %s has no instance: see %s", app.Name, resource.Application.Command("status", app))
+			return fmt.Errorf("the database of %s has no PostgreSQL pod. See %s",
+				app.Name, resource.Application.Command("status", app))
 		}
-		return fmt.Errorf("the operator does not run the database of %s: name an image with its version of PostgreSQL in --image",
+		return fmt.Errorf("the database of %s is not managed by the operator, so its PostgreSQL version is unknown. "+
+			"Use --image to specify an image with the same PostgreSQL version",
 			app.Name)
 	}
 	return r.inPod(ctx, kind, databasePod(image, database.Secret, instance, r.Limit), func(ctx context.Context, s *session) error {
@@ -173,7 +175,7 @@ func (s *session) awaitDatabase(ctx context.Context) (int, error) {
 			return 0, err
 		// Retry only on exit code 2, which psql uses for a failed connection.
 		case exit.Code != 2 || time.Since(since) >= connectRetryPeriod:
-			return 0, fmt.Errorf("the pod cannot connect to the database: see %s: %s",
+			return 0, fmt.Errorf("the pod cannot connect to the database. See %s. psql reported: %s",
 				resource.Application.Command("status", s.App), strings.TrimSpace(stderr.String()))
 		}
 		s.Status.Progress("waiting for the database")
@@ -209,7 +211,8 @@ func (s *session) exec(ctx context.Context, command []string, streams podstream.
 		if stopped := s.refresh(ctx); stopped != nil {
 			return stopped
 		}
-		return errors.New("the command was killed: its input broke off, or it needed more than 512 MiB of memory")
+		return errors.New("the command was killed, either because its input was interrupted or because it needed " +
+			"more than 512 MiB of memory")
 	case !marked.isComplete():
 		return s.broken(ctx, err)
 	}

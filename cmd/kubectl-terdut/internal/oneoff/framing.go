@@ -106,9 +106,9 @@ const (
 )
 
 var (
-	errNoInput  = errors.New("the input is empty: see the errors of the command that writes it")
-	errHalfDump = errors.New("the input is a dump that ends early: see the errors of the command that wrote it. " +
-		"Without --single-transaction, its first statements have taken effect")
+	errNoInput  = errors.New("the input is empty. Check whether the command that produces it has failed")
+	errHalfDump = errors.New("the input is a truncated dump. Check whether the command that produced it has failed. " +
+		"Unless you used --single-transaction, the statements before the truncation have already been applied")
 )
 
 // frame copies the user's input to a writer as a series of chunks, each preceded by a line that contains its size.

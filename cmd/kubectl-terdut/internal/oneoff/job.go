@@ -105,7 +105,8 @@ func commandPod(
 	pod := &template.Spec
 	i := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == app.Name })
 	if i < 0 {
-		return nil, fmt.Errorf("the pods of %s have no container of that name: see kubectl terdut doctor", app.Name)
+		return nil, fmt.Errorf("the pods of %s have no container named after the Application. Run kubectl terdut doctor",
+			app.Name)
 	}
 	pod.Containers[0], pod.Containers[i] = pod.Containers[i], pod.Containers[0]
 	pod.TopologySpreadConstraints = nil

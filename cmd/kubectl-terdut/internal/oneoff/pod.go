@@ -39,8 +39,8 @@ func (s *session) awaitStart(ctx context.Context) error {
 			return fmt.Errorf("the pod cannot start: %s", waiting.text)
 		}
 		if time.Since(s.created) >= s.StartLimit {
-			return fmt.Errorf("the pod has not started within %s (%s): raise --start-timeout, or see kubectl -n %s events",
-				s.StartLimit, waiting.text, s.job.Namespace)
+			return fmt.Errorf("the pod did not start within %s (%s). Increase --start-timeout, or see "+
+				"kubectl -n %s events", s.StartLimit, waiting.text, s.job.Namespace)
 		}
 		s.Status.Progress("%s", waiting.text)
 		if err = pause(ctx, pollInterval); err != nil {
@@ -70,7 +70,7 @@ func (s *session) checkStart(ctx context.Context) (*delay, error) {
 	if ended := state.Terminated; ended != nil && (ended.Reason == "StartError" || ended.Reason == "ContainerCannotRun") {
 		// Strip the prefixes that the container runtime adds to the message.
 		cause := ended.Message[max(strings.Index(ended.Message, `exec: "`), 0):]
-		return nil, fmt.Errorf("the command cannot start: check that the image has it: %s", cause)
+		return nil, fmt.Errorf("the command cannot start. Check that the executable exists in the image: %s", cause)
 	}
 	if how := podstate.Stopped(s.pod); how != "" {
 		return nil, s.stopped(ctx, how)
@@ -97,17 +97,17 @@ func (s *session) creationFailure(ctx context.Context) *delay {
 	if i < 0 {
 		return nil
 	}
-	return &delay{text: "the namespace does not admit it: " + events.Items[i].Message, isObstacle: true}
+	return &delay{text: "Kubernetes rejected the pod: " + events.Items[i].Message, isObstacle: true}
 }
 
 func failedInit(pod *corev1.Pod) string {
 	for _, status := range pod.Status.InitContainerStatuses {
 		if ended := status.State.Terminated; ended != nil && ended.ExitCode != 0 {
-			return fmt.Sprintf("its init container %s has ended with exit code %d (%s)",
+			return fmt.Sprintf("its init container %s exited with code %d (%s)",
 				status.Name, ended.ExitCode, cmp.Or(ended.Message, ended.Reason))
 		}
 	}
-	return "it has failed before the command began"
+	return "it failed before the command started"
 }
 
 func (s *session) state() corev1.ContainerState {
@@ -135,7 +135,7 @@ func (s *session) refresh(ctx context.Context) error {
 // stopped returns the error for a pod that was stopped from outside. If the Application has been suspended or is being
 // deleted, the error reports that as the cause.
 func (s *session) stopped(ctx context.Context, how string) error {
-	return cmp.Or(s.suspension(ctx), fmt.Errorf("the command has not ended: pod %s %s", s.pod.Name, how))
+	return cmp.Or(s.suspension(ctx), fmt.Errorf("the command did not finish because pod %s %s", s.pod.Name, how))
 }
 
 // awaitEnd is called after the stream to the command has closed. It waits until the pod's status shows that the command
@@ -157,7 +157,7 @@ func (s *session) awaitEnd(ctx context.Context, streamErr error) error {
 func (s *session) outcome() error {
 	switch ended := s.state().Terminated; {
 	case ended.Reason == "OOMKilled":
-		return errors.New("the command has run out of memory: it has the limit of spec.workload.resources")
+		return errors.New("the command ran out of memory. Its memory limit comes from spec.workload.resources")
 	case ended.ExitCode != 0:
 		return &ExitError{Code: int(ended.ExitCode)}
 	}

@@ -64,7 +64,7 @@ func (r *Runner) Run(ctx context.Context, command Command) error {
 	if err != nil || !command.Detach {
 		return err
 	}
-	r.Status.Say("The command runs for at most %s. Its output and exit code stay for a day.", r.Limit)
+	r.Status.Say("The command runs in the background for at most %s. Its output and exit code are kept for a day.", r.Limit)
 	r.Status.Say("  kubectl terdut logs -n %s %s --process run -f", r.App.Namespace, r.App.Name)
 	r.Status.Say("  kubectl delete -n %s job/%s", r.App.Namespace, detached)
 	_, err = fmt.Fprintf(r.Out, "job/%s\n", detached)
@@ -81,7 +81,7 @@ func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, 
 	case client.IgnoreNotFound(err) != nil:
 		return nil, err
 	case err != nil || !metav1.IsControlledBy(d, app):
-		return nil, fmt.Errorf("%s has no workload that runs: see %s", app.Name, resource.Application.Command("status", app))
+		return nil, fmt.Errorf("%s has no running workload. See %s", app.Name, resource.Application.Command("status", app))
 	}
 	running := ptr.Deref(app.Status.Revision, steward.RevisionStatus{}).Running
 	next := revision.KeyOf(d.Annotations).Number
@@ -96,7 +96,7 @@ func (r *Runner) runningTemplate(ctx context.Context) (*corev1.PodTemplateSpec, 
 	for i := range list.Items {
 		set := &list.Items[i]
 		if metav1.IsControlledBy(set, d) && set.Status.Replicas > 0 && revision.KeyOf(set.Annotations).Number == running {
-			r.Status.Say("Revision %d has not rolled out, so the command runs in revision %d.", next, running)
+			r.Status.Say("Revision %d has not finished rolling out, so the command runs with revision %d.", next, running)
 			return &set.Spec.Template, nil
 		}
 	}
@@ -124,7 +124,7 @@ func (r *Runner) checkVolume(ctx context.Context, template *corev1.PodTemplateSp
 	default:
 		return nil
 	}
-	return fmt.Errorf("the volume of %s %s, so no command can mount it: see %s",
+	return fmt.Errorf("the volume of %s %s, so the command cannot mount it. See %s",
 		r.App.Name, state, resource.Application.Command("status", r.App))
 }
 

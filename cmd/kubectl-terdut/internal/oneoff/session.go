@@ -42,14 +42,14 @@ const (
 var (
 	// ErrInterrupted is returned when the context of a command is cancelled, for example by Ctrl-C.
 	ErrInterrupted = errors.New("interrupted")
-	errBroken      = errors.New("the connection to the pod broke, and the command may have done only a part of its work")
+	errBroken      = errors.New("the connection to the pod broke, so the command may have done only part of its work")
 )
 
 // ExitError reports that a command ran and exited with a non-zero exit code.
 type ExitError struct{ Code int }
 
 func (e *ExitError) Error() string {
-	return fmt.Sprintf("the command has ended with exit code %d", e.Code)
+	return fmt.Sprintf("the command failed with exit code %d", e.Code)
 }
 
 // Runner runs one-off commands in temporary pods of an Application.
@@ -107,7 +107,7 @@ func (r *Runner) inPod(
 	defer abort(nil)
 	s := &session{Runner: r, job: job(r.App, kind, rand.String(5), template, r.Limit), created: time.Now(), abort: abort}
 	timer := time.AfterFunc(r.Limit, func() {
-		abort(fmt.Errorf("the command has reached its time limit of %s: raise --timeout", r.Limit))
+		abort(fmt.Errorf("the command reached its time limit of %s. Increase --timeout to allow more time", r.Limit))
 	})
 	defer timer.Stop()
 
@@ -175,7 +175,7 @@ func (s *session) keepLease(ctx context.Context) {
 		case apierrors.IsForbidden(err):
 			s.abort(fmt.Errorf("extend the deadline of the Job: %w", err))
 		case time.Since(renewed) >= maxOutage:
-			s.abort(errors.New("the connection to the cluster is lost, and the command may have done only a part of its work"))
+			s.abort(errors.New("lost the connection to the cluster, so the command may have done only part of its work"))
 		}
 	}
 }
@@ -191,7 +191,8 @@ func (s *session) extend(ctx context.Context, run, stay time.Duration) error {
 		return err
 	}
 	if ptr.Deref(patched.Spec.Suspend, false) {
-		s.abort(errors.New("the Job was suspended, as all are when their sandbox is"))
+		s.abort(errors.New("the command's Job was suspended. This happens to every Job in a sandbox when the sandbox " +
+			"is suspended"))
 	}
 	return nil
 }
@@ -215,7 +216,7 @@ func (s *session) cleanUp(ctx context.Context, result error) error {
 	defer cancel()
 	err := s.Client.Delete(attempt, s.job, client.PropagationPolicy(metav1.DeletePropagationBackground))
 	if client.IgnoreNotFound(err) != nil {
-		s.Status.Say("Job %s cannot be deleted from here. The cluster stops it within %d seconds, and then deletes it.",
+		s.Status.Say("Could not delete Job %s. Kubernetes will stop it within %d seconds, and then delete it.",
 			s.job.Name, seconds(lease))
 		return result
 	}
@@ -223,9 +224,9 @@ func (s *session) cleanUp(ctx context.Context, result error) error {
 		return result
 	}
 	if s.awaitRemoval(ctx) != nil {
-		s.Status.Say("Job %s is deleted, and its pod is still stopping.", s.job.Name)
+		s.Status.Say("Deleted Job %s. Its pod is still terminating.", s.job.Name)
 	} else {
-		s.Status.Say("Job %s is deleted, and nothing of it runs.", s.job.Name)
+		s.Status.Say("Deleted Job %s. The command is no longer running.", s.job.Name)
 	}
 	return result
 }

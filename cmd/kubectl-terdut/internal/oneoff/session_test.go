@@ -189,8 +189,8 @@ func TestEndingsOfRun(t *testing.T) {
 		"time limit":   {before: func(w *world) { w.runner.Limit = 2 * time.Minute }, want: "time limit of 2m0s"},
 		"suspended":    {before: func(w *world) { w.runner.App.Spec.Suspended = true }, want: "shop is suspended"},
 		"no image":     {before: func(w *world) { w.first = waiting("ErrImagePull") }, want: "example.com/shop:1 cannot be pulled"},
-		"no program":   {before: func(w *world) { w.first = ended(128, "StartError") }, want: "check that the image has it"},
-		"quota":        {before: func(w *world) { w.creationFailure = "exceeded quota" }, want: "does not admit it: exceeded quota"},
+		"no program":   {before: func(w *world) { w.first = ended(128, "StartError") }, want: "Check that the executable exists in the image"},
+		"quota":        {before: func(w *world) { w.creationFailure = "exceeded quota" }, want: "rejected the pod: exceeded quota"},
 		"lost volume": {
 			before: func(w *world) { w.Expect(w.Client.Delete(context.Background(), newClaim())).To(Succeed()) },
 			want:   "the volume of shop does not exist",
@@ -208,7 +208,7 @@ func TestEndingsOfRun(t *testing.T) {
 				w.first = waiting("ContainerCreating")
 				w.runner.StartLimit = 20 * time.Second
 			},
-			want: "has not started within 20s",
+			want: "did not start within 20s",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -244,8 +244,8 @@ func TestLostConnectionLeavesOnlyTheLease(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.isOffline.Store(true)
-		w.Expect(w.runner.Run(t.Context(), Command{Args: []string{"seed"}})).To(MatchError(ContainSubstring("the cluster is lost")))
-		w.Expect(w.status.String()).To(ContainSubstring("The cluster stops it within 90 seconds"))
+		w.Expect(w.runner.Run(t.Context(), Command{Args: []string{"seed"}})).To(MatchError(ContainSubstring("lost the connection to the cluster")))
+		w.Expect(w.status.String()).To(ContainSubstring("Kubernetes will stop it within 90 seconds"))
 		w.Expect(*w.jobs()[0].Spec.ActiveDeadlineSeconds).To(Equal(seconds(lease)))
 	})
 }

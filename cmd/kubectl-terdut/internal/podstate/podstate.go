@@ -35,7 +35,8 @@ func Obstacle(pod *corev1.Pod) string {
 			continue
 		}
 		if strings.Contains(waiting.Reason, "Image") {
-			return fmt.Sprintf("the image %s cannot be pulled: check its name and the pull secrets", status.Image)
+			return fmt.Sprintf("the image %s cannot be pulled. Check the image name and the image pull secrets",
+				status.Image)
 		}
 		return fmt.Sprintf("container %s: %s", status.Name, strings.TrimSuffix(waiting.Reason+": "+waiting.Message, ": "))
 	}

@@ -30,7 +30,7 @@ import (
 // that it restarted.
 func Request(ctx context.Context, c client.Client, app *steward.Application) (names []string, _ error) {
 	if app.Spec.Suspended {
-		return nil, fmt.Errorf("%s is suspended, and has no pods to restart: %s", app.Name, spec.ResumeAdvice(app))
+		return nil, fmt.Errorf("%s has no pods to restart because it is suspended: %s", app.Name, spec.ResumeAdvice(app))
 	}
 	all, err := deployments(ctx, c, app)
 	if err != nil {
@@ -69,13 +69,14 @@ func deployments(ctx context.Context, c client.Reader, app *steward.Application)
 // During a rollout, a restart would not affect the old pods that are still serving.
 func check(app *steward.Application, all []appsv1.Deployment) error {
 	if len(all) == 0 {
-		return fmt.Errorf("%s has no workload that runs: see %s", app.Name, resource.Application.Command("status", app))
+		return fmt.Errorf("%s has no running workload. See %s", app.Name, resource.Application.Command("status", app))
 	}
 	running := ptr.Deref(app.Status.Revision, steward.RevisionStatus{}).Running
 	next := revision.KeyOf(all[0].Annotations).Number
 	if running != 0 && next != 0 && next != running {
-		return fmt.Errorf("the pods of revision %d are being replaced by those of revision %d, and a restart would not reach them: "+
-			"wait for the rollout, or end it with kubectl terdut rollback -n %s sapp/%s", running, next, app.Namespace, app.Name)
+		return fmt.Errorf("the pods of revision %d are being replaced by revision %d, and a restart would not affect "+
+			"the old pods. Wait for the rollout to finish, or abort it with kubectl terdut rollback -n %s sapp/%s",
+			running, next, app.Namespace, app.Name)
 	}
 	return nil
 }
@@ -85,7 +86,8 @@ func Await(ctx context.Context, c client.Reader, app *steward.Application, timeo
 	look := func(ctx context.Context) (string, error) { return progress(ctx, c, app) }
 	pending, err := status.Await(ctx, out, status.Interval, timeout, look)
 	if pending != "" {
-		return fmt.Errorf("the restart has not ended, and goes on (%s): see %s", pending, resource.Application.Command("status", app))
+		return fmt.Errorf("stopped waiting, but the restart is still in progress (%s). See %s",
+			pending, resource.Application.Command("status", app))
 	}
 	return err
 }
@@ -101,7 +103,8 @@ func progress(ctx context.Context, c client.Reader, app *steward.Application) (s
 		return "", err
 	}
 	if current.Spec.Suspended {
-		return "", status.Lasting("the Application was suspended meanwhile: its pods start when it is resumed")
+		return "", status.Lasting("the Application was suspended during the restart. Its pods will start when it is " +
+			"resumed")
 	}
 	var parts []string
 	for i := range all {

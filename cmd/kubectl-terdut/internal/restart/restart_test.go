@@ -68,7 +68,7 @@ func TestRefusalChangesNothing(t *testing.T) {
 	app.Status.Revision = &steward.RevisionStatus{Wanted: 2, Running: 1}
 	g.Expect(Request(t.Context(), c, app)).Error().To(MatchError(ContainSubstring("kubectl terdut rollback -n prod sapp/shop")))
 	app.Spec.Suspended = true
-	g.Expect(Request(t.Context(), c, app)).Error().To(MatchError(ContainSubstring("shop is suspended")))
+	g.Expect(Request(t.Context(), c, app)).Error().To(MatchError(ContainSubstring("shop has no pods to restart because it is suspended")))
 	g.Expect(restarted(t, c)).To(BeEmpty())
 }
 
@@ -77,7 +77,7 @@ func TestOldPodsDoNotCountAsRestarted(t *testing.T) {
 		g := NewWithT(t)
 		c, app := newShop(g, appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 1, AvailableReplicas: 1})
 		err := Await(t.Context(), c, app, 5*time.Second, terminal.New(io.Discard))
-		g.Expect(err).To(MatchError(ContainSubstring("goes on (shop: 0 of 1 new pods are ready, beside 1 old; shop-mail: 0 of 1")))
+		g.Expect(err).To(MatchError(ContainSubstring("in progress (shop: 0 of 1 new pods are ready, beside 1 old; shop-mail: 0 of 1")))
 	})
 }
 

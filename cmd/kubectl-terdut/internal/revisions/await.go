@@ -30,13 +30,14 @@ func (r *Revisions) Await(ctx context.Context, c client.Reader, to int64, timeou
 	progress := func(ctx context.Context) (string, error) { return r.progress(ctx, c, to) }
 	pending, err := status.Await(ctx, out, status.Interval, timeout, progress)
 	if pending != "" {
-		return fmt.Errorf("revision %d does not serve yet, and the rollback goes on (%s): see %s", to, pending, r.command("status"))
+		return fmt.Errorf("stopped waiting, but the rollback to revision %d is still in progress (%s). See %s",
+			to, pending, r.command("status"))
 	}
 	return err
 }
 
 func (r *Revisions) cannotServe(to int64, reason string) error {
-	return status.Lasting("revision %d cannot serve, because %s: see %s", to, reason, r.command("status"))
+	return status.Lasting("the rollback to revision %d cannot complete because %s. See %s", to, reason, r.command("status"))
 }
 
 // Outcome returns the message to print after [Revisions.Await] has succeeded.
@@ -46,9 +47,10 @@ func (r *Revisions) Outcome(to int64) string {
 	case ptr.Deref(r.app.Spec.Workload.Replicas, 1) == 0 && r.app.Spec.Scaling == nil:
 		return fmt.Sprintf("Revision %d is in place. The workload has no pods, because spec.workload.replicas is 0.", to)
 	case hasReason(r.app, steward.ConditionWorkloadReady, steward.ReasonIdle):
-		return fmt.Sprintf("Revision %d is in place. The workload has no pods while its autoscaler needs none.", to)
+		return fmt.Sprintf("Revision %d is in place. The workload has no pods, because its autoscaler has scaled it "+
+			"to zero.", to)
 	}
-	return fmt.Sprintf("Revision %d serves: all its pods are ready.", to)
+	return fmt.Sprintf("Revision %d is running, and all its pods are ready.", to)
 }
 
 // progress describes the Deployments that have not finished rolling out the given revision. It returns "" when all of
@@ -56,7 +58,7 @@ func (r *Revisions) Outcome(to int64) string {
 func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (string, error) {
 	app, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
 	if apierrors.IsNotFound(err) {
-		return "", r.cannotServe(to, "the Application is deleted")
+		return "", r.cannotServe(to, "the Application was deleted")
 	}
 	if err != nil {
 		return "", err
@@ -71,11 +73,11 @@ func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (st
 			return "", err
 		}
 		if revision.KeyOf(d.Annotations).Number != to || (name == app.Name && isHeldBack(app, d)) {
-			parts = append(parts, name+" has not started it yet")
+			parts = append(parts, name+" has not started rolling out this revision")
 			continue
 		}
 		if image := r.editedImage(d, to); image != "" {
-			parts = append(parts, name+" still has the image "+image)
+			parts = append(parts, name+" still uses the image "+image)
 			continue
 		}
 		part := report.PendingRollout(ctx, c, d)
@@ -86,7 +88,7 @@ func (r *Revisions) progress(ctx context.Context, c client.Reader, to int64) (st
 		case d.Spec.Paused:
 			parts = append(parts, process.PausedNotice(d))
 		case hasFailed(app, d):
-			return "", r.cannotServe(to, "its rollout has failed ("+part+")")
+			return "", r.cannotServe(to, "the rollout failed ("+part+")")
 		default:
 			parts = append(parts, part)
 		}
@@ -104,9 +106,9 @@ func (r *Revisions) interruption(app *steward.Application, to int64) string {
 	case current.Wanted != r.Wanted():
 		return "the spec has changed, which ends a rollback"
 	case current.Rollback == nil || current.Rollback.To != to:
-		return "the rollback was cancelled or replaced"
+		return "it was cancelled or replaced by another rollback"
 	case current.Rollback.Refusal != "":
-		return "the operator refuses it (" + current.Rollback.Refusal + ")"
+		return "the operator rejected it (" + current.Rollback.Refusal + ")"
 	}
 	return ""
 }

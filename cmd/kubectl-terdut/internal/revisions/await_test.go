@@ -37,15 +37,15 @@ func TestAwaitRollback(t *testing.T) {
 		"all serve":            {},
 		"an idle worker":       {worker: deployment(1, 0, "")},
 		"scaled to 0 replicas": {spec: "workload: {replicas: 0}", status: stopped, workload: deployment(1, 0, "")},
-		"a worker lacks a pod": {worker: deployment(1, 1, stuck), want: "goes on (shop-mail: 0 of 1 pods are ready"},
-		"a worker has failed":  {status: failed, worker: deployment(1, 1, stuck), want: "1 cannot serve, because its rollout has failed"},
-		"the failure is older": {status: failed, worker: deployment(2, 1, stuck), want: "goes on (shop-mail has not started it yet)"},
-		"a migration runs":     {workload: deployment(2, 1, ready), want: "goes on (shop has not started it yet)"},
-		"stopped for a switch": {workload: deployment(1, 0, ""), want: "goes on (shop has not started it yet)"},
+		"a worker lacks a pod": {worker: deployment(1, 1, stuck), want: "in progress (shop-mail: 0 of 1 pods are ready"},
+		"a worker has failed":  {status: failed, worker: deployment(1, 1, stuck), want: "1 cannot complete because the rollout failed"},
+		"the failure is older": {status: failed, worker: deployment(2, 1, stuck), want: "in progress (shop-mail has not started rolling out this revision)"},
+		"a migration runs":     {workload: deployment(2, 1, ready), want: "in progress (shop has not started rolling out this revision)"},
+		"stopped for a switch": {workload: deployment(1, 0, ""), want: "in progress (shop has not started rolling out this revision)"},
 		"suspended":            {spec: "suspended: true", want: "the Application is suspended"},
 		"a new spec":           {status: "revision: {wanted: 3}", want: "the spec has changed"},
 		"cancelled":            {status: "revision: {wanted: 2}", want: "was cancelled"},
-		"refused later":        {status: "revision: {wanted: 2, rollback: {to: 1, refusal: no data}}", want: "refuses it (no data)"},
+		"refused later":        {status: "revision: {wanted: 2, rollback: {to: 1, refusal: no data}}", want: "rejected it (no data)"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, "{workload: {image: 'shop:1'}, workers: [{name: mail}], jobs: [{name: tidy, schedule: '0 3 * * *'}]}")
@@ -75,7 +75,7 @@ func TestScalingOverrulesZeroReplicas(t *testing.T) {
 	f := stewardtest.New(t, "workload: {replicas: 0}")
 	f.Expect((&Revisions{app: f.App}).Outcome(1)).To(ContainSubstring("has no pods"))
 	f.Edit("scaling: {minReplicas: 2, maxReplicas: 4}")
-	f.Expect((&Revisions{app: f.App}).Outcome(1)).To(HavePrefix("Revision 1 serves"))
+	f.Expect((&Revisions{app: f.App}).Outcome(1)).To(HavePrefix("Revision 1 is running"))
 }
 
 // failingOnce is a cluster whose next read fails.

@@ -38,8 +38,8 @@ func (r *Revisions) planCutover(ctx context.Context, c client.Reader, to int64, 
 		}
 		rollback.Switch = cutoverNotice(to, current, target)
 	case spec.IsSwitch(target, named):
-		rollback.Warning = fmt.Sprintf("revision %d runs on the database of Secret %s, and what it writes does not reach Secret %s, "+
-			"which the spec names", to, target, named)
+		rollback.Warning = fmt.Sprintf("revision %d uses the database of Secret %s, so the data that it writes will "+
+			"not reach the database of Secret %s, which the spec selects", to, target, named)
 	}
 	return rollback, nil
 }
@@ -47,8 +47,8 @@ func (r *Revisions) planCutover(ctx context.Context, c client.Reader, to int64, 
 // cutoverNotice returns a notice that the pods move to the database of the given revision, and that the rows written
 // since the last cutover stay in the current database.
 func cutoverNotice(number int64, current, target string) string {
-	return fmt.Sprintf("Revision %d has the database of Secret %s. All pods stop, and the rows written since the switch "+
-		"stay behind in the database of Secret %s.", number, target, current)
+	return fmt.Sprintf("Revision %d uses the database of Secret %s. All pods will be stopped, and the rows written "+
+		"since the last cutover stay behind in the database of Secret %s.", number, target, current)
 }
 
 // databaseOfPods returns the name of the database Secret that the workload's Deployment uses. If the Deployment is
@@ -73,7 +73,8 @@ func checkAwake(ctx context.Context, c client.Reader, app *steward.Application, 
 	cluster := live.MetadataOf(kinds.Cluster)
 	name := steward.DatabaseName(provider)
 	if c.Get(ctx, live.Key(app, name), cluster) == nil && live.IsStopped(cluster) {
-		return rollbackRejected(to, fmt.Sprintf("its database, Cluster %s, is hibernated: resume Application %s first", name, provider))
+		return rollbackRejected(to, fmt.Sprintf("its database, Cluster %s, is hibernated. Resume Application %s first",
+			name, provider))
 	}
 	return nil
 }

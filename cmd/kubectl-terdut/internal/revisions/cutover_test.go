@@ -36,10 +36,10 @@ func TestRollbackToAnotherDatabase(t *testing.T) {
 	}{
 		"the same database":  {pods: "own", target: "own"},
 		"two own Secrets":    {pods: "own", target: "other"},
-		"before the switch":  {pods: "shop-db-app", target: "shop-db-app", wantOutput: "what it writes does not reach Secret own"},
+		"before the switch":  {pods: "shop-db-app", target: "shop-db-app", wantOutput: "will not reach the database of Secret own"},
 		"across the switch":  {pods: "own", target: "shop-db-app", rejection: "kubectl terdut rollback -n prod application/shop --to 1"},
 		"with --to":          {pods: "own", target: "shop-db-app", chosen: true, wantOutput: "stay behind in the database of Secret own"},
-		"a suspended source": {pods: "own", target: "copy-db-app", chosen: true, rejection: "is hibernated: resume Application copy first"},
+		"a suspended source": {pods: "own", target: "copy-db-app", chosen: true, rejection: "is hibernated. Resume Application copy first"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.New(t, "{workload: {image: 'shop:2'}, database: {secretRef: {name: own}}}")

@@ -13,31 +13,35 @@ import (
 
 // Describe returns a text that tells the user what a rollback changes and what it leaves unchanged.
 func (r *Revisions) Describe(rollback Rollback) string {
-	lines := []string{fmt.Sprintf("%s returns to revision %d, %s", r.Name(), rollback.To, r.history.Find(rollback.To).Image)}
+	lines := []string{fmt.Sprintf("%s is rolling back to revision %d, %s",
+		r.Name(), rollback.To, r.history.Find(rollback.To).Image)}
 	if rollback.AlreadyRuns {
 		lines = r.describeNoChange(rollback.To)
 	}
 	if r.app.Spec.Suspended {
-		lines = append(lines, "It is suspended: the pods start when it is resumed.")
+		lines = append(lines, "The Application is suspended, so the pods will start when it is resumed.")
 	}
 	lines = append(lines, r.effects(rollback.To)...)
 	if r.app.Spec.Route != nil {
-		lines = append(lines, "The route is not rolled back: a filter, annotation or path that it has lost does not return.")
+		lines = append(lines, "The route is not rolled back, so filters, annotations and paths that were removed "+
+			"from it are not restored.")
 	}
 	if rollback.Protection != "" {
 		lines = append(lines, rollback.Protection)
 	}
 	if rollback.Switch != "" {
-		lines = append(lines, "The pods move to the database of that revision, and no rows are copied.")
+		lines = append(lines, "The pods switch to the database of the target revision. No rows are copied between "+
+			"the databases.")
 	} else {
 		lines = append(lines, "Data is not rolled back.")
 	}
 	for _, record := range r.history.MigratedSince(rollback.To) {
-		outcome := "has succeeded"
+		outcome := "succeeded"
 		if record.Migration.Result != revision.Succeeded {
-			outcome = "has failed, perhaps halfway"
+			outcome = "failed and may be partly applied"
 		}
-		lines = append(lines, fmt.Sprintf("  Since then, the migration of revision %d, %s, %s.", record.Number, record.Image, outcome))
+		lines = append(lines, fmt.Sprintf("  The migration of the later revision %d (%s) %s.",
+			record.Number, record.Image, outcome))
 	}
 	lines = append(lines,
 		"Argo CD, Flux and status --wait report a failure until you correct the manifest. Any new revision ends the rollback.")
@@ -50,7 +54,8 @@ func (r *Revisions) effects(to int64) (lines []string) {
 	for _, record := range r.history.Before(r.Wanted()) {
 		if record.Number > to && record.RolledOut {
 			lines = append(lines, fmt.Sprintf(
-				"This skips revision %d, %s, which never had all its pods ready: --to %[1]d returns to it.",
+				"The rollback skips revision %d (%s) because its pods were never all ready. Use --to %[1]d to roll "+
+					"back to that revision instead.",
 				record.Number, record.Image))
 		}
 	}
@@ -60,12 +65,13 @@ func (r *Revisions) effects(to int64) (lines []string) {
 		}
 		isInTarget := slices.ContainsFunc(target, func(earlier revision.Process) bool { return spec.RefOf(&earlier) == p.Ref })
 		if p.Kind != kinds.Job && !p.IsWorkload() && !isInTarget {
-			lines = append(lines, fmt.Sprintf("%s does not run: revision %d did not have it.", p.Ref, to))
+			lines = append(lines, fmt.Sprintf("%s will not run because it is not part of revision %d.", p.Ref, to))
 		}
 	}
 	for i := range target {
 		for _, value := range target[i].Hashed {
-			line := value.Kind + " " + value.Name + " keeps today's values: revert it too if it changed with the release."
+			line := value.Kind + " " + value.Name + " keeps its current values. If it changed with the release, " +
+				"revert it too."
 			if value.Kind == kinds.ConfigMap.Kind && !slices.Contains(lines, line) {
 				lines = append(lines, line)
 			}

@@ -22,11 +22,13 @@ import (
 // Errors are returned as warnings too, because the rollback proceeds regardless.
 func (r *Revisions) ResolveEdits(ctx context.Context, c client.Client) (warnings []string) {
 	if err := r.clearKeptEdits(ctx, c); err != nil {
-		warnings = append(warnings, fmt.Sprintf("edits from before the operator's upgrade may stay until the next release: %v", err))
+		warnings = append(warnings, fmt.Sprintf("manual edits that were made before the operator was upgraded may "+
+			"remain until the next release: %v", err))
 	}
 	app, err := getApplication(ctx, c, client.ObjectKeyFromObject(r.app))
 	if err != nil {
-		return append(warnings, fmt.Sprintf("cannot look for edits that stay (%v): see %s", err, r.command("status")))
+		return append(warnings, fmt.Sprintf("could not check for manual edits that the rollback does not undo (%v). "+
+			"See %s", err, r.command("status")))
 	}
 	for _, text := range resource.Warnings(app.Status.Conditions) {
 		if process.OutlastsRollback(text) {

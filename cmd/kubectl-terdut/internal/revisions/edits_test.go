@@ -27,7 +27,7 @@ func TestRollbackOfAnEditedImage(t *testing.T) {
   status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}}`
 	)
 	for name, c := range map[string]struct{ ours, theirs, pending string }{
-		"by kubectl":  {other, image, "shop still has the image mirror/shop:1"},
+		"by kubectl":  {other, image, "shop still uses the image mirror/shop:1"},
 		"by a policy": {image, other, ""},
 	} {
 		f := stewardtest.New(t, "{workload: {image: 'shop:1'}}")

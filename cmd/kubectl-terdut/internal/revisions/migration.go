@@ -24,6 +24,7 @@ func (r *Revisions) MigrationNotice(ctx context.Context, c client.Reader) string
 	if !hasReason(app, steward.ConditionMigrationReady, steward.ReasonMigrationInProgress) {
 		return ""
 	}
-	return fmt.Sprintf("A migration is still running: no pod is replaced until it ends, and its locks may block requests. "+
-		"To stop it: kubectl -n %s delete pod -l %s=%s --now", app.Namespace, batchv1.JobNameLabel, steward.MigrationName(app.Name))
+	return fmt.Sprintf("A migration is still running. Pods are not replaced until it finishes, and its database "+
+		"locks may block requests. To stop the migration, run kubectl -n %s delete pod -l %s=%s --now",
+		app.Namespace, batchv1.JobNameLabel, steward.MigrationName(app.Name))
 }

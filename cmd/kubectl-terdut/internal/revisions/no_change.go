@@ -30,13 +30,14 @@ func (r *Revisions) alreadyRuns(ctx context.Context, c client.Reader, number int
 // earlier revision that served most recently.
 func (r *Revisions) describeNoChange(running int64) []string {
 	earlier := r.history.Before(running)
-	advice := "Use --to for another revision: see " + r.command("history")
+	advice := "Use --to to select another revision. To list the revisions, run " + r.command("history")
 	if to := cmp.Or(earlier.WithImage(r.app.Spec.Workload.Image).LastServed().Number, earlier.LastServed().Number); to != 0 {
 		advice = fmt.Sprintf("To go back to %s: %s --to %d", earlier.Find(to).Image, r.command("rollback"), to)
 	}
 	return []string{
 		fmt.Sprintf("%s already runs revision %d, %s", r.Name(), running, r.history.Find(running).Image),
-		fmt.Sprintf("This rollback does not change what runs. It only holds back revision %d.", r.Wanted()),
+		fmt.Sprintf("This rollback does not change the running pods. It only prevents revision %d from rolling out.",
+			r.Wanted()),
 		advice,
 	}
 }

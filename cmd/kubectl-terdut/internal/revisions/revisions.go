@@ -38,11 +38,11 @@ func Read(ctx context.Context, c client.Reader, key client.ObjectKey) (*Revision
 	}
 	r := &Revisions{app: app, processes: map[int64][]revision.Process{}}
 	if app.Spec.Workload == nil {
-		return nil, fmt.Errorf("%s has no workload, and so no revisions", r.Name())
+		return nil, fmt.Errorf("%s has no revisions because it has no workload", r.Name())
 	}
 	if app.Status.Revision == nil {
-		return nil, fmt.Errorf("%s has no revision yet: check with kubectl terdut doctor that an operator of 0.4 or later runs",
-			r.Name())
+		return nil, fmt.Errorf("%s has no revision yet. Operator version 0.4 or later must be running. "+
+			"To check, run kubectl terdut doctor", r.Name())
 	}
 	list := &appsv1.ControllerRevisionList{}
 	selector := client.MatchingLabels{steward.LabelApplication: app.Name}

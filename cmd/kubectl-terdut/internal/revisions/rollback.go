@@ -83,15 +83,17 @@ func (r *Revisions) checkTarget(to int64, chosen bool) error {
 	case r.app.Annotations[steward.Domain+"/paused"] == "true":
 		return fmt.Errorf("%s is paused: first run %s", name, r.command("resume"))
 	case ready == nil || ready.ObservedGeneration != r.app.Generation:
-		return fmt.Errorf("the operator has not seen the last change of %s: try again in a moment", name)
+		return fmt.Errorf("the operator has not processed the latest change to %s yet. Try again in a moment", name)
 	case to == 0 && !chosen:
-		return fmt.Errorf("no earlier revision of %s has served: correct the spec, or %s", name, see)
+		return fmt.Errorf("%s has no earlier revision whose pods were all ready. Correct the spec, or %s", name, see)
 	case to == r.Wanted():
-		return fmt.Errorf("revision %d is the one that the spec describes: use --cancel to end a rollback", to)
+		return fmt.Errorf("cannot roll back to revision %d because the current spec describes that revision. Use "+
+			"--cancel to end a rollback", to)
 	case !r.history.Has(to):
 		return fmt.Errorf("%s has no revision %d: %s", name, to, see)
 	case !r.history.Find(to).WasRolledOut():
-		return fmt.Errorf("no rollout of revision %d of %s is recorded: %s", to, name, see)
+		return fmt.Errorf("cannot roll back to revision %d of %s because there is no record that it was rolled out: %s",
+			to, name, see)
 	}
 	return nil
 }
@@ -130,17 +132,19 @@ func (r *Revisions) Request(ctx context.Context, c client.Client, rollback Rollb
 		if hasResponded || response.Wanted != current.Wanted {
 			return "", nil
 		}
-		return "the operator has not answered", nil
+		return "the operator has not responded", nil
 	})
 	switch {
 	case pending != "":
-		return fmt.Errorf("the rollback is requested, but %s: see kubectl terdut doctor, or use --cancel", pending)
+		return fmt.Errorf("the rollback was requested, but %s. Run kubectl terdut doctor, or use --cancel to "+
+			"withdraw the request", pending)
 	// Do not wrap err. If it is caused by an expired login, the plugin would replace this whole message with advice on
 	// logging in.
 	case err != nil:
-		return fmt.Errorf("the rollback is requested, but its answer cannot be read (%s): see %s", err.Error(), r.command("status"))
+		return fmt.Errorf("the rollback was requested, but the operator's response could not be read (%s). See %s",
+			err.Error(), r.command("status"))
 	case response.Wanted != current.Wanted:
-		return errors.New("the spec has changed meanwhile, which ends a rollback: see " + r.command("history"))
+		return errors.New("the spec changed after the rollback was requested, which ends the rollback. See " + r.command("history"))
 	case response.Rollback.Refusal != "":
 		rejection := rollbackRejected(rollback.To, response.Rollback.Refusal)
 		return errors.Join(rejection, r.annotate(ctx, c, r.app.Annotations[steward.AnnotationRollback]))
@@ -179,19 +183,21 @@ func (r *Revisions) CancelRollback(ctx context.Context, c client.Client) (Cancel
 	}
 	wasRequested := revision.RollbackOf(r.app).From.Number == r.Wanted()
 	if !wasRequested && r.isRolledBack() {
-		return Cancellation{}, fmt.Errorf("spec.rollout.onFailure has rolled %s back: try revision %d again with %s",
+		return Cancellation{}, fmt.Errorf("%s was rolled back automatically by spec.rollout.onFailure, which "+
+			"--cancel cannot undo. To retry revision %d, run %s",
 			r.Name(), r.Wanted(), r.command("reconcile"))
 	}
 	if !wasRequested {
-		return Cancellation{Message: r.Name() + " is not rolled back"}, nil
+		return Cancellation{Message: r.Name() + " has no rollback to cancel"}, nil
 	}
 
-	cancelled := Cancellation{Message: fmt.Sprintf("the rollback of %s is cancelled: revision %d is wanted", r.Name(), r.Wanted())}
+	cancelled := Cancellation{Message: fmt.Sprintf("cancelled the rollback of %s. The spec describes revision %d",
+		r.Name(), r.Wanted())}
 	hasPolicy := r.app.Spec.Rollout != nil && r.app.Spec.Rollout.OnFailure == steward.FailureRollback
 	named := spec.WorkloadOf(r.app).DatabaseSecret()
 	switch {
 	case r.isRolledBack() && hasPolicy && r.history.Find(r.Wanted()).Failed:
-		cancelled.Message += ". It has failed, so spec.rollout.onFailure keeps it out until you run " + r.command("reconcile")
+		cancelled.Message += ". That revision failed, so spec.rollout.onFailure keeps it rolled back until you run " + r.command("reconcile")
 	case spec.IsSwitch(current, named):
 		cancelled.Switch = cutoverNotice(r.Wanted(), current, named)
 	}

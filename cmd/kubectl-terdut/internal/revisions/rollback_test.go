@@ -31,10 +31,10 @@ workers: [{name: mail, replicas: 5}, {name: clock}]`)
 	}
 	r := &Revisions{app: f.App, history: history, processes: map[int64][]revision.Process{1: target, 2: target}}
 	f.Expect(r.effects(1)).To(HaveExactElements(
-		HaveSuffix("--to 2 returns to it."),
+		HaveSuffix("--to 2 to roll back to that revision instead."),
 		HavePrefix("Deployment shop-mail is limited to 1 pod instead of 5"),
-		Equal("Deployment shop-clock does not run: revision 1 did not have it."),
-		HavePrefix("ConfigMap earlier-settings keeps today's values"),
+		Equal("Deployment shop-clock will not run because it is not part of revision 1."),
+		HavePrefix("ConfigMap earlier-settings keeps its current values"),
 	))
 
 	out := &strings.Builder{}

@@ -23,5 +23,5 @@ func (r *Revisions) keptProtection(ctx context.Context, c client.Reader) string 
 	if len(kept) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("The route keeps %s, which the manifest no longer has. %s.", kept, kept.PutBackAdvice())
+	return fmt.Sprintf("The route keeps %s, which you have removed from the manifest. %s.", kept, kept.PutBackAdvice())
 }

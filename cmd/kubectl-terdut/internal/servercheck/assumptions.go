@@ -80,9 +80,9 @@ func (c *Check) wrongKey(ctx context.Context) {
 func (c *Check) missingRoute(ctx context.Context) {
 	op := operation{method: http.MethodGet, path: "/api/no-such-route"}
 	if r := c.sendTo(ctx, c.key, op, op.path, nil); errors.Is(r.err, terdutapi.ErrNotFound) {
-		c.tolerate(r, "answers a JSON 404, as for a missing object")
+		c.tolerate(r, "returns a JSON 404, the same as for a missing object")
 	} else if !errors.Is(r.err, terdutapi.ErrRouteMissing) {
-		c.differ(r, `want the text "404 page not found", 405 or a web page, got another answer with %d`, r.status)
+		c.differ(r, `expected the text "404 page not found", status 405 or a web page, got another response with status %d`, r.status)
 	}
 }
 
@@ -91,7 +91,7 @@ func (c *Check) missingRoute(ctx context.Context) {
 func (c *Check) offers(ctx context.Context, name, without string) bool {
 	r := c.send(ctx, name, nil)
 	if errors.Is(r.err, terdutapi.ErrRouteMissing) || errors.Is(r.err, terdutapi.ErrNotFound) {
-		c.tolerate(r, "not offered; "+without)
+		c.tolerate(r, "not supported; "+without)
 		return false
 	}
 	return c.wantSuccess(r).ok()
@@ -100,9 +100,9 @@ func (c *Check) offers(ctx context.Context, name, without string) bool {
 func (c *Check) version(ctx context.Context) {
 	switch r := c.send(ctx, "GetVersion", nil); {
 	case !r.ok():
-		c.tolerate(r, "not offered; the operator does not need it")
+		c.tolerate(r, "not supported; the operator does not need it")
 	case r.text("Version") == "":
-		c.tolerate(r, "answers in another form; the operator does not need it")
+		c.tolerate(r, "the response has an unexpected format; the operator does not need it")
 	}
 }
 
@@ -129,7 +129,7 @@ func (c *Check) keyOwner(ctx context.Context) int64 {
 
 func (c *Check) createTeam(ctx context.Context) {
 	if c.create(ctx, teams, c.name, terdutapi.TeamRequest{Name: c.name}).status == http.StatusForbidden {
-		c.broken = errors.New("the key may not create a team: use the API key of an administrator")
+		c.broken = errors.New("the API key does not have permission to create a team. Use the API key of an administrator")
 	}
 }
 
@@ -149,7 +149,7 @@ func (c *Check) unlistedTeams(ctx context.Context) {
 	}
 	list := c.call(ctx, teams.list, nil)
 	if !list.isList() || exists(math.MaxInt32) {
-		c.result.SkipReason = "the answers do not show whether a team exists"
+		c.result.SkipReason = "the server's responses do not show whether a team exists"
 		return
 	}
 	tried := 0
@@ -158,8 +158,8 @@ func (c *Check) unlistedTeams(ctx context.Context) {
 			continue
 		}
 		if exists(id) {
-			c.report(list.difference("the teams of the key's owner on the server",
-				fmt.Sprintf("team %d exists and is not listed, so this key cannot adopt or export it", id)))
+			c.report(list.difference("the team memberships of the key's owner on the server",
+				fmt.Sprintf("team %d exists but is not listed, so it cannot be adopted or exported with this API key", id)))
 			return
 		}
 		tried++
@@ -193,7 +193,7 @@ func (c *Check) switchNamed(name string) terdutapi.DeadmanSwitchRequest {
 
 func (c *Check) createSwitch(ctx context.Context) {
 	if len(c.send(ctx, "GetEscalation", nil).field("Levels").items()) > 0 {
-		c.result.SkipReason = "the team has an escalation policy, so a switch could page somebody"
+		c.result.SkipReason = "the team has an escalation policy, so a dead man's switch could page someone"
 		return
 	}
 	c.create(ctx, switches, c.name, c.switchNamed(c.name))
@@ -281,17 +281,17 @@ func (c *Check) notify(ctx context.Context) {
 // it cannot verify the key: it then adopts the key unverified.
 func (c *Check) notifyWithWrongKey(ctx context.Context) {
 	if c.webhook == "" {
-		c.result.SkipReason = "the integration has no webhook that works"
+		c.result.SkipReason = "the integration has no working webhook"
 		return
 	}
-	const effect = "the operator cannot see that a webhook's key is wrong"
+	const effect = "the operator cannot detect an invalid webhook key"
 	op := c.operations["ReceiveAlertmanager"]
 	if !terdut.CanTryWebhook(c.webhook, c.webhookKey) {
-		c.tolerate(response{operation: op, element: "the path of " + op.id}, "the webhook has "+c.webhookTemplate()+"; "+effect)
+		c.tolerate(response{operation: op, element: "the path of " + op.id}, "the webhook uses "+c.webhookTemplate()+"; "+effect)
 		return
 	}
 	if r := c.sendNoAlerts(ctx, wire.WebhookPath(strings.Repeat("0", 64))); !errors.Is(r.err, terdutapi.ErrUnauthorized) {
-		c.tolerate(r, "no JSON 401 for a wrong key; "+effect)
+		c.tolerate(r, "does not return a JSON 401 for a wrong key; "+effect)
 	}
 }
 
@@ -320,7 +320,7 @@ func (c *Check) accountNamed(name string) terdutapi.CreateServiceAccountRequest 
 	return terdutapi.CreateServiceAccountRequest{Name: name, TeamID: new(c.ids[teamID])}
 }
 
-const noTeamKeys = "teams get no keys of their own"
+const noTeamKeys = "the operator cannot create a separate key for each team"
 
 func (c *Check) createAccount(ctx context.Context) {
 	if c.offers(ctx, accounts.list, noTeamKeys) {
@@ -337,17 +337,17 @@ func (c *Check) duplicateAccount(ctx context.Context) {
 // list teams, the server must either reject the request or return no other team.
 func (c *Check) accountScope(ctx context.Context) {
 	if c.accountKey == "" {
-		c.result.SkipReason = "the account has no usable key"
+		c.result.SkipReason = "the service account has no usable key"
 		return
 	}
 	c.wantSuccess(c.sendAs(ctx, c.accountKey, "PutEscalation", noPolicy))
 	switch list := c.sendAs(ctx, c.accountKey, teams.list, nil); {
 	case !list.ok():
-		c.wantError(list, terdutapi.ErrForbidden, "the key of one team")
+		c.wantError(list, terdutapi.ErrForbidden, "a team's key")
 	case len(list.items()) > 1:
-		c.differ(list, "the key of one team lists other teams")
+		c.differ(list, "a team's key can list other teams")
 	case len(c.send(ctx, teams.list, nil).items()) <= 1:
-		c.result.SkipReason = "there is no other team"
+		c.result.SkipReason = "the server has no other team to test with"
 	}
 }
 
@@ -356,7 +356,7 @@ func (c *Check) accountKeys(ctx context.Context) {
 	key := c.wantKey(made)
 	c.ids[keyID] = made.number("ID")
 	if key == "" || c.ids[keyID] == 0 {
-		c.result.SkipReason = "the new key or its ID is not known"
+		c.result.SkipReason = "the server did not return the new key or its ID"
 		return
 	}
 	// Accept 404 too, because the team has no escalation policy at this point.
@@ -387,7 +387,7 @@ func (c *Check) deleteTeam(ctx context.Context) {
 	}
 	if c.ids[accountID] != 0 {
 		if account, found := c.call(ctx, accounts.list, nil).byID(c.ids[accountID]); found {
-			c.differ(account, "the account of a deleted team is still listed")
+			c.differ(account, "the service account of a deleted team is still listed")
 		}
 	}
 }

@@ -120,7 +120,7 @@ func (c *caller) do(ctx context.Context, key, method, path string, body any) (*h
 	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.client.Server, "/")+path, &content)
 	if err != nil {
 		// Do not return the original error, because it quotes the path, which may contain a key.
-		return nil, errors.New("the path is not that of a URL")
+		return nil, errors.New("the request path is not a valid URL path")
 	}
 	req.Header.Set("User-Agent", "kubectl-terdut")
 	if body != nil {

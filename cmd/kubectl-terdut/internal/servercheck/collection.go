@@ -28,7 +28,7 @@ func (c *Check) create(ctx context.Context, kind collection, name string, reques
 	c.ids[kind.id] = 0
 	unusable := func(item response) bool { return item.number("ID") == 0 || item.field("Name").value == nil }
 	if list := c.call(ctx, kind.list, nil); !list.isList() || slices.ContainsFunc(list.items(), unusable) {
-		c.result.SkipReason = "the list cannot be read, so a new " + nouns[kind.id] + " could not be removed"
+		c.result.SkipReason = "the list cannot be read, so the check could not delete a new " + nouns[kind.id] + " afterwards"
 		return response{}
 	}
 	c.created[kind] = true
@@ -50,7 +50,8 @@ func (c *Check) create(ctx context.Context, kind collection, name string, reques
 		}
 	}
 	if made.ok() {
-		c.differ(list.field("Name"), "the new %s %s is not listed: if it stays on the server, delete it by hand", nouns[kind.id], name)
+		c.differ(list.field("Name"), "the new %s %s is not listed. If it remains on the server, delete it manually",
+			nouns[kind.id], name)
 	}
 	return made
 }
@@ -59,7 +60,7 @@ func (c *Check) create(ctx context.Context, kind collection, name string, reques
 // listed object has a creation time.
 func (c *Check) wantIdentity(made, listed response) {
 	if made.isJSON && made.number("ID") != listed.number("ID") {
-		c.mismatch(made.field("ID"), "the list has another one")
+		c.mismatch(made.field("ID"), "does not match the ID in the list")
 	}
 	if createdAt := listed.field("CreatedAt"); createdAt.value == nil {
 		c.tolerate(createdAt, "missing; "+noCreationTime)
@@ -83,8 +84,9 @@ func (c *Check) update(ctx context.Context, kind collection, name string, reques
 func (c *Check) remove(ctx context.Context, kind collection) (gone bool) {
 	deleted := c.send(ctx, kind.remove, nil)
 	if kind == accounts && (errors.Is(deleted.err, terdutapi.ErrNotFound) || terdut.NotOffered(deleted.err)) {
-		c.tolerate(deleted, "not offered; a team's key cannot be revoked or replaced, and works until the team is deleted. "+
-			"To give teams no keys, set credentials.mode: OperatorOnly before the first team")
+		c.tolerate(deleted, "not supported; a team's key cannot be revoked or replaced, and stays valid until the "+
+			"team is deleted. To avoid creating keys for teams, set credentials.mode: OperatorOnly before you create "+
+			"the first team")
 		return false
 	}
 	if !c.wantSuccess(deleted).ok() {
@@ -102,10 +104,10 @@ func (c *Check) remove(ctx context.Context, kind collection) (gone bool) {
 func (c *Check) duplicate(ctx context.Context, kind collection, request any) {
 	second := c.send(ctx, kind.create, request)
 	if second.ok() && (kind == switches || kind == integrations) {
-		c.tolerate(second, "accepts a name in use; give each "+nouns[kind.id]+" of a team its own name before you adopt it")
+		c.tolerate(second, "accepts a duplicate name; before you adopt a team, give each "+nouns[kind.id]+" in it a unique name")
 		return
 	}
-	c.wantError(second.field("Name"), terdutapi.ErrConflict, "a name in use")
+	c.wantError(second.field("Name"), terdutapi.ErrConflict, "a duplicate name")
 }
 
 // createAndRemove creates a second object of a kind next to the existing one, and deletes it again. This mirrors how

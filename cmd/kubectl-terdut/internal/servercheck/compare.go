@@ -74,9 +74,10 @@ func (c *caller) wantSuccess(r response) response {
 		// The operation has no response body to validate.
 		return r
 	case !r.isJSON && (r.method == http.MethodPut || r.method == http.MethodPatch):
-		c.tolerate(r, fmt.Sprintf("answers %d without the object; the operator reads it back", r.status))
+		c.tolerate(r, fmt.Sprintf("returns %d without the updated object; the operator reads the object in a "+
+			"separate request", r.status))
 	case !r.isJSON:
-		c.mismatch(r, "answers %d without JSON", r.status)
+		c.mismatch(r, "returns %d without a JSON body", r.status)
 	case r.value != nil || !r.schema.Type.Is(openapi3.TypeArray):
 		// The value was decoded from JSON, so encoding it cannot fail.
 		body, _ := json.Marshal(r.value)
@@ -106,7 +107,7 @@ func (c *caller) reportFailure(r response) {
 
 const (
 	neverRead      = "the operator does not read it"
-	noCreationTime = "the operator cannot see that a restored server uses an ID again"
+	noCreationTime = "the operator cannot detect that a server reuses an ID after it is restored from a backup"
 )
 
 // dispensable lists the properties that are required by the OpenAPI document, but that the operator can work without.
@@ -177,7 +178,7 @@ func unknownFields(object response) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("; the answer has %q", names[:min(len(names), 10)])
+	return fmt.Sprintf("; the response has the unknown fields %q", names[:min(len(names), 10)])
 }
 
 // wantError records a difference unless the request failed with the given terdutapi error. The last parameter describes
@@ -188,9 +189,9 @@ func (c *caller) wantError(r response, want error, what string) {
 		terdutapi.ErrNotFound: "404", terdutapi.ErrConflict: "409",
 	}[want]
 	if r.ok() {
-		c.differ(r, "%s: want %s, got %d", what, status, r.status)
+		c.differ(r, "for %s, expected status %s, got %d", what, status, r.status)
 	} else if !errors.Is(r.err, want) {
-		c.differ(r, "%s: want %s with a JSON error, got %v", what, status, r.err)
+		c.differ(r, "for %s, expected status %s with a JSON error, got %v", what, status, r.err)
 	}
 }
 
@@ -219,13 +220,13 @@ func (c *caller) wantValues(object, sent response) {
 func (c *caller) compare(got, want response) string {
 	if !want.isList() {
 		if wanted, is := scalar(want.value), scalar(got.value); !sameValue(wanted, is) {
-			return fmt.Sprintf("want %q, got %q", wanted, is)
+			return fmt.Sprintf("expected %q, got %q", wanted, is)
 		}
 		return ""
 	}
 	wanted, items := want.items(), got.items()
 	if len(items) != len(wanted) {
-		return fmt.Sprintf("want a list of %d, got %d", len(wanted), len(items))
+		return fmt.Sprintf("expected a list of length %d, got %d", len(wanted), len(items))
 	}
 	for i := range wanted {
 		c.wantValues(items[i], wanted[i])

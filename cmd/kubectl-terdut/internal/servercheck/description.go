@@ -27,7 +27,7 @@ func (o operation) route() string { return o.method + " " + o.path }
 var loadOperations = sync.OnceValues(func() (map[string]operation, error) {
 	document, err := openapi3.NewLoader().LoadFromData(openapi.Document)
 	if err != nil {
-		return nil, fmt.Errorf("read the description of the API: %w", err)
+		return nil, fmt.Errorf("read the OpenAPI document: %w", err)
 	}
 	all := map[string]operation{}
 	for template, item := range document.Paths.Map() {

@@ -21,7 +21,7 @@ var findings = map[servers.Difference][]string{
 		wire.CreateDeadmanSwitch + ".*" + wire.DeadmanSwitchTimeout,
 	},
 
-	servers.UnlistedTeams:      {"team 1 exists and is not listed"},
+	servers.UnlistedTeams:      {"team 1 exists but is not listed"},
 	servers.NoTeams:            {"does not have this route"},
 	servers.SwitchPath:         {wire.Path(wire.ListDeadmanSwitches) + ".*does not have this route"},
 	servers.GroupKeysInAnswers: {wire.TeamMemberGroup, wire.TeamOwnerGroup},
@@ -53,13 +53,13 @@ var findings = map[servers.Difference][]string{
 
 // remarks has patterns of what a check that passes still has to say. None of these lines asks for an edit.
 var remarks = map[servers.Difference][]string{
-	servers.DuplicateNames:     {wire.CreateDeadmanSwitch + ".*name in use", wire.CreateIntegration + ".*name in use"},
+	servers.DuplicateNames:     {wire.CreateDeadmanSwitch + ".*duplicate name", wire.CreateIntegration + ".*duplicate name"},
 	servers.MembersOnly:        {wire.PutEscalation + ".*no member"},
 	servers.OtherAccounts:      {wire.CreateServiceAccount + ".*scope is required"},
 	servers.NoAccountCreation:  {wire.CreateServiceAccount + ".*does not have this route"},
 	servers.NoAccountDeletion:  {wire.DeleteServiceAccount + ".*OperatorOnly"},
 	servers.AccountDeletion404: {wire.DeleteServiceAccount + ".*OperatorOnly"},
-	servers.OtherVersion:       {wire.GetVersion + ".*another form"},
+	servers.OtherVersion:       {wire.GetVersion + ".*unexpected format"},
 }
 
 func TestDispensablePropertiesAreReported(t *testing.T) {

@@ -16,11 +16,11 @@ var noPolicy = terdutapi.EscalationPolicy{Levels: []terdutapi.EscalationLevel{}}
 func (c *Check) wantNoPolicy(ctx context.Context) {
 	r := c.send(ctx, "GetEscalation", nil)
 	if errors.Is(r.err, terdutapi.ErrNotFound) {
-		c.tolerate(r, "answers 404; the operator reads that as no policy")
+		c.tolerate(r, "returns 404; the operator treats this as a team without a policy")
 		return
 	}
 	if levels := c.wantSuccess(r).field("Levels"); len(levels.items()) > 0 {
-		c.differ(levels, "want a list of 0, got %d", len(levels.items()))
+		c.differ(levels, "expected a list of length 0, got %d", len(levels.items()))
 	}
 }
 
@@ -28,7 +28,7 @@ func (c *Check) wantNoPolicy(ctx context.Context) {
 // defaults, because a server that ignores the fields would otherwise pass the test.
 func (c *Check) policy(ctx context.Context) {
 	if !c.removeDefaultSwitches(ctx) {
-		c.result.SkipReason = "the team may have a dead man's switch, so a policy could page somebody"
+		c.result.SkipReason = "the team may have a dead man's switch, so an escalation policy could page someone"
 		return
 	}
 	onCall := []terdutapi.EscalationTarget{{Kind: terdutapi.TargetOnCall}}
@@ -85,7 +85,7 @@ func (c *Check) reportRejectedUser(ctx context.Context, rejected response) {
 		c.mismatch(userField(rejected), "%v", rejected.err)
 		return
 	}
-	c.tolerate(rejected, rejected.err.Error()+"; add each user to the team before a rule names them")
+	c.tolerate(rejected, rejected.err.Error()+"; add each user to the team before you use them in a TerdutEscalationRule")
 }
 
 func policyFor(user int64) terdutapi.EscalationPolicy {
@@ -118,7 +118,7 @@ func (c *Check) removeDefaultSwitches(ctx context.Context) bool {
 	}
 	for _, item := range list.items() {
 		if item.number("TeamID") != c.ids[teamID] {
-			c.mismatch(item.field("TeamID"), "the team lists a switch that does not have its ID")
+			c.mismatch(item.field("TeamID"), "a dead man's switch in the team's list does not have the team's ID")
 			return false
 		}
 		c.ids[switchID] = item.number("ID")

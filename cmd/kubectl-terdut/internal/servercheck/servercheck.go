@@ -136,7 +136,7 @@ func (c *Check) Run(ctx context.Context, progress func(Result)) (*Report, error)
 	}
 	var err error
 	if report.Leftovers, err = c.removeAll(ctx); err != nil {
-		return report, fmt.Errorf("remove what an earlier run has left: %w", err)
+		return report, fmt.Errorf("delete the objects left over from an earlier check: %w", err)
 	}
 	for _, a := range assumptions {
 		result := c.try(ctx, a)
@@ -153,7 +153,8 @@ func (c *Check) Run(ctx context.Context, progress func(Result)) (*Report, error)
 	defer cancel()
 	c.broken = nil
 	if _, cleanupErr := c.removeAll(ctx); cleanupErr != nil {
-		return report, fmt.Errorf("the team %s may be left on the server: run the check again, or delete it by hand: %w",
+		return report, fmt.Errorf("the temporary team %s may be left on the server. Run the check again, or delete "+
+			"the team manually. The cleanup failed: %w",
 			c.name, cleanupErr)
 	}
 	return report, err
@@ -165,9 +166,9 @@ func (c *Check) preflight(ctx context.Context) error {
 	case c.broken != nil:
 		return c.broken
 	case r.status == http.StatusUnauthorized || r.status == http.StatusForbidden:
-		return fmt.Errorf("the server answers %d to the key: use the API key of an administrator", r.status)
+		return fmt.Errorf("the server rejected the API key with status %d. Use the API key of an administrator", r.status)
 	case r.status >= http.StatusInternalServerError:
-		return errors.New(r.String() + ": try again when the server is up")
+		return errors.New(r.String() + ". Try again when the server is up")
 	}
 	return nil
 }
@@ -176,7 +177,7 @@ func (c *Check) try(ctx context.Context, a assumption) Result {
 	c.result = Result{Assumption: a.text, Outcome: Holds}
 	c.usedBy = a.usedBy
 	if a.needs != "" && c.ids[a.needs] == 0 {
-		c.result.SkipReason = "there is no " + nouns[a.needs] + " to try it with"
+		c.result.SkipReason = "there is no " + nouns[a.needs] + " to test with"
 	} else {
 		a.try(c, ctx)
 	}

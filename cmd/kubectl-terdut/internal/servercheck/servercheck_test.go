@@ -167,9 +167,9 @@ func TestDifferences(t *testing.T) {
 			},
 			[]string{
 				wire.SetTeamOIDCGroups + ": the server does not have this route (404) (edit the path of SetTeamOIDCGroups in ",
-				field(wire.CreateIntegration, wire.CreatedIntegrationKey+`: missing; the answer has ["other"] (edit CreatedIntegration.`),
-				field(wire.PutEscalation, wire.EscalationPolicyLevels+": want a list of 2, got 0"),
-				field(wire.GetEscalation, wire.EscalationPolicyLevels+": want a list of 2, got 0"),
+				field(wire.CreateIntegration, wire.CreatedIntegrationKey+`: missing; the response has the unknown fields ["other"] (edit CreatedIntegration.`),
+				field(wire.PutEscalation, wire.EscalationPolicyLevels+": expected a list of length 2, got 0"),
+				field(wire.GetEscalation, wire.EscalationPolicyLevels+": expected a list of length 2, got 0"),
 				field(wire.PutEscalation, wire.EscalationPolicyRepeatCount), field(wire.GetEscalation, wire.EscalationPolicyRepeatCount),
 				field(wire.PutEscalation, wire.EscalationPolicyFallbackTopic), field(wire.GetEscalation, wire.EscalationPolicyFallbackTopic),
 			},
@@ -184,11 +184,11 @@ func TestDifferences(t *testing.T) {
 		},
 		"another timeout": {
 			faults{wire.ListDeadmanSwitches: rewrite(`("`+wire.DeadmanSwitchTimeout+`"):[^,}]+`, `$1:"1h0m0s"`)},
-			[]string{field(wire.ListDeadmanSwitches, wire.DeadmanSwitchTimeout+`: want "87600h", got "1h0m0s" (edit DeadmanSwitchRequest.`)},
+			[]string{field(wire.ListDeadmanSwitches, wire.DeadmanSwitchTimeout+`: expected "87600h", got "1h0m0s" (edit DeadmanSwitchRequest.`)},
 		},
 		"always the default severity": {
 			faults{wire.ListDeadmanSwitches: rewrite(`critical`, `warning`)},
-			[]string{field(wire.ListDeadmanSwitches, wire.DeadmanSwitchSeverity+`: want "critical", got "warning"`)},
+			[]string{field(wire.ListDeadmanSwitches, wire.DeadmanSwitchSeverity+`: expected "critical", got "warning"`)},
 		},
 		"a refused body": {
 			faults{wire.SetTeamOIDCGroups: refserver.JSONError(400, "no")},
@@ -197,31 +197,31 @@ func TestDifferences(t *testing.T) {
 		"a nested property": {
 			faults{wire.CreateServiceAccount: rewrite(`"\w+"(:"[0-9a-f]{64}")`, `"other"$1`)},
 			[]string{field(wire.CreateServiceAccount, wire.CreatedServiceAccountKey+"."+wire.CreatedServiceAccountKeyKey+
-				`: missing; the answer has ["other"] (edit CreatedServiceAccountKey.`)},
+				`: missing; the response has the unknown fields ["other"] (edit CreatedServiceAccountKey.`)},
 		},
 		"another time format": {
 			faults{wire.ListUsers: rewrite(`(\d)T(\d)`, `$1 $2`)},
 			[]string{field(wire.ListUsers, "created_at: not in the format date-time")},
 		},
 		"the ID of another team": {
-			faults{wire.CreateTeam: rewrite(`"id":\d+`, `"id":1`)}, []string{field(wire.CreateTeam, "id: the list has another one")},
+			faults{wire.CreateTeam: rewrite(`"id":\d+`, `"id":1`)}, []string{field(wire.CreateTeam, "id: does not match the ID in the list")},
 		},
 		"a wrapped list": {
 			faults{wire.ListTeams: rewrite(`^\[.*`, `{"teams":$0}`)},
-			[]string{wire.ListTeams + `: value must be an array; the answer has ["teams"]`},
+			[]string{wire.ListTeams + `: value must be an array; the response has the unknown fields ["teams"]`},
 		},
 		"an unlisted team": {
-			faults{wire.ListTeams: rewrite(`,\{[^{]*"payments"[^}]*\}`, ``)}, []string{wire.ListTeams + ": team 1 exists and is not listed"},
+			faults{wire.ListTeams: rewrite(`,\{[^{]*"payments"[^}]*\}`, ``)}, []string{wire.ListTeams + ": team 1 exists but is not listed"},
 		},
 		"another error body": {
 			faults{wire.CreateTeam: rewrite(`"error"`, `"message"`)},
-			[]string{field(wire.CreateTeam, "name: a name in use: want 409 with")},
+			[]string{field(wire.CreateTeam, "name: for a duplicate name, expected status 409 with")},
 		},
 		"switches stay": {
 			faults{wire.DeleteDeadmanSwitch: ignore},
 			[]string{wire.DeleteDeadmanSwitch + ": the switch is still listed (edit controllers/terdut/deadman)"},
 		},
-		"keys stay":     {faults{wire.DeleteServiceAccountKey: ignore}, []string{wire.GetEscalation + ": a revoked key: want 401, got 200"}},
+		"keys stay":     {faults{wire.DeleteServiceAccountKey: ignore}, []string{wire.GetEscalation + ": for a revoked key, expected status 401, got 200"}},
 		"webhooks stay": {faults{webhook: ignore}, []string{webhook + ": the webhook of a deleted team still works"}},
 		"a URL that is no webhook": {
 			faults{wire.CreateIntegration: rewrite(`"/[^"]+`, `"/api/bootstrap`)},
@@ -253,7 +253,7 @@ func TestWebhookThatHidesAWrongKeyIsTolerated(t *testing.T) {
 	s.SetFault(refserver.Below(wire.WebhookPath(strings.Repeat("0", 64)), ignore))
 	report, err := s.run(t.Context())
 	s.Expect(differences(report), err).To(BeEmpty())
-	s.Expect(fmt.Sprint(report)).To(ContainSubstring("no JSON 401 for a wrong key"))
+	s.Expect(fmt.Sprint(report)).To(ContainSubstring("does not return a JSON 401 for a wrong key"))
 }
 
 func TestMembershipIsRecognisedWhateverTheRefusalSays(t *testing.T) {
@@ -351,7 +351,7 @@ func TestTeamThatCannotBeDeleted(t *testing.T) {
 	s.Expect(s.Accounts()).To(BeEmpty())
 
 	_, err = s.run(t.Context())
-	s.Expect(err).To(MatchError(HavePrefix("remove what an earlier run has left")))
+	s.Expect(err).To(MatchError(HavePrefix("delete the objects left over from an earlier check")))
 	s.Expect(s.Teams()[0]).To(Equal(left), "no second team is created")
 }
 

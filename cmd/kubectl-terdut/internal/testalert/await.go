@@ -31,7 +31,7 @@ func Await(
 			return "", err
 		}
 		if current.Annotations[steward.AnnotationTestAlert] != begin.Format(time.RFC3339) {
-			return "", status.Lasting("the request was replaced or removed meanwhile, which ends its alert")
+			return "", status.Lasting("the test alert ended because its request was replaced or removed")
 		}
 		source := &v1alpha1.TerdutAlertSource{}
 		if err := c.Get(ctx, client.ObjectKeyFromObject(app), source); client.IgnoreNotFound(err) != nil {
@@ -48,11 +48,11 @@ func Await(
 	case pending == "":
 		return outcome(seen)
 	case ctx.Err() != nil:
-		return "", fmt.Errorf("stopped %s. The alert goes on, and ends by itself", stage(seen))
+		return "", fmt.Errorf("stopped %s. The test alert remains active and resolves automatically", stage(seen))
 	// The wait did not end at a normal stage: either the API server was unreachable, or a problem with the Application
 	// blocks the alert.
 	case pending != stage(seen):
-		return "", fmt.Errorf("it is not known whether the alert has arrived: %s", pending)
+		return "", fmt.Errorf("could not determine whether the alert arrived: %s", pending)
 	}
 	return "", fmt.Errorf("after %s, %s", timeout, timeoutAdvice(app, seen))
 }
@@ -79,7 +79,7 @@ func stage(seen *v1alpha1.TestAlertStatus) string {
 	case seen.IncidentID == 0:
 		return "waiting for Prometheus and Alertmanager, which take up to 3 minutes"
 	}
-	return fmt.Sprintf("waiting for a notification of incident %d", seen.IncidentID)
+	return fmt.Sprintf("waiting for terdut-server to send a notification for incident %d", seen.IncidentID)
 }
 
 // timeoutAdvice returns the message for a test alert that timed out. It explains how far the alert got and what the
@@ -87,35 +87,36 @@ func stage(seen *v1alpha1.TestAlertStatus) string {
 func timeoutAdvice(app *steward.Application, seen *v1alpha1.TestAlertStatus) string {
 	switch {
 	case seen == nil:
-		return fmt.Sprintf("the operator has not reported on the request: see kubectl terdut doctor -n %s. "+
-			"The operator and its definitions must be as new as this plugin, and the TerdutAlertSource not paused", app.Namespace)
+		return fmt.Sprintf("the operator has not reported on the test alert. Run kubectl terdut doctor -n %s. The "+
+			"operator and its CRDs must be at least as new as this plugin, and the TerdutAlertSource must not be paused",
+			app.Namespace)
 	case seen.Error != "":
-		return "it is not known whether the alert has arrived, so look at the phone. " +
-			"The operator cannot read the incident: " + seen.Error
+		return "it is not known whether the alert arrived, so check your pager. The operator cannot read the incident: " + seen.Error
 	case seen.IncidentID == 0:
-		return fmt.Sprintf("terdut-server shows the operator no incident. If the phone was silent too, see %[4]s,\n"+
-			"and ask the platform team whether\n"+
-			"  Prometheus has the alert %[1]s, and selects PrometheusRule %[2]s/%[3]s\n"+
-			"  Alertmanager has it, neither silenced nor inhibited, and selects AlertmanagerConfig %[2]s/%[3]s\n"+
-			"  the log of Alertmanager shows that it cannot reach terdut-server",
+		return fmt.Sprintf("the operator has not found an incident on terdut-server. If no page arrived either, see "+
+			"%[4]s,\nand ask the platform team to check whether\n"+
+			"  Prometheus shows the alert %[1]s, and selects PrometheusRule %[2]s/%[3]s\n"+
+			"  Alertmanager shows the alert as neither silenced nor inhibited, and selects AlertmanagerConfig %[2]s/%[3]s\n"+
+			"  the Alertmanager log shows errors when connecting to terdut-server",
 			v1alpha1.TestAlertName(app.Name, seen.Requested.Time), app.Namespace, app.Name, resource.Application.Command("status", app))
 	}
-	return fmt.Sprintf("terdut-server has opened incident %d, and notified nobody: check that somebody is on call, "+
-		"that the server has spec.notify.ntfyURL, and the levels in kubectl -n %s get terdutescalationrules -o yaml",
+	return fmt.Sprintf("terdut-server opened incident %d but has not notified anyone. Check that someone is on call "+
+		"and that the TerdutServer sets spec.notify.ntfyURL. To check the escalation levels, run "+
+		"kubectl -n %s get terdutescalationrules -o yaml",
 		seen.IncidentID, app.Namespace)
 }
 
 // outcome describes the notifications that terdut-server sent for the test alert. It returns an error if a notification
 // failed and no other attempt to notify the same user succeeded.
 func outcome(seen *v1alpha1.TestAlertStatus) (string, error) {
-	text := fmt.Sprintf("terdut-server has opened incident %d", seen.IncidentID)
+	text := fmt.Sprintf("terdut-server opened incident %d", seen.IncidentID)
 	if len(seen.Notified) > 0 {
-		text += ", and notified " + names(seen.Notified)
+		text += " and notified " + names(seen.Notified)
 	}
 	failed := slices.DeleteFunc(slices.Clone(seen.NotifyFailed), func(user string) bool { return slices.Contains(seen.Notified, user) })
 	if len(failed) > 0 {
-		return "", fmt.Errorf("%s, but could not notify %s: check the ntfy topic of the user, and spec.notify of the TerdutServer. "+
-			"The timeline of the incident has the cause", text, names(failed))
+		return "", fmt.Errorf("%s, but could not notify %s. Check the user's ntfy topic and spec.notify of the "+
+			"TerdutServer. The incident's timeline shows the cause", text, names(failed))
 	}
 	return text, nil
 }

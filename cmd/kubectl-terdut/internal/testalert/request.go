@@ -28,21 +28,21 @@ func Check(app *steward.Application) error {
 	onCall := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionOnCallReady)
 	switch {
 	case app.DeletionTimestamp != nil:
-		return fmt.Errorf("%s is being deleted, and its alerts with it", app.Name)
+		return fmt.Errorf("%s is being deleted, together with its alerts", app.Name)
 	case app.Spec.OnCall == nil:
-		return fmt.Errorf("%s has no pager to test: add onCall: {} to its spec for the site's Alertmanager, "+
-			"or onCall: {teamRef: {name: TEAM}} for a TerdutTeam", app.Name)
+		return fmt.Errorf("%s does not page anyone because spec.onCall is not set. Add onCall: {} to use the "+
+			"cluster's Alertmanager routing, or onCall: {teamRef: {name: TEAM}} to page a TerdutTeam", app.Name)
 	case v1alpha1.IsOn(app, steward.Domain+"/paused"):
-		return fmt.Errorf("%s is paused, so the operator would add no alert: see kubectl terdut resume -n %s %[1]s",
-			app.Name, app.Namespace)
+		return fmt.Errorf("%s is paused, so the operator would not add the test alert. To resume it, run "+
+			"kubectl terdut resume -n %s %[1]s", app.Name, app.Namespace)
 	case onCall == nil:
-		return fmt.Errorf("the operator has not handled onCall of %s yet: see %s",
+		return fmt.Errorf("the operator has not processed spec.onCall of %s yet. See %s",
 			app.Name, resource.Application.Command("status", app))
 	// With these reasons, the page may be delivered even though the condition is not True.
 	case onCall.Reason == v1alpha1.ReasonOperatorKeyRejected, onCall.Reason == v1alpha1.ReasonNobodyToPage:
 		return nil
 	case onCall.Status != metav1.ConditionTrue:
-		return fmt.Errorf("the alerts of %s reach nobody: %s: %s", app.Name, onCall.Reason, onCall.Message)
+		return fmt.Errorf("the alerts of %s cannot reach anyone (%s): %s", app.Name, onCall.Reason, onCall.Message)
 	}
 	return nil
 }
@@ -53,12 +53,13 @@ func Check(app *steward.Application) error {
 func CheckPath(ctx context.Context, c client.Client, app *steward.Application) error {
 	onCall := meta.FindStatusCondition(app.Status.Conditions, steward.ConditionOnCallReady)
 	if onCall != nil && onCall.Reason == v1alpha1.ReasonNobodyToPage {
-		return fmt.Errorf("an alert of %s may reach nobody: %s: %s\nCorrect that, or try all the same with --force",
+		return fmt.Errorf("an alert of %s may not reach anyone (%s): %s\nFix this problem, or use --force to send "+
+			"the alert anyway",
 			app.Name, onCall.Reason, onCall.Message)
 	}
 	report, err := doctor.Examine(ctx, c, app.Namespace, "")
 	if err != nil {
-		return fmt.Errorf("check the way of the alert, which --force leaves out: %w", err)
+		return fmt.Errorf("check the alert's delivery path (use --force to skip this check): %w", err)
 	}
 	path := []string{
 		"Prometheus", "Alertmanager",
@@ -71,7 +72,8 @@ func CheckPath(ctx context.Context, c client.Client, app *steward.Application) e
 		}
 	}
 	if len(lines) > 0 {
-		return fmt.Errorf("an alert of %s would not arrive:\n%s\nAsk the platform team, or try all the same with --force",
+		return fmt.Errorf("an alert of %s would not be delivered:\n%s\nAsk the platform team for help, or use "+
+			"--force to send the alert anyway",
 			app.Name, strings.Join(lines, "\n"))
 	}
 	return nil

@@ -35,12 +35,12 @@ func AwaitRule(
 	})
 	switch {
 	case pending != "" && ctx.Err() != nil:
-		return errors.New("stopped waiting for the operator. The alert goes on, and ends by itself")
+		return errors.New("stopped waiting for the operator. The test alert remains active and resolves automatically")
 	case pending != "":
-		return fmt.Errorf("after %s, the operator has not written the alert's rule (%s): see %s",
+		return fmt.Errorf("after %s, the operator has not created the alert rule (%s). See %s",
 			timeout, pending, resource.Application.Command("status", app))
 	case err != nil:
-		return fmt.Errorf("the alert is requested, but its rule cannot be read: %w", err)
+		return fmt.Errorf("the test alert was requested, but its PrometheusRule could not be read: %w", err)
 	}
 	return nil
 }

@@ -37,11 +37,11 @@ func TestCheck(t *testing.T) {
 	lockedOut.Status.Conditions[0].Status, lockedOut.Status.Conditions[0].Reason = metav1.ConditionFalse, "OperatorKeyRejected"
 	g.Expect(Check(lockedOut)).To(Succeed())
 	for want, change := range map[string]func(*steward.Application){
-		"add onCall":                         func(app *steward.Application) { app.Spec.OnCall = nil },
-		"terdut resume -n payments shop":     func(app *steward.Application) { app.Annotations[steward.Domain+"/paused"] = "true" },
-		"being deleted":                      func(app *steward.Application) { app.DeletionTimestamp = &metav1.Time{} },
-		"has not handled onCall of shop":     func(app *steward.Application) { app.Status.Conditions = nil },
-		"nobody: ServerDown: tell its owner": func(app *steward.Application) { app.Status.Conditions[0] = serverDown },
+		"Add onCall":                            func(app *steward.Application) { app.Spec.OnCall = nil },
+		"terdut resume -n payments shop":        func(app *steward.Application) { app.Annotations[steward.Domain+"/paused"] = "true" },
+		"being deleted":                         func(app *steward.Application) { app.DeletionTimestamp = &metav1.Time{} },
+		"has not processed spec.onCall of shop": func(app *steward.Application) { app.Status.Conditions = nil },
+		"anyone (ServerDown): tell its owner":   func(app *steward.Application) { app.Status.Conditions[0] = serverDown },
 	} {
 		app := shop()
 		change(app)
@@ -62,7 +62,7 @@ func TestForcePassesNobodyToPage(t *testing.T) {
 	}
 	g.Expect(Check(app)).To(Succeed())
 	g.Expect(CheckPath(t.Context(), clustertest.New(t), app)).
-		To(MatchError(And(ContainSubstring("NobodyToPage: add a level"), ContainSubstring("--force"))))
+		To(MatchError(And(ContainSubstring("(NobodyToPage): add a level"), ContainSubstring("--force"))))
 }
 
 func TestCheckPath(t *testing.T) {
@@ -72,19 +72,19 @@ func TestCheckPath(t *testing.T) {
 		  metadata: {namespace: payments, name: shop, labels: {app.kubernetes.io/managed-by: terdut-operator}}}`)
 	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed(), "without the kind Prometheus, another program may read the rules")
 	c.Serve("monitoring.coreos.com/v1", "Prometheus", "Alertmanager")
-	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("Prometheus: the cluster has none")))
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("Prometheus: not found in the cluster")))
 
 	const prometheus = `{apiVersion: monitoring.coreos.com/v1, kind: Prometheus, metadata: {namespace: payments, name: main},
 		status: {availableReplicas: 1}, spec: `
 	c.Put(prometheus + `{}}`)
-	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("PrometheusRule payments/shop: no Prometheus selects it")))
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("PrometheusRule payments/shop: no Prometheus selects this object")))
 	c.Forbidden = []string{"Prometheus"}
 	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed())
 	c.Forbidden = nil
 	c.Put(prometheus + `{ruleSelector: {}}}`)
-	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("none sends its alerts to an Alertmanager")))
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("no Prometheus sends its alerts to an Alertmanager")))
 	c.Put(prometheus + `{ruleSelector: {}, alerting: {alertmanagers: [{name: main, port: web}]}}}`)
-	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("Alertmanager: the cluster has none")))
+	g.Expect(CheckPath(t.Context(), c, shop())).To(MatchError(ContainSubstring("Alertmanager: not found in the cluster")))
 	c.Put(prometheus + `{ruleSelector: {}, additionalAlertManagerConfigs: {name: central, key: config}}}`)
 	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed(), "the alert needs no kube-state-metrics, and Alertmanager may run elsewhere")
 }
@@ -119,7 +119,7 @@ func TestAwaitRule(t *testing.T) {
 		progress := terminal.New(&strings.Builder{})
 		g.Expect(AwaitRule(t.Context(), c, shop(), begin, time.Minute, progress)).To(Succeed())
 		g.Expect(AwaitRule(t.Context(), c, shop(), begin.Add(time.Hour), time.Minute, progress)).
-			To(MatchError(ContainSubstring("has not written the alert's rule")))
+			To(MatchError(ContainSubstring("has not created the alert rule")))
 	})
 }
 
@@ -135,21 +135,21 @@ func TestAwait(t *testing.T) {
 		unread           error
 		wantOutput, fail string
 	}{
-		"notified":       {seen: &seen{Requested: at, IncidentID: 7, Notified: alice}, wantOutput: "incident 7, and notified alice"},
+		"notified":       {seen: &seen{Requested: at, IncidentID: 7, Notified: alice}, wantOutput: "incident 7 and notified alice"},
 		"second attempt": {seen: &seen{Requested: at, IncidentID: 7, Notified: alice, NotifyFailed: alice}, wantOutput: "notified alice"},
 		"one has failed": {
 			seen: &seen{Requested: at, IncidentID: 7, Notified: alice, NotifyFailed: []string{"bob"}},
 			fail: "notified alice, but could not notify bob",
 		},
-		"nobody on call":  {seen: &seen{Requested: at, IncidentID: 7}, fail: "incident 7, and notified nobody"},
-		"no incident":     {seen: &seen{Requested: at}, fail: "Prometheus has the alert TestAlert-shop-091200"},
-		"server refuses":  {seen: &seen{Requested: at, Error: "403"}, fail: "it is not known whether the alert has arrived"},
+		"nobody on call":  {seen: &seen{Requested: at, IncidentID: 7}, fail: "incident 7 but has not notified anyone"},
+		"no incident":     {seen: &seen{Requested: at}, fail: "Prometheus shows the alert TestAlert-shop-091200"},
+		"server refuses":  {seen: &seen{Requested: at, Error: "403"}, fail: "it is not known whether the alert arrived"},
 		"no operator":     {fail: "the operator has not reported"},
 		"an earlier test": {seen: &seen{IncidentID: 6, Notified: alice}, fail: "the operator has not reported"},
 		"replaced":        {app: replaced, fail: "replaced or removed"},
 		"no connection": {
 			unread: errors.New("connection refused"),
-			fail:   "has arrived: the API server does not answer: connection refused",
+			fail:   "arrived: the API server is not responding: connection refused",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
