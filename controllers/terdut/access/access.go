@@ -92,7 +92,8 @@ func (r *Resolver) resolveServer(ctx context.Context, team *v1alpha1.TerdutTeam)
 	// servers exist in other namespaces.
 	case !allowed && key.Namespace != team.Namespace:
 		return nil, status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonRefNotPermitted,
-			"TerdutServer %s does not exist or does not admit namespace %q: ask its owner to add the namespace to spec.allowedTeams",
+			"TerdutServer %s does not exist or does not admit namespace %q. Ask the server's owner to add the "+
+				"namespace to spec.allowedTeams",
 			key, team.Namespace)
 	// The team was already created on this server, so serverRef can no longer be changed. Do not suggest correcting it.
 	case server == nil && record.Of(team) != nil:
@@ -129,7 +130,8 @@ func (r *Resolver) resolveTeam(ctx context.Context, member record.Resource) (*Ta
 	// for the rename before creating any object in the team. A resource whose object is already in the team does not
 	// have to wait.
 	if recorded == nil || (record.IsUnnamed(team) && !record.IsIn(member, team)) {
-		return nil, waiting(v1alpha1.ReasonWaitingForTeam, "TerdutTeam %q has no team on the server yet", key.Name)
+		return nil, waiting(v1alpha1.ReasonWaitingForTeam, "the team of TerdutTeam %q has not been created on the "+
+			"server yet", key.Name)
 	}
 	at.TeamID, at.Team = recorded.ID, recorded
 	// The cached list of teams may predate the creation of this team. If the team is not in it, request the list again.

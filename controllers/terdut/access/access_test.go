@@ -73,9 +73,9 @@ func TestResolve(t *testing.T) {
 	f.Must(err)
 	f.Expect(at.Place()).To(Equal(record.PlaceOf(ops)))
 	refuses("typo", "does not exist in this namespace")
-	refuses("new", "has no team on the server yet")
+	refuses("new", "has not been created on the server yet")
 	refuses("deleted", "is being deleted")
-	refuses("lost", "is not on the server any more")
+	refuses("lost", "no longer exists on the server")
 
 	f.Server.Spec.AllowedTeams.Namespaces.From = v1alpha1.FromSame
 	f.Update(f.Server)

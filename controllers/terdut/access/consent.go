@@ -37,8 +37,9 @@ func CheckSelector(server *v1alpha1.TerdutServer) error {
 	allowed := server.Spec.AllowedTeams.Namespaces
 	if _, err := metav1.LabelSelectorAsSelector(allowed.Selector); err != nil && allowed.From == v1alpha1.FromSelector {
 		return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonInvalid,
-			"spec.allowedTeams.namespaces.selector is invalid, and admits no namespace: correct its keys, operators and values. "+
-				"A label value has at most 63 letters, digits, dashes, underscores and dots, and no slash")
+			"spec.allowedTeams.namespaces.selector is invalid, so it does not match any namespace. Correct its keys, "+
+				"operators and values. A label value can contain at most 63 letters, digits, dashes, underscores and "+
+				"dots, and cannot contain a slash")
 	}
 	return nil
 }

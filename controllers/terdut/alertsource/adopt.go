@@ -25,9 +25,9 @@ func (m *member) Adopt(ctx context.Context, o remote.Object) error {
 	ref := m.source.Spec.ExistingKeySecretRef
 	if ref == nil {
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyUnknown,
-			"the team has an integration %q already, and the server does not show its key again: "+
-				"name a Secret with its url and key in spec.existingKeySecretRef, choose another name, "+
-				"or delete the integration on the server", o.Name)
+			"the team already has an integration named %q, and its key cannot be retrieved from the server. To adopt "+
+				"it, set spec.existingKeySecretRef to a Secret that contains its url and key. Otherwise choose "+
+				"another name, or delete the integration on the server", o.Name)
 	}
 	// The operator does not watch the user's Secret, so poll for changes to it.
 	m.w.RequeueAfter(time.Minute)
@@ -58,16 +58,18 @@ func (m *member) readExistingKey(ctx context.Context, name string) (address, key
 	switch {
 	case err != nil:
 		return "", "", status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonSecretNotFound,
-			"spec.existingKeySecretRef: Secret %q does not exist: create it with url and key of the integration", name)
+			"spec.existingKeySecretRef: Secret %q does not exist. Create it with the url and key of the integration", name)
 	case address == "" || key == "":
 		return "", "", status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonSecretKeyMissing,
-			"spec.existingKeySecretRef: Secret %q needs the keys %q and %q", name, v1alpha1.URLKey, v1alpha1.KeyKey)
+			"spec.existingKeySecretRef: Secret %q must contain the keys %q and %q", name, v1alpha1.URLKey, v1alpha1.KeyKey)
 	case parseErr != nil || u.User != nil || secrets.IsMalformed(key):
 		return "", "", status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
-			"spec.existingKeySecretRef: Secret %q has no usable URL and key: copy them as the server has shown them", name)
+			"spec.existingKeySecretRef: the URL or the key in Secret %q is malformed. Copy both exactly as the "+
+				"server displayed them", name)
 	case !terdut.HasKey(address, key):
 		return "", "", status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
-			"spec.existingKeySecretRef: the URL in Secret %q does not match its key: copy both as the server has shown them", name)
+			"spec.existingKeySecretRef: the URL in Secret %q does not match the key in that Secret. Copy both "+
+				"exactly as the server displayed them", name)
 	}
 	return address, key, nil
 }
@@ -81,8 +83,8 @@ func (m *member) tryExistingKey(ctx context.Context, name, address, key string) 
 		return nil
 	case terdut.WebhookRejected:
 		return status.Stalled(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonKeyRejected,
-			"spec.existingKeySecretRef: the server rejects the key in Secret %q: copy URL and key again, "+
-				"or delete the integration on the server to get a new key", name)
+			"spec.existingKeySecretRef: the server rejects the key in Secret %q. Copy the URL and key again, or "+
+				"delete the integration on the server so that the operator creates a new one", name)
 	case terdut.WebhookUnknown:
 		// The test was inconclusive, so check below whether the server is up.
 	}
@@ -90,6 +92,6 @@ func (m *member) tryExistingKey(ctx context.Context, name, address, key string) 
 		return err
 	}
 	m.w.Warning(v1alpha1.EventAdopted,
-		"the key in Secret %q could not be checked: send an alert to the new URL before you rely on it", name)
+		"the key in Secret %q could not be checked. Send a test alert to the new webhook URL before you rely on it", name)
 	return nil
 }

@@ -74,14 +74,15 @@ type member struct {
 // Sync brings the integration on the server and its webhook Secret to the desired state. It also updates the status
 // with the progress of a test alert, if one was requested.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
-	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
+	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
+		"the team exists on the server")
 	if err := m.syncIntegration(ctx); err != nil {
 		return []metav1.Condition{resolved}, err
 	}
 	m.observeTestAlert(ctx)
 	m.warnOfWebhookForm()
 	m.warnOfOlderKey()
-	const message = "the integration is on the server, and its key in the Secret"
+	const message = "the integration exists on the server, and its key is stored in the Secret"
 	return []metav1.Condition{resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, message)}, nil
 }
 
@@ -91,8 +92,9 @@ func (m *member) warnOfWebhookForm() {
 	if !m.isUntestable {
 		return
 	}
-	checksAreOff := warning.Hint("the webhook's URL has an unexpected form, so two checks are off: the operator notices neither " +
-		"a wrong key at adoption nor a server that refuses alerts. To turn them on, see docs/on-call/real-server.md")
+	checksAreOff := warning.Hint("the webhook URL has an unexpected format, so two checks are disabled. The operator " +
+		"cannot detect a wrong key when it adopts an integration, or a server that rejects alerts. To enable the " +
+		"checks, see docs/on-call/real-server.md")
 	m.w.Warn(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer, checksAreOff)
 }
 

@@ -12,13 +12,13 @@ import (
 
 func TestWebhookOfAnotherFormSaysThatItsGuardsAreOff(t *testing.T) {
 	f := withSource(terduttest.New(t))
-	f.Expect(f.syncedMessage()).NotTo(ContainSubstring("two checks are off"))
+	f.Expect(f.syncedMessage()).NotTo(ContainSubstring("two checks are disabled"))
 
 	base := terduttest.New(t)
 	differences.WebhookPath.Install(base.Remote)
 	f = withSource(base)
 	message := f.syncedMessage()
-	f.Expect(message).To(And(ContainSubstring("two checks are off"), Not(ContainSubstring(f.key()))))
+	f.Expect(message).To(And(ContainSubstring("two checks are disabled"), Not(ContainSubstring(f.key()))))
 	f.Expect(conditiontext.Warnings(message)).To(HaveLen(1))
 	f.Expect(f.sync()).To(Equal(isReady))
 	f.Expect(f.syncedMessage()).To(Equal(message))

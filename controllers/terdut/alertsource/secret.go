@@ -46,7 +46,8 @@ func (m *member) secret(ctx context.Context, name string, live bool) (*corev1.Se
 		return nil, nil
 	}
 	return nil, status.Conflict(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-		"Secret %q exists and does not belong to this resource: delete it, or name another one in spec.webhookSecretName", name)
+		"Secret %q already exists and does not belong to this TerdutAlertSource. Delete the Secret, or set "+
+			"spec.webhookSecretName to another name", name)
 }
 
 // isOurs reports whether a Secret belongs to this alert source, which may therefore write to it. Normally the Secret's
@@ -106,7 +107,7 @@ func (m *member) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
 		return m.outbox.Write(ctx, nil, m.emptySecret(m.secretName()))
 	case secret.DeletionTimestamp != nil:
 		return nil, status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonProgressing,
-			"Secret %q is being deleted: it is created again when it is gone", secret.Name)
+			"Secret %q is being deleted. The operator will recreate it when the deletion has finished", secret.Name)
 	}
 	return secret, nil
 }
@@ -116,7 +117,8 @@ func (m *member) prepareSecret(ctx context.Context) (*corev1.Secret, error) {
 func (m *member) publish(ctx context.Context, secret *corev1.Secret, o remote.Object, address, key string) error {
 	if old := string(secret.Data[v1alpha1.KeyKey]); old != key && (old != "" || m.source.Status.WebhookURLSecretRef != nil) {
 		m.w.Warning(v1alpha1.EventRotated,
-			"the webhook has a new URL and key (integration %d): whatever sends alerts must read Secret %q again", o.ID, secret.Name)
+			"the webhook has a new URL and key (integration %d). Every system that sends alerts to it must reload "+
+				"Secret %q", o.ID, secret.Name)
 	}
 	owner := secrets.KeyOwner{ID: o.ID, CreatedAt: o.CreatedAt}
 	return m.outbox.WriteKey(ctx, m.source, secret, m.withKey(secret.Name, owner, address, key))

@@ -115,7 +115,8 @@ func (c *Clients) For(ctx context.Context, server *v1alpha1.TerdutServer) (*Serv
 		return nil, err
 	case at == nil:
 		return nil, status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForServer,
-			"the operator has no key for TerdutServer %s/%s: see its condition Bootstrapped", server.Namespace, server.Name)
+			"the operator has no API key for TerdutServer %s/%s. Check the Bootstrapped condition of that TerdutServer",
+			server.Namespace, server.Name)
 	}
 	wait := at.limits.wait(c.Now())
 	switch {
@@ -252,7 +253,8 @@ func (c *Clients) roots(ctx context.Context, server *v1alpha1.TerdutServer) (*x5
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(secret.Data[key]) {
 		return nil, status.Waiting(v1alpha1.ConditionAvailable, v1alpha1.ReasonSecretKeyMissing,
-			"spec.external.caSecretRef: key %q of Secret %q has no PEM certificate: set it", key, name)
+			"spec.external.caSecretRef: key %q of Secret %q does not contain a PEM certificate. Store the CA "+
+				"certificate under that key", key, name)
 	}
 	return pool, nil
 }

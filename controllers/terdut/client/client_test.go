@@ -311,21 +311,21 @@ func TestExplain(t *testing.T) {
 		reason, message string
 		stalled, outage bool
 	}{
-		"404":          {respondWith(404, `{"error":"no team"}`), v1alpha1.ReasonUnexpectedAnswer, "do it: PUT /api/teams/{}: not found (404): no team", false, false},
+		"404":          {respondWith(404, `{"error":"no team"}`), v1alpha1.ReasonUnexpectedAnswer, "cannot do it: PUT /api/teams/{}: not found (404): no team", false, false},
 		"409":          {respondWith(409, `{"error":"exists"}`), v1alpha1.ReasonNameConflict, "in use on the server: exists", true, false},
-		"422":          {respondWith(422, `{"error":"bad name"}`), v1alpha1.ReasonInvalid, "refuses it: bad name", true, false},
-		"400":          {respondWith(400, `{"error":"bad"}`), v1alpha1.ReasonInvalid, "refuses it: bad", true, false},
+		"422":          {respondWith(422, `{"error":"bad name"}`), v1alpha1.ReasonInvalid, "rejected the request: bad name", true, false},
+		"400":          {respondWith(400, `{"error":"bad"}`), v1alpha1.ReasonInvalid, "rejected the request: bad", true, false},
 		"401":          {respondWith(401, `{"error":"secret"}`), v1alpha1.ReasonKeyRejected, "rejects the operator's key", false, true},
 		"403":          {respondWith(403, `{"error":"no admin"}`), v1alpha1.ReasonUnexpectedAnswer, "(403): no admin", false, false},
-		"429":          {respondWith(429, `{"error":"secret"}`), v1alpha1.ReasonRateLimited, "asks to wait", false, false},
-		"500":          {respondWith(500, `{"error":"x"}`), v1alpha1.ReasonServerUnreachable, "fails (500)", false, false},
+		"429":          {respondWith(429, `{"error":"secret"}`), v1alpha1.ReasonRateLimited, "is rate limiting requests", false, false},
+		"500":          {respondWith(500, `{"error":"x"}`), v1alpha1.ReasonServerUnreachable, "server error (HTTP 500)", false, false},
 		"502":          {respondWith(502, "<h1>secret</h1>"), v1alpha1.ReasonServerUnreachable, "it is unavailable", false, true},
 		"page":         {respondWith(200, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "PUT /api/teams/{}: the server does not have this route (200)", false, false},
 		"page for 404": {respondWith(404, "<h1>secret</h1>"), v1alpha1.ReasonUnexpectedAnswer, "unexpected answer (404)", false, false},
 		"refused":      {failWith(dial(syscall.ECONNREFUSED)), v1alpha1.ReasonServerUnreachable, "connection failed", false, true},
 		"no name":      {failWith(dial(&net.DNSError{Name: "x", Server: "10.0.0.10"})), v1alpha1.ReasonServerUnreachable, "its name cannot be resolved", false, true},
-		"time-out":     {failWith(dial(context.DeadlineExceeded)), v1alpha1.ReasonServerUnreachable, "time-out", false, true},
-		"address":      {failWith(dial(&blockedAddressError{"a loopback address"})), v1alpha1.ReasonAddressRefused, "leads to a loopback address", true, false},
+		"time-out":     {failWith(dial(context.DeadlineExceeded)), v1alpha1.ReasonServerUnreachable, "timed out", false, true},
+		"address":      {failWith(dial(&blockedAddressError{"a loopback address"})), v1alpha1.ReasonAddressRefused, "resolves to a loopback address", true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			api, err := clients(&stub{respond: c.respond}).With(t.Context(), server, "k")

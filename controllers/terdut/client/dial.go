@@ -16,7 +16,7 @@ type blockedAddressError struct{ what string }
 
 // Error implements error. The message omits the resolved IP address, because a user who may set the server's URL is not
 // necessarily allowed to learn that address.
-func (e *blockedAddressError) Error() string { return "the server's name leads to " + e.what }
+func (e *blockedAddressError) Error() string { return "the server's host name resolves to " + e.what }
 
 // metadataAddresses lists the addresses of cloud metadata services that are outside the link-local ranges.
 var metadataAddresses = []netip.Addr{

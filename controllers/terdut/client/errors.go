@@ -36,14 +36,15 @@ func explainNoResponse(err error, doing string) *status.Error {
 	switch {
 	case errors.As(err, &blocked):
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonAddressRefused,
-			"%s: %s, which the operator never calls: correct the server's URL", doing, blocked).Because(err)
+			"cannot %s because %s, and the operator does not allow connections to that address. Correct the server's URL",
+			doing, blocked).Because(err)
 	case errors.Is(err, terdutapi.ErrCertificate):
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
-			"%s: the server's certificate is not trusted: "+
-				"name its certificate authority in spec.external.caSecretRef, or correct the certificate", doing).Because(err)
+			"cannot %s because the server's certificate is not trusted. Set spec.external.caSecretRef of the "+
+				"TerdutServer to a Secret with the CA certificate, or correct the server's certificate", doing).Because(err)
 	}
 	e := status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
-		"the server does not answer: %s", noResponseCause(err)).Because(err)
+		"the server is not responding: %s", noResponseCause(err)).Because(err)
 	e.Outage = true
 	return e
 }
@@ -55,11 +56,11 @@ func noResponseCause(err error) string {
 	var timeout net.Error
 	switch {
 	case errors.Is(err, errUnavailable):
-		return "it is unavailable"
+		return "it is unavailable (HTTP 502, 503 or 504)"
 	case errors.As(err, &dns):
 		return "its name cannot be resolved"
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &timeout) && timeout.Timeout():
-		return "time-out"
+		return "the request timed out"
 	}
 	return "connection failed"
 }
@@ -72,16 +73,18 @@ func explainResponse(e *terdutapi.Error, sent specContent, doing string) *status
 		out = explainRejection(e, sent, doing)
 	case errors.Is(e, terdutapi.ErrUnauthorized):
 		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonKeyRejected,
-			"%s: the server rejects the operator's key: see the TerdutServer", doing)
+			"cannot %s because the server rejects the operator's key. Check the status of the TerdutServer", doing)
 		out.Outage = true
 	case errors.Is(e, terdutapi.ErrRateLimited):
-		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonRateLimited, "%s: the server asks to wait", doing)
+		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonRateLimited,
+			"cannot %s because the server is rate limiting requests. The operator will retry", doing)
 		out.After = 30 * time.Second
 	case e.Status >= http.StatusBadGateway && e.Status <= http.StatusGatewayTimeout:
 		out = explainNoResponse(errUnavailable, doing)
 	case errors.Is(e, terdutapi.ErrUnavailable):
 		out = status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonServerUnreachable,
-			"%s: %s %s: the server fails (%d): see its log", doing, e.Method, e.Path, e.Status)
+			"cannot %s because %s %s failed with a server error (HTTP %d). Check the server's log",
+			doing, e.Method, e.Path, e.Status)
 	default:
 		out = unexpected(doing, e)
 	}
@@ -93,7 +96,8 @@ func explainResponse(e *terdutapi.Error, sent specContent, doing string) *status
 
 func unexpected(doing string, err error) *status.Error {
 	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
-		"%s: %v: is this a terdut-server, and new enough? "+status.CheckServer, doing, err)
+		"cannot %s: %v. Check that the server is a terdut-server and that its version is recent enough. "+
+			status.CheckServer, doing, err)
 }
 
 // NotOffered reports whether a call failed because the server does not implement the endpoint. A 404 with a JSON body
@@ -122,5 +126,6 @@ var ErrTeamMissing = errors.New("the team is not on the server")
 // longer exists on the server.
 func TeamMissing(team int64) error {
 	return status.Waiting(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonWaitingForTeam,
-		"team %d is not on the server any more: its TerdutTeam creates it again, or says why not", team).Because(ErrTeamMissing)
+		"team %d no longer exists on the server. The operator will recreate it, or report why it cannot in the "+
+			"status of the TerdutTeam", team).Because(ErrTeamMissing)
 }

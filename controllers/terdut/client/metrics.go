@@ -13,7 +13,7 @@ import (
 // Requests is a histogram of the duration of all requests to terdut-servers. It is exposed with the manager's metrics.
 var Requests = prometheus.NewHistogramVec(prometheus.HistogramOpts{
 	Name:    "terdut_operator_server_request_duration_seconds",
-	Help:    "Requests to terdut-servers, by their status code, or \"none\" without an answer.",
+	Help:    "Duration of requests to terdut-servers, by HTTP status code. The code is \"none\" if there was no response.",
 	Buckets: []float64{.01, .05, .1, .5, 1, callTimeout.Seconds()},
 }, []string{"namespace", "name", "code"})
 

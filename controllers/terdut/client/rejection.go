@@ -74,16 +74,18 @@ func explainRejection(e *terdutapi.Error, sent specContent, doing string) *statu
 		return unexpected(doing, e)
 	case errors.Is(e, terdutapi.ErrConflict) && sent == nameOfSpec:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-			"%s: the name is in use on the server%s: choose another name", doing, detail)
+			"cannot %s because the name is already in use on the server%s. Choose another name", doing, detail)
 	case isInvalid && sent != nothingOfSpec:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid,
-			"%s: the server refuses it%s: remove the cause in the spec or on the server. The operator tries again at each resync, "+
-				"and when the annotation %s changes. The server may also expect another request. "+status.CheckServer,
+			"cannot %s because the server rejected the request%s. Correct the problem in the spec or on the server. "+
+				"The operator retries at each resync, and when the %s annotation changes. It is also possible that "+
+				"the server expects a different request format. "+status.CheckServer,
 			doing, detail, v1alpha1.AnnotationReconcile)
 	case isInvalid && e.Method != http.MethodDelete:
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonInvalid,
-			"%s: the server refuses it%s. It may expect another request. "+status.CheckServer, doing, detail)
+			"cannot %s because the server rejected the request%s. The server may expect a different request format. "+
+				status.CheckServer, doing, detail)
 	}
 	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
-		"%s: %v: remove the cause on the server. "+status.CheckServer, doing, e)
+		"cannot %s: %v. Correct the problem on the server. "+status.CheckServer, doing, e)
 }

@@ -67,7 +67,8 @@ type member struct {
 // Sync creates or replaces the dead man's switch on the server so that it matches the spec. It then deletes any
 // switches that are left over from a replacement.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
-	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
+	resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
+		"the team exists on the server")
 	err := remote.Reconcile(ctx, m.w, m.sw, m)
 	if err == nil {
 		err = m.deleteSurplus(ctx)
@@ -76,10 +77,10 @@ func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 		return []metav1.Condition{resolved}, err
 	}
 	m.sw.Status.Applied = new(specOf(m.sw))
-	message := "the switch on the server is as the spec asks"
+	message := "the dead man's switch on the server matches the spec"
 	if terdut.NeedsQuotes(m.sw.Spec.Matcher) {
-		message += ". A value of its matcher needs quotes, which the server may not understand: " +
-			"the switch may then never fire, so test it, or match another label"
+		message += ". A value in spec.matcher requires quotes, which the server might not support. In that case the " +
+			"switch would never fire, so test the switch or match a different label"
 	}
 	return []metav1.Condition{resolved, status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, message)}, nil
 }
@@ -186,7 +187,8 @@ func (m *member) Create(ctx context.Context, _ string) (remote.Object, error) {
 	case made != nil:
 		m.sw.Status.Applied = &spec
 	case m.standIn != nil && explained:
-		failure.Message += fmt.Sprintf(". Meanwhile the switch %q does its work", m.standIn.Name)
+		failure.Message += fmt.Sprintf(". In the meantime, the temporary dead man's switch %q is active in its place",
+			m.standIn.Name)
 	case errors.Is(err, terdutapi.ErrInvalid) && previous != nil && *previous != spec:
 		restored, previousErr := m.at.CreateSwitch(ctx, m.at.TeamID, request(*previous))
 		return m.object(restored), errors.Join(err, previousErr)

@@ -100,7 +100,7 @@ func TestNeedlessQuotesAreReplacedOnce(t *testing.T) {
 
 func TestStoredSwitchStays(t *testing.T) {
 	for matcher, says := range map[string]string{
-		`a=b`: "as the spec asks$", `a=b, c=d`: "as the spec asks$", `a="b,c"`: "may then never fire",
+		`a=b`: "matches the spec$", `a=b, c=d`: "matches the spec$", `a="b,c"`: "would never fire",
 	} {
 		terduttest.Run(t, matcher, func(f *terduttest.Fixture) {
 			sw := sentAsWritten(f, f.Team("ops").Status.TeamID, matcher)

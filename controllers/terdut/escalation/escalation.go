@@ -58,12 +58,15 @@ func (*member) Grace() time.Duration { return 0 }
 // Sync replaces the team's escalation policy on the server if it differs from the rule's spec.
 func (m *member) Sync(ctx context.Context) ([]metav1.Condition, error) {
 	if err := m.syncPolicy(ctx); err != nil {
-		resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team is on the server")
+		resolved := status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
+			"the team exists on the server")
 		return []metav1.Condition{resolved}, err
 	}
 	return []metav1.Condition{
-		status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved, "the team and all users are on the server"),
-		status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the escalation policy on the server is as the spec asks"),
+		status.True(v1alpha1.ConditionReferencesResolved, v1alpha1.ReasonResolved,
+			"the team and all users exist on the server"),
+		status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync,
+			"the escalation policy on the server matches the spec"),
 	}, nil
 }
 
@@ -87,7 +90,8 @@ func (m *member) checkPrecedence(ctx context.Context) error {
 		if other.UID != m.rule.UID && precedes(other, m.rule, m.at.Team) {
 			m.Store(remote.State{})
 			return status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonWaitingForRule,
-				"TerdutEscalationRule %q has the policy of team %q: delete one of the two", other.Name, m.rule.Spec.TeamRef.Name)
+				"TerdutEscalationRule %q takes precedence for the escalation policy of team %q. A team can only use "+
+					"one rule, so delete either that rule or this one", other.Name, m.rule.Spec.TeamRef.Name)
 		}
 	}
 	return err
@@ -161,7 +165,7 @@ func (m *member) replace(ctx context.Context) error {
 		return err
 	}
 	if m.w.IsApplied() {
-		m.w.Warning(v1alpha1.EventDriftCorrected, "the escalation policy was changed on the server: restored it")
+		m.w.Warning(v1alpha1.EventDriftCorrected, "restored the escalation policy, which had been changed on the server")
 	} else {
 		m.w.Event(v1alpha1.EventUpdated, "set the escalation policy of team %d", m.at.TeamID)
 	}

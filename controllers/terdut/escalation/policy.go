@@ -64,7 +64,8 @@ func checkReadable(policy *terdutapi.EscalationPolicy) error {
 		return nil
 	}
 	return status.Unknown(v1alpha1.ConditionSynced, v1alpha1.ReasonUnexpectedAnswer,
-		"%s: a level lacks the property %q, so the team's policy is left as it is. "+status.CheckServer,
+		"the response to %s contains an escalation level without the property %q, so the operator leaves the team's "+
+			"policy unchanged. "+status.CheckServer,
 		wire.Masked(wire.GetEscalation), wire.EscalationLevelTimeout)
 }
 

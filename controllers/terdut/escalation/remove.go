@@ -101,7 +101,8 @@ func (m *member) hasOwnPolicy(ctx context.Context) (bool, error) {
 	if len(terdut.PolicyDiff(&desired, observed)) == 0 {
 		return true, nil
 	}
-	m.w.Warning(v1alpha1.EventOrphaned, "the escalation policy of team %d stays: this rule was never applied to that team", m.at.TeamID)
+	m.w.Warning(v1alpha1.EventOrphaned, "the escalation policy of team %d is left on the server because this rule "+
+		"was never applied to that team", m.at.TeamID)
 	return false, nil
 }
 

@@ -36,17 +36,18 @@ const (
 
 // orphanedBecause maps each reason for skipping a cleanup to its explanation in the Orphaned Event.
 var orphanedBecause = map[string]string{
-	forceOrphan:       "it or its TerdutServer has the annotation force-orphan",
-	crdDeleted:        "its CRD is being deleted",
-	teamGone:          "its TerdutTeam is gone, and its status does not name the server",
-	serverGone:        "its TerdutServer is gone",
-	serverTerminating: "the namespace of its TerdutServer is being deleted, and the server does not answer",
+	forceOrphan:       "the resource or its TerdutServer has the force-orphan annotation",
+	crdDeleted:        "the resource's CRD is being deleted",
+	teamGone:          "its TerdutTeam no longer exists and its status does not identify the server",
+	serverGone:        "its TerdutServer no longer exists",
+	serverTerminating: "the namespace of its TerdutServer is being deleted and the server is not responding",
 }
 
 // Released is a metric that counts the custom resources whose finalizer was removed without deleting their objects from
 // the server.
 var Released = prometheus.NewCounterVec(prometheus.CounterOpts{
-	Name: "terdut_released_without_cleanup_total", Help: "Resources that were deleted while their objects stay on the server.",
+	Name: "terdut_released_without_cleanup_total", Help: "Number of resources that were deleted without removing " +
+		"their objects from terdut-server.",
 }, []string{"kind", "reason"})
 
 // CleanUp is a function that deletes a custom resource's objects from the given team or server.
@@ -85,7 +86,8 @@ func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, 
 		return err
 	}
 	if orphaned != "" {
-		w.Warning(v1alpha1.EventOrphaned, "what this resource made on the server stays there: %s", orphanedBecause[orphaned])
+		w.Warning(v1alpha1.EventOrphaned, "the objects that this resource created are left on the server because %s",
+			orphanedBecause[orphaned])
 		Released.WithLabelValues(record.KindOf(resource), orphaned).Inc()
 	}
 	return w.RemoveFinalizer(ctx)

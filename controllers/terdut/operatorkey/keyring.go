@@ -202,7 +202,8 @@ func (k *Keeper) read(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 	if err = k.write(ctx, server, ring); err != nil {
 		return nil, err
 	}
-	w.Warning(v1alpha1.EventCreated, "somebody deleted Secret %q with the operator's key: created it again", ring.name.Name)
+	w.Warning(v1alpha1.EventCreated, "recreated Secret %q, which contains the operator's API key, because it had "+
+		"been deleted", ring.name.Name)
 	return ring, nil
 }
 
@@ -252,8 +253,9 @@ func (k *Keeper) write(ctx context.Context, server *v1alpha1.TerdutServer, ring 
 
 func notWritable(ring *keyring) error {
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonNameConflict,
-		"Secret %q belongs to another controller or is immutable, and the server rejects its key: "+
-			"put a valid key into it, or let the operator have a Secret of this name", ring.name.Name)
+		"the server rejects the API key in Secret %q, and the operator cannot replace the key because the Secret is "+
+			"immutable or belongs to another controller. Store a valid key in the Secret, or let the operator manage "+
+			"a Secret with this name", ring.name.Name)
 }
 
 // Restore recreates the Secret with the operator's API key if it has been deleted. It also migrates the Secrets that

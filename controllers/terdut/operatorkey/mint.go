@@ -40,12 +40,12 @@ func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 		return nil, unusableKey(err.Error())
 	}
 	if made == nil {
-		return nil, terdut.Explain(err, "create a key")
+		return nil, terdut.Explain(err, "create an API key")
 	}
 	// If the new key cannot be verified right now, keep it anyway. If the server rejects it later, the operator can
 	// fall back to the previous key.
 	if accepted, tryErr := k.try(ctx, server, made.key); tryErr == nil && !accepted {
-		rejected := unusableKey(wire.ListTeams + `: the server rejects the "key" that it has just created`)
+		rejected := unusableKey(wire.ListTeams + ` rejected the "key" value that the server had just created`)
 		return nil, errors.Join(rejected, k.revoke(ctx, server, with, made.retire(k.Now())))
 	}
 	return made, nil
@@ -54,7 +54,8 @@ func (k *Keeper) mint(ctx context.Context, w *status.Writer, server *v1alpha1.Te
 // unusableKey returns the error for a key that the server has created, and that the operator cannot use.
 func unusableKey(problem string) error {
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
-		"create a key: %s. "+status.CheckServer+". The operator tries again when the spec or the annotation %s changes",
+		"cannot create a usable API key: %s. "+status.CheckServer+
+			". The operator retries when the spec or the %s annotation changes",
 		problem, v1alpha1.AnnotationReconcile)
 }
 
@@ -99,7 +100,8 @@ func createAccountKey(ctx context.Context, api *terdutapi.Client, name string, c
 	}
 	if account == nil {
 		return nil, status.Unknown(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
-			"create a key: %v, but %s lists no account %q. "+status.CheckServer, conflict, wire.ListServiceAccounts, name).Because(conflict)
+			"cannot create an API key: %v, but the response to %s does not contain the service account %q. "+
+				status.CheckServer, conflict, wire.ListServiceAccounts, name).Because(conflict)
 	}
 	return addKey(ctx, api, account)
 }

@@ -119,7 +119,8 @@ func (k *Keeper) withdraw(
 		return nil
 	}
 	if slices.ContainsFunc(surplus, func(one *corev1.Secret) bool { return secrets.Key(one) == ring.key }) {
-		return k.renew(ctx, w, server, ring, 0, "a namespace that had a copy of it is not permitted any more")
+		return k.renew(ctx, w, server, ring, 0, "a namespace that had a copy of the previous key is no longer "+
+			"entitled to it")
 	}
 	ring.endGrace(k.Now())
 	return k.write(ctx, server, ring)
@@ -165,13 +166,15 @@ func (k *Keeper) mirror(
 		return applied, err
 	case apierrors.IsConflict(err):
 		w.Warning(v1alpha1.ReasonApplyFailed,
-			"namespace %q gets no copy of the operator's key: it has another Secret %q", *want.Namespace, *want.Name)
+			"cannot copy the operator's API key to namespace %q because a different Secret named %q already exists there",
+			*want.Namespace, *want.Name)
 	case err != nil:
 		w.Warning(v1alpha1.ReasonApplyFailed,
-			"namespace %q gets no copy of the operator's key: %s", *want.Namespace, status.Shorten(err.Error()))
+			"cannot copy the operator's API key to namespace %q: %s", *want.Namespace, status.Shorten(err.Error()))
 	case live == nil:
 		w.Warning(v1alpha1.EventCredentialsMirrored,
-			"namespace %q has a copy of the operator's key: whoever reads Secret %q is an administrator of the whole server",
+			"copied the operator's API key to namespace %q. Anyone who can read Secret %q there has administrator "+
+				"access to the whole server",
 			*want.Namespace, *want.Name)
 	}
 	return applied, nil

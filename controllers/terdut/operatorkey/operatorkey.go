@@ -89,7 +89,8 @@ func (k *Keeper) Ensure(ctx context.Context, w *status.Writer, server *v1alpha1.
 	}
 	if ring.source == sourceProvided {
 		return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonSharedIdentity,
-			"the operator uses the administrator's key that it was given, because the server offers no way to create its own"), nil
+			"the operator uses the provided administrator API key because the server does not support creating a "+
+				"separate key for the operator"), nil
 	}
 	return status.True(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapped,
 		fmt.Sprintf("the operator's key is in Secret %q", ring.name.Name)), nil
@@ -107,7 +108,7 @@ func (k *Keeper) try(ctx context.Context, server *v1alpha1.TerdutServer, key str
 	if _, err = api.ListTeams(ctx); keyRejected(err) {
 		return false, nil
 	}
-	return err == nil, terdut.Explain(err, "check a key")
+	return err == nil, terdut.Explain(err, "check an API key")
 }
 
 // keyRejected reports whether a request failed because its API key was rejected or could not be used.
@@ -171,7 +172,7 @@ func (k *Keeper) fromAdministrator(ctx context.Context, w *status.Writer, server
 	}
 	if !accepted {
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
-			"%s: the server rejects the key in Secret %q: replace it by the API key of an administrator", field, ref.Name)
+			"%s: the server rejects the key in Secret %q. Replace it with the API key of an administrator", field, ref.Name)
 	}
 	made, err := k.mint(ctx, w, server, given, ring.owner)
 	if err != nil {
@@ -217,9 +218,10 @@ func (k *Keeper) bootstrap(ctx context.Context, w *status.Writer, server *v1alph
 		return false, terdut.Explain(err, "bootstrap the server")
 	}
 	return true, k.replace(ctx, w, server, ring, &pendingKey{
-		apiKey:  apiKey{key: result.Key, owner: result.User.ID, source: sourceBootstrap},
-		reason:  v1alpha1.EventBootstrapped,
-		message: fmt.Sprintf("created the first administrator; the key is in Secret %q", ring.name.Name),
+		apiKey: apiKey{key: result.Key, owner: result.User.ID, source: sourceBootstrap},
+		reason: v1alpha1.EventBootstrapped,
+		message: fmt.Sprintf("created the server's first administrator and stored the API key in Secret %q",
+			ring.name.Name),
 	})
 }
 
@@ -231,26 +233,29 @@ func cannotBootstrap(server *v1alpha1.TerdutServer, ring *keyring, now time.Time
 	switch {
 	case ring.problem != "":
 		unreadable := status.Unknown(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
-			"%s. The whole answer is kept as %q in Secret %q: copy the administrator's key from it to %q in that Secret",
+			"%s. The complete bootstrap response is stored under %q in Secret %q. Copy the administrator's API key "+
+				"from that response to the entry %q of the same Secret",
 			ring.problem, responseKey, ring.name.Name, v1alpha1.KeyKey)
 		unreadable.Stalled = true
 		return unreadable
 	case ring.key != "":
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
-			"the server rejects the operator's key: set %s to an administrator's key, or restore Secret %q from a backup",
+			"the server rejects the operator's key. Set %s to a Secret with an administrator's API key, or restore "+
+				"Secret %q from a backup",
 			field, ring.name.Name)
 	case err != nil:
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonAlreadyBootstrapped,
-			"the server has users already, and the operator has no key: "+
-				"set %s to an administrator's key, or restore Secret %q from a backup", field, ring.name.Name)
+			"the operator has no API key, and cannot bootstrap the server because it already has users. Set %s to a "+
+				"Secret with an administrator's API key, or restore Secret %q from a backup", field, ring.name.Name)
 	case now.Sub(attempt) < lostAfter:
 		e := status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonProgressing, "the server is being bootstrapped")
 		e.After = lostAfter
 		return e
 	}
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonBootstrapKeyLost,
-		"the answer to the operator's bootstrap call of %s was lost, and with it the first administrator's key: "+
-			"empty the database if it is new, or set %s to an administrator's key",
+		"the response to the operator's bootstrap request at %s was lost, and it contained the only copy of the "+
+			"first administrator's API key. If the database is new, empty it. Otherwise set %s to a Secret with an "+
+			"administrator's API key",
 		ring.attempt, field)
 }
 
@@ -289,7 +294,8 @@ func (k *Keeper) readAdminKey(
 			"%s: Secret %q has no key %q: add it", field, ref.Name, name)
 	case secrets.IsMalformed(value):
 		return "", status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonKeyRejected,
-			"%s: the value of %q in Secret %q is not an API key: it has spaces, control characters or non-ASCII characters in it",
+			"%s: the value of %q in Secret %q is not an API key because it contains spaces, control characters or "+
+				"non-ASCII characters",
 			field, name, ref.Name)
 	}
 	return value, nil

@@ -59,10 +59,10 @@ func (k *Keeper) renew(
 // its maximum age later, due schedules a reconcile for that time.
 func (k *Keeper) due(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyring) string {
 	if ring.source == sourceBootstrap {
-		return "the first administrator's key can not be revoked later, so the operator has its own"
+		return "the first administrator's key cannot be revoked later, so the operator created a separate key for itself"
 	}
 	if token := v1alpha1.Token(server, v1alpha1.AnnotationRotate); token != "" && token != ring.rotated {
-		return "the annotation rotate asks for it"
+		return "the rotate annotation requested a rotation"
 	}
 	age, err := time.ParseDuration(string(ptr.Deref(server.Spec.Credentials, v1alpha1.ServerCredentials{}).RotateAfter))
 	if err != nil { // rotateAfter is not set
@@ -70,13 +70,13 @@ func (k *Keeper) due(w *status.Writer, server *v1alpha1.TerdutServer, ring *keyr
 	}
 	issued, err := time.Parse(time.RFC3339, ring.issued)
 	if err != nil {
-		return "its age is not known"
+		return "the age of the previous key was unknown"
 	}
 	if left := issued.Add(age).Sub(k.Now()); left > 0 {
 		w.RequeueAfter(left)
 		return ""
 	}
-	return "it is older than spec.credentials.rotateAfter"
+	return "the previous key was older than spec.credentials.rotateAfter"
 }
 
 // hasDueKey reports whether the grace period of any replaced key has ended, so that the key must be revoked.
@@ -136,7 +136,8 @@ func (k *Keeper) Release(ctx context.Context, w *status.Writer, server *v1alpha1
 	}
 	if server.Spec.External == nil {
 		w.Event(v1alpha1.EventKeyKept,
-			"Secret %q stays: it has the administrator's key of the database. Delete it when you have deleted the database", ring.name.Name)
+			"Secret %q is kept because it contains the administrator API key for the server's database. Delete the "+
+				"Secret after you have deleted the database", ring.name.Name)
 		return nil
 	}
 	if ring.source != sourceMinted || ring.readOnly() || !ring.isFor(server) {

@@ -55,7 +55,8 @@ func DownSince(server *v1alpha1.TerdutServer) time.Time {
 // outage, which may change many times and is only relevant to the server's owner.
 func serverDown(team *v1alpha1.TerdutTeam) metav1.Condition {
 	return status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonServerDown,
-		fmt.Sprintf("TerdutServer %s is down, so alerts page nobody: tell its owner", record.ServerOf(team)))
+		fmt.Sprintf("TerdutServer %s is down, so alerts cannot page anyone. Contact the server's owner",
+			record.ServerOf(team)))
 }
 
 // isLockedOut reports whether the operator lacks an API key that the server accepts. A problem in the TerdutServer's
@@ -90,7 +91,8 @@ func mayLackKey(server *v1alpha1.TerdutServer) bool {
 func lockedOut(team *v1alpha1.TerdutTeam) metav1.Condition {
 	return metav1.Condition{
 		Type: v1alpha1.ConditionCannotPage, Status: metav1.ConditionUnknown, Reason: v1alpha1.ReasonOperatorKeyRejected,
-		Message: fmt.Sprintf("TerdutServer %s accepts no key of the operator, and may have lost this team's webhooks too: tell its owner",
+		Message: fmt.Sprintf("TerdutServer %s rejects the operator's API key, and may also have lost this team's "+
+			"webhooks. Contact the server's owner",
 			record.ServerOf(team)),
 	}
 }

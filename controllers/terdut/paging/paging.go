@@ -47,8 +47,9 @@ func condition(f *facts) *metav1.Condition {
 	case !f.hasSource:
 		return nil
 	case LacksNtfy(f.server):
-		message := fmt.Sprintf("TerdutTeam %q is on a server without ntfy, so its alerts page nobody: "+
-			"ask the owner of TerdutServer %s to set spec.notify.ntfyURL", f.team.Name, record.ServerOf(f.team))
+		message := fmt.Sprintf("TerdutTeam %q uses a server on which ntfy is not configured, so its alerts cannot "+
+			"page anyone. Ask the owner of TerdutServer %s to set spec.notify.ntfyURL",
+			f.team.Name, record.ServerOf(f.team))
 		return new(status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage, message))
 	// An escalation rule is about to be reconciled. Keep the current condition for now, because the problem is only
 	// solved once the policy is on the server.
@@ -57,8 +58,9 @@ func condition(f *facts) *metav1.Condition {
 	case rule == nil:
 		return conditionWithoutRule(f)
 	case f.reach() == nobody:
-		return f.nobodyToPage("has no user with an ntfy topic in its escalation",
-			"give one of them a topic on the server, or set spec.fallbackTopic of TerdutEscalationRule "+rule.Name)
+		return f.nobodyToPage("has no user with an ntfy topic in its escalation rule",
+			"set an ntfy topic for one of the rule's users on the server, or set spec.fallbackTopic of "+
+				"TerdutEscalationRule "+rule.Name)
 	}
 	return nil
 }
@@ -66,7 +68,7 @@ func condition(f *facts) *metav1.Condition {
 // conditionWithoutRule computes the CannotPage condition for a team that has no successfully applied
 // TerdutEscalationRule. The result is based on the escalation policy that currently exists on the server.
 func conditionWithoutRule(f *facts) *metav1.Condition {
-	cause, advice := "has no TerdutEscalationRule", "create one"
+	cause, advice := "has no TerdutEscalationRule", "create a TerdutEscalationRule for the team"
 	if len(f.rules) > 0 {
 		cause, advice = "has a TerdutEscalationRule that is not applied", "see kubectl -n "+f.team.Namespace+" get tesc"
 	}
@@ -78,7 +80,7 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 	case f.policy == nil && (Current(f.team) != nil || f.ruleIsLeaving || slices.ContainsFunc(f.rules, wasApplied)):
 		return Current(f.team)
 	case f.policy == nil:
-		return f.nobodyToPage(cause+", and the server shows no policy for it", advice)
+		return f.nobodyToPage(cause+", and its escalation policy could not be read from the server", advice)
 	case len(f.policy.Levels) == 0:
 		return f.nobodyToPage(cause, advice)
 	case f.reach() == nobody:
@@ -99,10 +101,10 @@ func conditionWithoutRule(f *facts) *metav1.Condition {
 }
 
 // nobodyToPage returns the CannotPage condition for a team whose escalation policy reaches no one. The message only
-// says that alerts "may" page nobody, because a real terdut-server might still page the person on call.
+// says that alerts "might" not page anyone, because a real terdut-server may still page the person on call.
 func (f *facts) nobodyToPage(cause, advice string) *metav1.Condition {
 	return new(status.True(v1alpha1.ConditionCannotPage, v1alpha1.ReasonNobodyToPage,
-		fmt.Sprintf("TerdutTeam %q %s, so its alerts may page nobody: %s", f.team.Name, cause, advice)))
+		fmt.Sprintf("TerdutTeam %q %s, so its alerts might not page anyone: %s", f.team.Name, cause, advice)))
 }
 
 // Current returns the CannotPage condition from a TerdutTeam's status. It returns nil if the team has no such

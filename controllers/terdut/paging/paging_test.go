@@ -110,7 +110,7 @@ func TestCondition(t *testing.T) {
 		"ntfy from extraEnv":  {[]fact{noNtfy, ntfyInExtraEnv, rule("Ready", "alice")}, "", ""},
 		"no rule, no policy":  {nil, cannotPage, "has no TerdutEscalationRule"},
 		"the same, external":  {[]fact{external}, cannotPage, "has no TerdutEscalationRule"},
-		"only a fallback":     {[]fact{serverFallback}, cannotPage, "may page nobody"},
+		"only a fallback":     {[]fact{serverFallback}, cannotPage, "might not page anyone"},
 		"a rule that is new":  {[]fact{rule("", "bob")}, "", ""},
 		"a rule that changes": {[]fact{rule("Ready", "bob"), edited}, "", ""},
 		"a rule that leaves":  {[]fact{leaving, policy(alice)}, "", ""},
@@ -118,7 +118,7 @@ func TestCondition(t *testing.T) {
 		"a rule leaves without a policy": {[]fact{leaving}, cannotPage, "has no TerdutEscalationRule"},
 		"a new rule ends nothing":        {[]fact{reported, rule("", "alice")}, cannotPage, "as before"},
 		"the PUT fails":                  {[]fact{rule("ServerUnreachable", "alice")}, cannotPage, "is not applied"},
-		"the GET fails too":              {[]fact{rule("UnexpectedAnswer", "alice"), unreadable}, cannotPage, "shows no policy"},
+		"the GET fails too":              {[]fact{rule("UnexpectedAnswer", "alice"), unreadable}, cannotPage, "policy could not be read"},
 		"an unknown user":                {[]fact{rule("UserNotFound"), policy(alice, carol)}, unmanaged, "of UserNotFound"},
 		"the only user left, external":   {[]fact{external, rule("UserNotFound"), policy(carol)}, cannotPage, "of UserNotFound"},
 

@@ -108,7 +108,7 @@ func WithReason(reason string) client.ListOption { return client.MatchingFields{
 func List[T Resource](ctx context.Context, from client.Reader, kind T, options ...client.ListOption) ([]T, error) {
 	list := newList(kind)
 	if err := from.List(ctx, list, options...); err != nil && !apply.NotServed(err) {
-		return nil, fmt.Errorf("list the kind %s: %w", KindOf(kind), err)
+		return nil, fmt.Errorf("list %s resources: %w", KindOf(kind), err)
 	}
 	resources := make([]T, 0, meta.LenList(list))
 	err := meta.EachListItem(list, func(item runtime.Object) error {

@@ -98,8 +98,9 @@ func (o *Outbox) Forget(owner types.NamespacedName) { o.held.Delete(owner) }
 // NotStored returns the status error to report when a new key could not be written to its Secret.
 func NotStored(condition, secret string, cause error) error {
 	e := status.Waiting(condition, v1alpha1.ReasonApplyFailed,
-		"a new key is only in the operator's memory, because Secret %q cannot be written: %s. "+
-			"The operator tries again: do not restart it until then", secret, status.Shorten(cause.Error())).Because(cause)
+		"a new key exists only in the operator's memory because Secret %q cannot be written: %s. The operator keeps "+
+			"retrying. Do not restart the operator until the key is stored",
+		secret, status.Shorten(cause.Error())).Because(cause)
 	e.After = storeRetry
 	if status.IsQuota(cause.Error()) {
 		e.Reason = v1alpha1.ReasonQuotaExceeded

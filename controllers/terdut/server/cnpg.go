@@ -80,14 +80,16 @@ func cnpgLogin(object *unstructured.Unstructured, ref *v1alpha1.DatabaseClusterR
 	}
 	if l.database == "" || (l.database != app.Database && ref.User == "") {
 		return login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
-			"spec.bootstrap of Cluster %q does not name this database and its owner: set both database and user in spec.database.cnpgClusterRef", name)
+			"the database and its owner cannot be determined from spec.bootstrap of Cluster %q. Set both database "+
+				"and user in spec.database.cnpgClusterRef", name)
 	}
 	if l.user != app.Owner {
 		l.passwordSecret = cluster.roleSecret(l.user)
 	}
 	if l.passwordSecret == "" {
 		return login{}, databaseProblem(v1alpha1.ReasonDatabaseNotFound,
-			"Cluster %q has no role %q with login and passwordSecret: add it to its spec.managed.roles, or correct spec.database.cnpgClusterRef.user", name, l.user)
+			"Cluster %q has no role %q with login enabled and a passwordSecret. Add the role to the Cluster's "+
+				"spec.managed.roles, or correct spec.database.cnpgClusterRef.user", name, l.user)
 	}
 	return l, nil
 }

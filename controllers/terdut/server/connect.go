@@ -63,7 +63,7 @@ func (r *Reconciler) observeAvailable(ctx context.Context, server *v1alpha1.Terd
 			return
 		}
 	}
-	found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server answers"))
+	found.SetCondition(status.True(v1alpha1.ConditionAvailable, v1alpha1.ReasonAvailable, "the server is responding"))
 }
 
 // hasRecovered reports whether the server has just recovered: this reconcile found no errors, but the status does not

@@ -54,7 +54,9 @@ func (r reader) database(ctx context.Context, server *v1alpha1.TerdutServer) (Da
 	kind, ref := clusterOf(spec)
 	if ref == nil && spec.DSN == "" {
 		return Database{}, status.Stalled(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonInvalid,
-			"spec.database names no database, so the Deployment is left as it is: set dsn, cnpgClusterRef or postgresClusterRef. Version 0.2 dropped cnpgClusterRef: apply your manifest again")
+			"spec.database does not specify a database, so the Deployment is not updated. Set dsn, cnpgClusterRef or "+
+				"postgresClusterRef. If operator version 0.2 removed cnpgClusterRef from this resource, apply your "+
+				"manifest again")
 	}
 	if ref == nil {
 		return dsnDatabase(spec), nil
@@ -65,7 +67,8 @@ func (r reader) database(ctx context.Context, server *v1alpha1.TerdutServer) (Da
 	switch err := r.live.Get(ctx, name, cluster); {
 	case apply.NotServed(err):
 		return Database{}, databaseProblem(v1alpha1.ReasonCRDNotInstalled,
-			"%s needs %s, which is not installed: install it, or set spec.database.dsn", kind.field, kind.operator)
+			"%s requires %s, which is not installed. Install it, or set spec.database.dsn instead",
+			kind.field, kind.operator)
 	case apierrors.IsNotFound(err):
 		return Database{}, databaseProblem(v1alpha1.ReasonClusterNotReady,
 			"%s %q does not exist in this namespace: create it, or correct %s.name", kind.Kind, ref.Name, kind.field)

@@ -117,8 +117,8 @@ func (r *Reconciler) checkKey(ctx context.Context, server *v1alpha1.TerdutServer
 		return err
 	}
 	return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonAlreadyBootstrapped,
-		"the operator has no key, and cannot clean up the teams: "+
-			"restore Secret %q from a backup, or set the annotation %s=true to leave them on the server",
+		"the operator has no API key, so it cannot delete the teams from the server. Restore Secret %q from a "+
+			"backup, or set the annotation %s=true to leave the teams on the server",
 		ref.Name, v1alpha1.AnnotationForceOrphan)
 }
 
@@ -136,15 +136,17 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 	if len(teams) > 0 {
 		w.RequeueAfter(time.Minute)
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
-			"this server has %s (%s), and runs until it has none: delete its teams first. "+
-				"If this was a mistake, set the annotation %s=true and apply the TerdutServer again: teams, data and key stay",
+			"the deletion is waiting because the server is still used by %s (%s). The server keeps running until you "+
+				"delete its TerdutTeams. If you deleted the TerdutServer by mistake, set the annotation %s=true and "+
+				"then apply the TerdutServer again. This keeps the teams, the data and the API key",
 			status.Count(len(teams), "TerdutTeam", "TerdutTeams"), status.Shorten(fmt.Sprint(teams)), v1alpha1.AnnotationForceOrphan)
 	}
 	// Namespaces that the operator cannot read may still contain teams, so the deletion waits. It does not wait if the
 	// server's own namespace is terminating, because the server's pods are then deleted regardless.
 	if len(r.Access.Unreadable) > 0 && !terminating {
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
-			"this server may still have TerdutTeams. Its deletion waits, because %s", r.Access.Unreadable.Advice())
+			"the server may still be used by TerdutTeams that the operator cannot see. The deletion is waiting "+
+				"because %s", r.Access.Unreadable.Advice())
 	}
 	busy, err := r.hasMembersCleaningUp(ctx, server)
 	if !busy {
@@ -152,6 +154,7 @@ func (r *Reconciler) waitForTeams(ctx context.Context, w *status.Writer, server 
 	}
 	w.RequeueAfter(cleanupPoll)
 	return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonTeamsAttached,
-		"rules, switches or sources that are being deleted still need this server: "+
-			"the platform team sees what they wait for with kubectl terdut status -A")
+		"the deletion is waiting for escalation rules, dead man's switches or alert sources that are being deleted "+
+			"and still need this server. The platform team can see what they are waiting for with kubectl terdut "+
+			"status -A")
 }

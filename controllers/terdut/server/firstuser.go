@@ -154,7 +154,7 @@ func (r *Reconciler) setPassword(
 	err := at.API().SetPassword(ctx, id, string(secret.Data["password"]))
 	if errors.Is(err, terdutapi.ErrRouteMissing) {
 		return status.Stalled(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonUnexpectedAnswer,
-			"the server has no passwords: spec.bootstrap.firstUser needs terdut-server v0.10.2 or later")
+			"the server does not support passwords. spec.bootstrap.firstUser requires terdut-server v0.10.2 or later")
 	}
 	if err != nil {
 		return terdut.Explain(err, fmt.Sprintf("set the password of user %q", first.Username))

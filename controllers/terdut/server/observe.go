@@ -50,11 +50,11 @@ func (r *Reconciler) observe(
 			"the pods that use the database are ready"))
 	} else {
 		found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified,
-			"database and password are set; no ready pod uses them yet"))
+			"the database connection is configured, but no ready pod uses it yet"))
 	}
 	if replicas(&server.Spec) == 0 {
 		found.Add(status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonScaledToZero,
-			"spec.replicas is 0: nobody is paged. Set it to 1 to start the server"))
+			"spec.replicas is 0, so the server is stopped and nobody is paged. Set it to 1 to start the server"))
 		return running, nil
 	}
 	return running, r.observePods(ctx, d, found)

@@ -42,10 +42,12 @@ func (r *Reconciler) observePassword(ctx context.Context, w *status.Writer, serv
 	server.Status.Database = current
 	switch {
 	case changed && restarts:
-		w.Event(v1alpha1.EventDatabasePasswordChanged, "the password in Secret %q has changed: the pods are restarted", db.Password.Secret)
+		w.Event(v1alpha1.EventDatabasePasswordChanged, "restarting the pods because the database password in Secret "+
+			"%q has changed", db.Password.Secret)
 	case changed:
 		w.Warning(v1alpha1.EventDatabasePasswordChanged,
-			"the password in Secret %q has changed, and running pods keep the previous one: run kubectl -n %s rollout restart deployment/%s",
+			"the database password in Secret %q has changed, but the running pods still use the previous password. "+
+				"To restart them, run kubectl -n %s rollout restart deployment/%s",
 			db.Password.Secret, server.Namespace, server.Name)
 	}
 	return nil

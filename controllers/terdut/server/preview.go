@@ -66,7 +66,7 @@ func PreviewWithoutSettings(
 		return changes, err
 	}
 	otherwise, err := Preview(ctx, cluster, "", stored, desired)
-	preview.MarkGuess(changes, otherwise, "the site has a default Gateway")
+	preview.MarkGuess(changes, otherwise, "the cluster has a default Gateway")
 	return changes, err
 }
 

@@ -39,11 +39,14 @@ func (r reader) read(ctx context.Context, server *v1alpha1.TerdutServer) (Inputs
 	in.Spec.Networking.GatewayListener = gatewayListener(server, r.defaultGateway)
 	if name := server.Spec.Networking.GatewayListener; name != "" && in.Spec.Networking.GatewayListener == "" {
 		return in, status.Stalled(v1alpha1.ConditionRouteReady, v1alpha1.ReasonInvalid,
-			"networking.gatewayListener names only a listener, and the operator has no default Gateway: write <namespace>/<gateway>/%s, or set --default-gateway (chart value modules.terdut.defaultGateway)", name)
+			"spec.networking.gatewayListener contains only a listener name, but the operator has no default Gateway. "+
+				"Use the form <namespace>/<gateway>/%s, or set --default-gateway (chart value "+
+				"modules.terdut.defaultGateway)", name)
 	}
 	if _, err := reference.ParseNormalizedNamed(image(&in.Spec)); err != nil {
 		return in, status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonInvalid,
-			"spec.image gives %q, which is not an image reference: write the repository in lower case, and put the tag into spec.image.tag", image(&in.Spec))
+			"spec.image results in %q, which is not a valid image reference. Write the repository in lower case, and "+
+				"put the tag into spec.image.tag", image(&in.Spec))
 	}
 	var err error
 	if in.Database, err = r.database(ctx, server); err != nil {
@@ -145,8 +148,9 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 	// Do not advise creating a Secret that Zalando manages, because that would not create the database role.
 	case !exists && strings.HasSuffix(u.Secret, zalandoSecretSuffix):
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretNotFound,
-			"%s: Secret %q does not exist: add the user to spec.users of the postgresql object, and Zalando creates it. "+
-				"If Zalando names or places its Secrets differently, use dsn, and name a Secret of this namespace in passwordSecretRef",
+			"%s: Secret %q does not exist. The Zalando postgres-operator creates it when you add the user to "+
+				"spec.users of the postgresql object. If your installation uses other names or namespaces for these "+
+				"Secrets, set dsn instead, and set passwordSecretRef to a Secret in this namespace",
 			u.field, u.Secret)
 	case !exists:
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretNotFound,
@@ -155,8 +159,9 @@ func (u *secretUse) check(namespace string, exists bool, value []byte) error {
 		return status.Waiting(u.condition, v1alpha1.ReasonSecretKeyMissing, "%s: Secret %q has no key %q: add it", u.field, u.Secret, u.Key)
 	case u.trimmed && len(bytes.TrimSpace(value)) != len(value):
 		return status.Stalled(u.condition, v1alpha1.ReasonInvalid,
-			`%[1]s: the value of %[3]q in Secret %[2]q has white space around it, which no service accepts. `+
-				`Repair it in its manifest, or if it has none: kubectl -n %[4]s patch secret %[2]s -p "{\"stringData\":{\"%[3]s\":`+
+			`%[1]s: the value of %[3]q in Secret %[2]q has leading or trailing whitespace, so it would be rejected. `+
+				`Correct the value in the Secret's manifest or, if there is no manifest, run: `+
+				`kubectl -n %[4]s patch secret %[2]s -p "{\"stringData\":{\"%[3]s\":`+
 				`\"$(kubectl -n %[4]s get secret %[2]s -o jsonpath='{.data.%[3]s}' | base64 -d | tr -d '[:space:]')\"}}"`,
 			u.field, u.Secret, u.Key, namespace)
 	}

@@ -12,9 +12,9 @@ import (
 // TestReadStalls tries specs from which nothing may be rendered.
 func TestReadStalls(t *testing.T) {
 	for hint, spec := range map[string]v1alpha1.TerdutServerSpec{
-		"set dsn, cnpgClusterRef or postgresClusterRef": {},
+		"Set dsn, cnpgClusterRef or postgresClusterRef": {},
 		"put the tag into spec.image.tag":               {Image: &v1alpha1.ServerImage{Repository: "example.com/terdut:v1"}},
-		"write <namespace>/<gateway>/https, or set --default-gateway": {
+		"Use the form <namespace>/<gateway>/https, or set --default-gateway": {
 			Database: v1alpha1.ServerDatabase{DSN: "postgres://db"}, Networking: v1alpha1.ServerNetworking{GatewayListener: "https"},
 		},
 	} {

@@ -53,7 +53,7 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 	}
 	if !routeWanted(server) {
 		found.Add(status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonWaitingForServer,
-			"the HTTPRoute is created after the server is bootstrapped"))
+			"the HTTPRoute will be created after the server is bootstrapped"))
 		return
 	}
 	object := &unstructured.Unstructured{}
@@ -64,7 +64,8 @@ func (r *Reconciler) observeRoute(ctx context.Context, server *v1alpha1.TerdutSe
 			return
 		}
 		e := status.Waiting(v1alpha1.ConditionRouteReady, v1alpha1.ReasonCRDNotInstalled,
-			"networking.gatewayListener needs the Gateway API, which is not installed: install it, or clear the field")
+			"spec.networking.gatewayListener requires the Gateway API, which is not installed. Install the Gateway "+
+				"API, or clear the field")
 		e.After = unwatchedPollInterval
 		found.Add(e)
 		return

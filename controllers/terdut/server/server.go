@@ -140,7 +140,8 @@ func (r *Reconciler) reconcileManaged(ctx context.Context, w *status.Writer, ser
 	case running:
 		r.connect(ctx, w, server, found)
 	case meta.FindStatusCondition(server.Status.Conditions, v1alpha1.ConditionBootstrapped) == nil:
-		found.Add(status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonWaitingForServer, "waits until the server runs"))
+		found.Add(status.Waiting(v1alpha1.ConditionBootstrapped, v1alpha1.ReasonWaitingForServer,
+			"waiting for the server to start"))
 	}
 	r.observeRoute(ctx, server, found)
 }
@@ -153,7 +154,8 @@ func (r *Reconciler) reconcileExternal(ctx context.Context, w *status.Writer, se
 	found.Add(r.prune(ctx, w, server, nil))
 	server.Status.ServiceName, server.Status.URL, server.Status.Image = "", terdut.PublicURL(server), ""
 	server.Status.Database = nil
-	found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified, "an external server has its own database"))
+	found.SetCondition(status.True(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonNotVerified,
+		"the database of an external server is not managed or checked by the operator"))
 	r.connect(ctx, w, server, found)
 }
 
@@ -222,7 +224,7 @@ func explainApplyError(err error) error {
 		return status.Conflict(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,
 			"%s: delete or rename that object, or choose another name for this TerdutServer", status.Shorten(err.Error())).Because(err)
 	}
-	return status.Refused(err, v1alpha1.ConditionAvailable, "an object of the server")
+	return status.Refused(err, v1alpha1.ConditionAvailable, "one of the TerdutServer's objects")
 }
 
 // warnUnwatched records a warning Event if spec.allowedTeams admits other namespaces while the operator is restricted
@@ -232,7 +234,8 @@ func (r *Reconciler) warnUnwatched(w *status.Writer, server *v1alpha1.TerdutServ
 	from := server.Spec.AllowedTeams.Namespaces.From
 	if len(r.Access.Scope) > 0 && !w.IsApplied() && (from == v1alpha1.FromAll || from == v1alpha1.FromSelector) {
 		w.Warning(v1alpha1.EventNamespaceNotWatched,
-			"spec.allowedTeams admits other namespaces, and the operator watches only %v: add the others to --watch-namespaces",
+			"spec.allowedTeams admits other namespaces, but the operator only watches %v. Add the other namespaces "+
+				"to --watch-namespaces",
 			[]string(r.Access.Scope))
 	}
 }

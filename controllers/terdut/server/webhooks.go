@@ -41,8 +41,8 @@ func (r *Reconciler) checkWebhooks(ctx context.Context, server *v1alpha1.TerdutS
 		}
 		if r.Servers.TryWebhook(ctx, server, string(secret.Data[v1alpha1.InternalURLKey]), secrets.Key(secret)) == terdut.WebhookRejected {
 			return status.Stalled(v1alpha1.ConditionAvailable, v1alpha1.ReasonAlertsRefused,
-				"the server refuses alerts, probably because its database was emptied or restored. "+
-					"The operator creates new webhooks once it has a key: see the condition Bootstrapped")
+				"the server rejects alerts, probably because its database was emptied or restored. The operator will "+
+					"create new webhooks once it has a working API key. Check the Bootstrapped condition")
 		}
 		if tried++; tried == maxWebhooks {
 			break

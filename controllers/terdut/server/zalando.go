@@ -105,15 +105,20 @@ func databaseAndUser(
 	switch {
 	case !declared && inUse != "":
 		return "", "", databaseProblem(v1alpha1.ReasonDatabaseNotFound,
-			"postgresql %q does not declare the database %q that the server uses, so the Deployment is not updated: "+
-				"add the database to the cluster's spec.databases, or name another in spec.database.postgresClusterRef.database",
+			"postgresql %q does not declare the database %q that the server uses, so the Deployment is not updated. "+
+				"Add the database to the cluster's spec.databases, or select another one in "+
+				"spec.database.postgresClusterRef.database",
 			cluster.GetName(), inUse)
 	case !declared:
 		return "", "", databaseProblem(v1alpha1.ReasonDatabaseNotFound,
-			"postgresql %q has the databases %q: name one of them in spec.database.postgresClusterRef.database, or add yours to its spec.databases", cluster.GetName(), names)
+			"cannot determine which database to use in postgresql %q, which declares the databases %q. Select one of "+
+				"them in spec.database.postgresClusterRef.database, or add your database to the cluster's spec.databases",
+			cluster.GetName(), names)
 	case user == "" && owner == "":
 		return "", "", databaseProblem(v1alpha1.ReasonDatabaseNotFound,
-			"database %q of postgresql %q has no owner that can log in: set defaultUsers there, or spec.database.postgresClusterRef.user here", database, cluster.GetName())
+			"database %q of postgresql %q has no owner that can log in. Enable defaultUsers for that database in the "+
+				"postgresql object, or set spec.database.postgresClusterRef.user in the TerdutServer",
+			database, cluster.GetName())
 	case user == "":
 		user = owner
 	}

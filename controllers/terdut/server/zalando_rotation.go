@@ -120,8 +120,9 @@ func (r *Reconciler) warnOfFailedSync(ctx context.Context, w *status.Writer, ser
 	}
 	if zalandoState(cluster) == syncFailed {
 		w.Warn(v1alpha1.ConditionDatabaseReady, v1alpha1.ReasonClusterNotReady, warning.Hint(
-			"postgresql %q is %s, so a rotated password may not reach the database, and a restarted server could not log in: "+
-				"see kubectl -n %s describe postgresql %[1]s", name.Name, syncFailed, name.Namespace))
+			"postgresql %q is %s, so a rotated password may not have been applied to the database. In that case, the "+
+				"server cannot log in after a restart. For details, run kubectl -n %s describe postgresql %[1]s",
+			name.Name, syncFailed, name.Namespace))
 	}
 	return nil
 }

@@ -117,7 +117,7 @@ func TestZalandoDatabaseIsChosenAgain(t *testing.T) {
 	s.patch("postgresql home/pg2", "spec: {databases: {grafana: grafana}}")
 	s.delete(theDeployment)
 	s.Expect(s.condition("DatabaseReady")).To(Equal("False DatabaseNotFound"))
-	s.Expect(s.databaseMessage()).To(ContainSubstring("name one of them"), "no Deployment")
+	s.Expect(s.databaseMessage()).To(ContainSubstring("Select one of them"), "no Deployment")
 }
 
 func TestZalandoDatabaseOfAFormerDSN(t *testing.T) {

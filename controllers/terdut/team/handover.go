@@ -38,7 +38,8 @@ func (r *Reconciler) cleanUp(ctx context.Context, w *status.Writer, team *v1alph
 	// team.
 	if successor != nil && at.Object.DeletionTimestamp == nil {
 		waiting := status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonWaitingForTeam,
-			"TerdutTeam %q has the same displayName, and takes the team over: if that lasts, see its status, or delete it too",
+			"the deletion is waiting for TerdutTeam %q, which has the same displayName, to take over the team on the "+
+				"server. If this takes long, check the status of that TerdutTeam, or delete it too",
 			successor.Name)
 		return errors.Join(status.RetryAfter(waiting, handoverRetry), r.withdrawKey(ctx, w, team))
 	}

@@ -51,7 +51,7 @@ func (k Keys) Ensure(
 	case err == nil && mode == v1alpha1.CredentialsScoped:
 		if err = k.issue(ctx, w, team, at, isNew); err == nil {
 			return []metav1.Condition{status.True(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonInSync,
-				fmt.Sprintf("the team's own key is in Secret %q", teamSecretName(team).Name))}, nil
+				fmt.Sprintf("the team's API key is stored in Secret %q", teamSecretName(team).Name))}, nil
 		}
 	case err == nil && k.MayHaveKey(ctx, team):
 		err = k.Revoke(ctx, w, team, at)
@@ -86,7 +86,8 @@ func isAccountRequestRejected(err error) bool {
 func noNewKey(rejection error) metav1.Condition {
 	response, _ := errors.AsType[*terdutapi.Error](rejection)
 	return status.False(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-		fmt.Sprintf("the team works, but gets no new key of its own: %v. "+status.CheckServer, response))
+		fmt.Sprintf("the team works, but the operator cannot create a new API key for it: %v. "+status.CheckServer,
+			response))
 }
 
 // MayHaveKey reports whether a team might have an API key on the server. It checks the TerdutTeam's status as well as
@@ -111,8 +112,8 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 	}
 	if all == nil {
 		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-			"spec.credentials.mode of the TerdutServer is Scoped, and the server has no "+wire.ListServiceAccounts+": "+
-				"choose another mode, or a newer server")
+			"the TerdutServer sets spec.credentials.mode to Scoped, but the server does not support service accounts ("+
+				wire.ListServiceAccounts+"). Choose another mode, or upgrade the server")
 	}
 	accounts := accountsOf(team, all)
 	if isNew && len(accounts) == 0 && k.isNameFree(ctx, teamSecretName(team)) {
@@ -142,7 +143,8 @@ func (k Keys) issue(ctx context.Context, w *status.Writer, team *v1alpha1.Terdut
 	}
 	if secret != nil && !isTeamSecret(secret, team) {
 		return status.Conflict(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonNameConflict,
-			"Secret %q exists and does not belong to this resource: rename or delete it, so that the key can be written there", secret.Name)
+			"Secret %q already exists and does not belong to this TerdutTeam. Rename or delete the Secret so that "+
+				"the operator can store the team's API key under that name", secret.Name)
 	}
 	w.OutOfSync()
 	return k.replace(ctx, w, team, at, accounts, secret, isNew)
@@ -171,7 +173,7 @@ func (k Keys) isRejected(ctx context.Context, w *status.Writer, at *terdut.Serve
 	case errors.Is(err, terdutapi.ErrForbidden):
 		return false, nil
 	}
-	return false, terdut.Explain(err, "try the team's key")
+	return false, terdut.Explain(err, "check the team's API key")
 }
 
 // isNameFree reports whether the cache contains no Secret with the given name. A stale result does no harm: if the
@@ -235,13 +237,15 @@ func (k Keys) replace(
 	// requests it again.
 	if errors.Is(err, terdutapi.ErrConflict) {
 		return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonProgressing,
-			"the server has a service account %q that %s has not listed", accountName(team), wire.ListServiceAccounts).Because(err)
+			"service account %q already exists on the server, but was missing from the response to %s. The operator "+
+				"will retry", accountName(team), wire.ListServiceAccounts).Because(err)
 	}
 	if err != nil {
 		return err
 	}
 	if team.Status.Credentials != nil {
-		w.Warning(v1alpha1.EventRotated, "the team's key was lost or revoked: Secret %q gets a new one", teamSecretName(team).Name)
+		w.Warning(v1alpha1.EventRotated, "the team's API key was lost or revoked, so the operator is storing a new "+
+			"key in Secret %q", teamSecretName(team).Name)
 	}
 	team.Status.Credentials = describeKey(team, made.Name, made.ID)
 	owner := secrets.KeyOwner{ID: made.ID, CreatedAt: made.CreatedAt}

@@ -122,14 +122,16 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	server, name := k.at.Object, k.team.Spec.DisplayName
 	if k.team.Spec.AdoptionPolicy == v1alpha1.AdoptionNever {
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-			"the server has a team %q already: choose another name, or set spec.adoptionPolicy to Auto", name)
+			"a team named %q already exists on the server. Choose another name, or set spec.adoptionPolicy to Auto "+
+				"to adopt that team", name)
 	}
 	if inherits, err := k.inherits(ctx, o); err != nil || inherits {
 		return err
 	}
 	if len(k.at.Unreadable) > 0 {
 		return status.Waiting(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-			"the server has a team %q already, which may belong to another TerdutTeam. Its adoption waits, because %s",
+			"a team named %q already exists on the server and may belong to another TerdutTeam. It cannot be adopted "+
+				"yet because %s",
 			name, k.at.Unreadable.Advice())
 	}
 	if access.MayAdopt(k.team.Namespace, server, name) {
@@ -140,12 +142,13 @@ func (k *kind) Adopt(ctx context.Context, o remote.Object) error {
 	synced := meta.FindStatusCondition(k.team.Status.Conditions, v1alpha1.ConditionSynced)
 	if synced == nil || synced.Reason != v1alpha1.ReasonNameConflict {
 		status.Emit(k.w.Recorder, server, corev1.EventTypeNormal, v1alpha1.EventAdoptionRequested,
-			fmt.Sprintf("TerdutTeam %s/%s wants the existing team %q: to permit it, add %s to spec.allowedTeams.adopt",
+			fmt.Sprintf("TerdutTeam %s/%s requests to adopt the existing team %q. To allow this, add %s to "+
+				"spec.allowedTeams.adopt",
 				k.team.Namespace, k.team.Name, name, grant))
 	}
 	return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-		"the server has a team %q already: "+
-			"choose another name, or ask the owner of TerdutServer %s/%s to add %s to spec.allowedTeams.adopt",
+		"a team named %q already exists on the server. Choose another name or, to adopt that team, ask the owner of "+
+			"TerdutServer %s/%s to add %s to spec.allowedTeams.adopt",
 		name, server.Namespace, server.Name, grant)
 }
 

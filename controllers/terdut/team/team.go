@@ -104,7 +104,7 @@ func (r *Reconciler) sync(
 	if err := k.reconcile(ctx); err != nil {
 		return []metav1.Condition{resolved}, err
 	}
-	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the team on the server is as the spec asks")
+	synced := status.True(v1alpha1.ConditionSynced, v1alpha1.ReasonInSync, "the team on the server matches the spec")
 	keys, err := r.Keys.Ensure(ctx, w, team, at.Server, k.isNew)
 	return append(keys, resolved, synced), err
 }

@@ -47,7 +47,7 @@ func undeletable(err error) *undeletableError {
 // because the server cannot delete its service account.
 func (e *undeletableError) notRevoked() error {
 	return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-		"the team's key is not revoked, because %v: ask the server's administrator to remove that account", e).Because(e)
+		"the team's API key is still valid because %v. Ask the server's administrator to remove that account", e).Because(e)
 }
 
 // notReplaced returns a status error for a team that needs a new API key, but whose old service account cannot be
@@ -58,12 +58,14 @@ func (e *undeletableError) notRevoked() error {
 func (e *undeletableError) notReplaced(team *v1alpha1.TerdutTeam) error {
 	if ptr.Deref(e.account.TeamID, 0) != teamID(team) {
 		return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-			"the team gets no key, because %v, which may reach other teams. "+status.CheckServer, e).Because(e)
+			"the team does not receive an API key because %v, and that account may have access to other teams. "+
+				status.CheckServer, e).Because(e)
 	}
 	return status.Stalled(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-		"the team's key is neither revoked nor replaced, because %v. If your tools need a key, ask the server's administrator to "+
-			"create it with %s. Put it into the entry %q of Secret %q, with the label %s=%s and the annotation %s=%d. "+
-			"The operator finds it at the next resync, or when the annotation %s changes",
+		"the team's API key cannot be revoked or replaced because %v. If your tools need a key, ask the server's "+
+			"administrator to create one with %s. Store it under %q in Secret %q, and give the Secret the label "+
+			"%s=%s and the annotation %s=%d. The operator detects the key at the next resync, or when the %s "+
+			"annotation changes",
 		e, wire.Fill(wire.CreateServiceAccountKey, fmt.Sprint(e.account.ID)), v1alpha1.KeyKey, teamSecretName(team).Name,
 		v1alpha1.LabelCredentials, v1alpha1.CredentialsOfTeam, v1alpha1.AnnotationObjectID, e.account.ID,
 		v1alpha1.AnnotationReconcile).Because(e)
@@ -90,13 +92,15 @@ func (k *kind) deleteWithAccount(ctx context.Context, cause *undeletableError) e
 	}
 	if record.IsListed(record.Of(k.team), teams) {
 		return status.Waiting(v1alpha1.ConditionCredentialsReady, v1alpha1.ReasonScopedUnavailable,
-			"the team stays on the server, and its key is not revoked, because %v: ask the server's administrator to remove that "+
-				"account, or set the annotation %s=true on this TerdutTeam to leave the key valid",
+			"the team remains on the server, and its API key is still valid because %v. Ask the server's "+
+				"administrator to remove that account, or set the annotation %s=true on this TerdutTeam to finish "+
+				"the deletion without revoking the key",
 			cause, v1alpha1.AnnotationForceOrphan).Because(cause)
 	}
 	left, err := ownAccounts(ctx, k.team, k.at.Server)
 	if len(left) > 0 {
-		k.w.Warning(v1alpha1.EventOrphaned, "the team is gone, but %v: ask the server's administrator to remove that account", cause)
+		k.w.Warning(v1alpha1.EventOrphaned, "the team was deleted, but %v. Ask the server's administrator to remove "+
+			"that account", cause)
 	}
 	return err
 }

@@ -54,11 +54,12 @@ func (k *kind) explainTakenName(teams []terdutapi.Team) error {
 	name := k.team.Spec.DisplayName
 	if slices.ContainsFunc(teams, func(t terdutapi.Team) bool { return remote.SameName(t.Name, name) }) {
 		return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-			"the name %q is in use on the server, in another spelling: write it as the server does, or choose another name", name)
+			"the name %q is already in use on the server with different capitalization, spacing or punctuation. "+
+				"Spell the name exactly as it appears on the server, or choose another name", name)
 	}
 	return status.Stalled(v1alpha1.ConditionSynced, v1alpha1.ReasonNameConflict,
-		"the server has a team %q that the operator's key cannot see: it calls the name taken, and lists no such team. "+
-			"If it is your team, ask the owner of TerdutServer %s to give the operator's account access to it. "+
+		"the server reports that the name %q is already in use, but that team is not visible with the operator's API "+
+			"key. If it is your team, ask the owner of TerdutServer %s to give the operator's account access to it. "+
 			"Otherwise choose another name", name, k.Place.Server)
 }
 
@@ -82,7 +83,8 @@ func (k *kind) undoCreation(ctx context.Context, teams []terdutapi.Team) (undone
 		if err = k.at.DeleteTeam(ctx, recorded.ID); err != nil {
 			return false, err
 		}
-		k.w.Event(v1alpha1.EventDeleted, "deleted the new team (ID %d) again, because its name is taken", recorded.ID)
+		k.w.Event(v1alpha1.EventDeleted, "deleted the newly created team (ID %d) because the requested name is "+
+			"already in use", recorded.ID)
 	}
 	k.Store(remote.State{Current: k.lostRecord()})
 	return true, nil
