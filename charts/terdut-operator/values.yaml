@@ -128,6 +128,8 @@ modules:
     # not contain `policies`, the chart generates the network policies from `perimeter`. Default: no AppClass is
     # created.
     class: {}
+    # The chart generates the network policies of the `sandbox` AppClass from these values. They have no effect if
+    # `class` is empty or lists its own `policies`.
     perimeter:
       # -- Namespaces that sandbox pods may connect to, such as the namespace of a data gateway. Connections to kube-dns
       # are always allowed.

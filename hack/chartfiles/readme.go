@@ -43,8 +43,8 @@ func table(values string) (string, error) {
 	}
 	out := "| Value | Default | |\n|---|---|---|\n"
 	var path, comment []string
-	// documented is the nesting depth of the most recent documented value, or -1 after the loop has reached an
-	// undocumented parent key.
+	// documented is the nesting depth of the most recent documented value. It is -1 at the start, and after a parent
+	// key that is neither documented nor inside a documented value.
 	documented := -1
 	for line := range strings.SplitSeq(values, "\n") {
 		if text, ok := strings.CutPrefix(strings.TrimSpace(line), "# "); ok {

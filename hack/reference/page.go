@@ -94,8 +94,9 @@ func (w *writer) rules(rules apiextensionsv1.ValidationRules) {
 	}
 }
 
-// typeOf returns the text for the Type column of a field. For a nested object, it returns a link to the object's
-// section, and adds that section if necessary. Objects with identical fields and validation rules share one section.
+// typeOf returns the text for the Type column of a field. For a nested object that is not a standard Kubernetes type,
+// it returns a link to the object's section, and adds that section if necessary. Objects with identical fields and
+// validation rules share one section.
 func (w *writer) typeOf(field section) string {
 	switch schema := field.schema; {
 	case schema.Items != nil:

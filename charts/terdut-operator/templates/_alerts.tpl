@@ -36,7 +36,7 @@ alert, and check that its runbook exists.
     summary: {{ "the operator cannot watch {{ $labels.type }} objects, so it misses changes to them" | quote }}
     runbook_url: {{ $docs }}/troubleshooting.md#terdutwatchfails
 - alert: TerdutResourceNotReady
-  # Without what people have stopped, and sandboxes whose time or budget is over.
+  # Excludes resources that were stopped on purpose, and sandboxes that have expired or exceeded their budget.
   expr: >-
     time() - max by (kind, namespace, name, reason) (terdut_operator_condition_timestamp_seconds{
     {{- $job }},condition="Ready",status!="True",reason!~"Paused|Suspended|Requested|Expired|BudgetExceeded"}) > 30 * 60

@@ -41,8 +41,8 @@ terdut.checkOverlap fails the installation if another operator already runs the 
 namespaces.
 
 Helm aborts the installation if a lookup is forbidden. So with watchNamespaces, the check reads only the namespaces that
-the chart writes to, unless overlapCheck is "cluster". It then detects an operator that runs in another namespace by
-finding that operator's Role in one of the watched namespaces.
+the chart writes to, unless overlapCheck is "cluster". This restricted check cannot see the Deployment of an operator in
+another namespace, so it looks for that operator's Role in the watched namespaces instead.
 
 The check ignores objects that have the same name as an object of this Helm release, and leaves that conflict to Helm.
 */}}
@@ -94,8 +94,8 @@ Upgrade this release with --reset-then-reuse-values --set leaseSuffix={{ $.Relea
 {{/*
 terdut.checkDefinitions fails an upgrade if an enabled module's CRDs are missing, because helm upgrade does not install
 CRDs. The upgrade may continue if the operator can create the CRDs at startup, which requires crds.upgrade and no
-watchNamespaces. That is too late if the chart itself contains a TerdutServer or an AppClass of the module, so the
-upgrade also fails in that case.
+watchNamespaces. The upgrade still fails if the Helm release contains a TerdutServer or an AppClass of the module,
+because Helm needs the CRD for that object before the operator starts.
 */}}
 {{- define "terdut.checkDefinitions" }}
 {{- $module := default "terdut" .Values.module }}

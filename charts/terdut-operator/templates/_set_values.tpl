@@ -3,8 +3,8 @@ terdut.setValues returns the space-separated paths of all values that differ fro
 values themselves. The result is stored in an annotation on the Deployment, so that the next upgrade can warn about
 values that are no longer set.
 
-Templates cannot read values.yaml, so the defaults come from its copy, defaults.yaml. The omitted keys are added by Helm
-or by a parent chart.
+Templates cannot read values.yaml, so the defaults come from its copy, defaults.yaml. The top-level keys that Helm or a
+parent chart adds are ignored.
 */}}
 {{- define "terdut.setValues" }}
 {{- $values := omit .Values "global" "enabled" "terdut" "steward" "tend" }}

@@ -1,16 +1,17 @@
 {{/*
 terdut.rules.checks renders the CEL variables and validations of the admission policy for one rule set.
 
-Each rule has a variable named <rule>Refused, which lists the violations that the request introduces. The list never
-includes a violation that the stored Application already has. The API server evaluates a variable only if a validation
-uses it.
+Each rule has a variable named <rule>Refused, which lists the violations that the request introduces. A violation that
+the stored Application already has is listed only if the request extends it, for example with more storage, or with a
+new path for a forbidden hostname. The API server evaluates a variable only if a validation uses it.
 */}}
 {{- define "terdut.rules.checks" }}
 {{- $rules := .rules }}
 {{- /* $allows maps each rule in the set to the text that follows "Allowed:" in its error message. */}}
 {{- $allows := dict }}
   variables:
-    # The new spec and the stored one. Each variable that maps this list has the same two entries.
+    # specs contains the requested spec at index 0 and the stored spec at index 1. Every variable that maps this list
+    # uses the same two indexes.
     - name: specs
       expression: >-
         [dyn(object.spec), request.operation == 'CREATE' ? dyn({}) : dyn(oldObject.spec)]
@@ -20,7 +21,8 @@ uses it.
         ['workload', 'migration'].filter(name, name in spec).map(name, {'field': dyn('spec.' + name), 'spec': dyn(spec[name])})
         + spec.?workers.orValue([]).map(worker, {'field': dyn('spec.workers[' + worker.name + ']'), 'spec': dyn(worker)})
         + spec.?jobs.orValue([]).map(job, {'field': dyn('spec.jobs[' + job.name + ']'), 'spec': dyn(job)}))
-    # What the operator runs for data, with its defaults and those of the tier. The copy of a restore drill is one more instance.
+    # data describes the data services that the operator runs, with the defaults of the operator and of the tier
+    # applied. The temporary database of a restore drill counts as one more instance.
     - name: data
       expression: >-
         variables.specs.map(spec,
@@ -33,7 +35,8 @@ uses it.
 
     {{- with $rules.registries }}
     {{- $_ := set $allows "registries" (print "images from " (join ", " .)) }}
-    # The field and the image of each process and sidecar. Before Kubernetes 1.34, only text can flatten a list.
+    # containers lists the field path and the image of each process and sidecar. The nested lists are flattened by
+    # joining and splitting strings, because CEL has no flatten function before Kubernetes 1.34.
     - name: containers
       expression: >-
         variables.processes.map(all, all.map(p, ([string(p.field) + '=' + string(p.spec.?image.orValue(''))]
@@ -42,7 +45,8 @@ uses it.
     - name: storedImages
       expression: >-
         variables.containers[1].map(pair, pair[1])
-    # Each new image, with its repository as a container runtime reads it: nginx:1 is in docker.io/library/nginx.
+    # images lists each image that the stored spec does not use. Its repository is normalized as a container runtime
+    # would do it, so the repository of nginx:1 is docker.io/library/nginx.
     - name: images
       expression: >-
         variables.containers[0].filter(pair, !(pair[1] in variables.storedImages))
@@ -58,7 +62,8 @@ uses it.
     {{- end }}
 
     {{- if or (kindIs "slice" $rules.domains) $rules.gateways $rules.ingressClasses (kindIs "slice" $rules.certificateIssuers) }}
-    # The class of a route that is an Ingress, and the issuer of its certificate, with the defaults of the site.
+    # classes and issuers contain the class of an Ingress route and the issuer of its certificate, with the defaults
+    # from the site settings applied.
     - name: classes
       expression: >-
         variables.specs.map(spec, !('route' in spec) ? '' : string(spec.route.?ingressClass.orValue(
@@ -76,11 +81,11 @@ uses it.
     - name: hostnames
       expression: >-
         variables.specs.map(spec, spec.?route.?hostnames.orValue([]))
-    # A new certificate is for all hostnames, also those that are older than the rule.
+    # A new certificate covers all hostnames, so it also triggers a check of hostnames that predate the rule.
     - name: newCertificate
       expression: >-
         variables.issuers[0] != '' && (variables.issuers[0] != variables.issuers[1] || variables.classes[0] != variables.classes[1])
-    # A new path claims other requests of all hostnames.
+    # A new path captures different requests on every hostname, so it also triggers a check of all hostnames.
     - name: newPath
       expression: >-
         variables.specs[0].?route.?path.orValue('/') != variables.specs[1].?route.?path.orValue('/')
@@ -105,7 +110,8 @@ uses it.
       expression: >-
         [variables.classes[0]].filter(class, class != variables.classes[1] && !(class in {{ append $classes "" | toJson }}))
         .map(class, 'spec.route is an Ingress of class ' + class)
-    # The Gateway and the listener that the route joins, with the defaults of the site. Without a listener, it joins all.
+    # gateways contains the Gateway and the listener that the route attaches to, with the defaults from the site
+    # settings applied. A route without a listener attaches to all listeners.
     - name: gateways
       expression: >-
         variables.specs.map(spec, !('route' in spec) || 'ingressClass' in spec.route ? '' :
@@ -124,7 +130,7 @@ uses it.
 
     {{- if kindIs "slice" $rules.certificateIssuers }}
     {{- $_ := set $allows "certificateIssuers" (append $rules.certificateIssuers "none" | join ", ") }}
-    # On an HTTPRoute an issuer had no effect, so it is new with the Ingress.
+    # An issuer has no effect on an HTTPRoute, so an unchanged issuer is checked when the route becomes an Ingress.
     - name: certificateIssuersRefused
       expression: >-
         [variables.issuers[0]].filter(issuer, !(issuer in {{ append $rules.certificateIssuers "" | toJson }})
@@ -142,7 +148,7 @@ uses it.
 
     {{- if kindIs "slice" $rules.priorityClasses }}
     {{- $_ := set $allows "priorityClasses" (append $rules.priorityClasses "no priorityClassName" | join ", ") }}
-    # A class that is not allowed stays with the process that has it.
+    # A process may keep a forbidden priority class that it already uses, but no other process may start using it.
     - name: priorityClassesRefused
       expression: >-
         variables.processes[0].filter(p, !(p.spec.?priorityClassName.orValue('') in {{ append $rules.priorityClasses "" | toJson }})
@@ -155,7 +161,7 @@ uses it.
     - name: ranks
       expression: >-
         {'small': 1, 'medium': 2, 'large': 3, 'xlarge': 4}
-    # What is too large already may shrink, and gets no more instances.
+    # A data service that already exceeds the limit may keep its size or shrink, but may not add instances.
     - name: maxSizeRefused
       expression: >-
         variables.data[0].filter(d, variables.ranks[d['size']] > variables.ranks['{{ . }}'] && !variables.data[1].exists(old,
@@ -177,8 +183,9 @@ uses it.
 
     {{- with $rules.maxManifest }}
     {{- $_ := set $allows "maxManifest" (printf "at most %s; move large files into the image or a volume" .) }}
-    # The bytes of the spec, about as in JSON. Processes and sidecars are counted by their fields, without those that a release
-    # or scaling changes: an Application that is too large already still needs both.
+    # manifest approximates the size of the spec as JSON, in bytes. Processes and sidecars are measured field by field.
+    # Fields that change during a release or scaling are excluded, so that an Application that already exceeds the limit
+    # can still be released and scaled.
     - name: manifest
       expression: >-
         [0, 1].map(i, ([[dyn(variables.specs[i])]]
@@ -200,7 +207,8 @@ uses it.
       messageExpression: >-
         'Application ' + request.namespace + '/' + string(object.metadata.name) + ' breaks the rule {{ $.set }}.{{ $rule }}: '
         + string(variables.{{ $rule }}Refused[0]) + '. Allowed: {{ $allowed }}'.replace('__NAMESPACE__', request.namespace)
-      # For a value that no message can quote, such as one with a line break.
+      # The API server falls back to this message if the rejected value cannot be shown, for example because it contains
+      # a line break.
       message: >-
         the Application breaks the rule {{ $.set }}.{{ $rule }}. Allowed: {{ $allowed }}
       reason: Forbidden

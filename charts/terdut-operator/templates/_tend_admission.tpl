@@ -9,7 +9,7 @@ Otherwise, users must set those fields themselves, and the API server validates 
 {{- $kind := $writes | ternary "MutatingAdmissionPolicy" "ValidatingAdmissionPolicy" }}
 {{- $administers := "authorizer.group('tendtech.io').resource('apps').check('administer').allowed()" }}
 ---
-# Who created an App, and who asked for its promotion, is who the API server says.
+# Ensures that the requestedBy fields of an App name the authenticated users who created it and requested its promotion.
 apiVersion: admissionregistration.k8s.io/v1
 kind: {{ $kind }}
 metadata:
@@ -74,7 +74,8 @@ spec:
   validationActions: [Deny]
   {{- end }}
 ---
-# An App belongs to its owner. The operator may administer all of them.
+# Allows only the owner to change or delete an App. Users with the administer verb on Apps, including the operator, are
+# exempt.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -86,7 +87,7 @@ spec:
     resourceRules:
       - {apiGroups: [tendtech.io], apiVersions: ["*"], resources: [apps], operations: [CREATE, UPDATE, DELETE]}
   matchConditions:
-    # The garbage collector, which removes finalizers of its own.
+    # Exempts Kubernetes controllers, because the garbage collector must be able to remove its own finalizers.
     - name: not-kubernetes
       expression: >-
         !('system:serviceaccounts:kube-system' in request.userInfo.groups || request.userInfo.username == 'system:kube-controller-manager')
@@ -109,13 +110,14 @@ spec:
       message: >-
         with the deletion policy Retain, the sandbox would run on without a budget: set spec.deletionPolicy to Delete, or ask the platform team
       reason: Forbidden
-    # An App that Tend stored has no class yet.
+    # An App that was stored by the original Tend operator has no classRef yet, so its class may be set once.
     - expression: >-
         request.operation != 'UPDATE' || !has(oldObject.spec.classRef) || object.spec.classRef == oldObject.spec.classRef
       messageExpression: >-
         'classRef cannot change: set it to ' + oldObject.spec.classRef.name + ', or ask the platform team to move the App to another class'
       reason: Forbidden
-    # Without its finalizer, or with an owner that does not exist, an App would go and its sandbox run on.
+    # If an App lost its finalizer, or had an owner reference to a missing object, the App could disappear while its
+    # sandbox keeps running.
     - expression: >-
         request.operation == 'DELETE' || (request.operation == 'CREATE' ? !has(object.metadata.ownerReferences) :
         object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && object.metadata.?finalizers == oldObject.metadata.?finalizers)
@@ -145,7 +147,9 @@ spec:
   policyName: {{ $name }}-owner
   validationActions: [Deny]
 ---
-# By a name, an Ingress controller would lead people past the perimeter; by an address, nodes would send the traffic of others here.
+# Rejects two kinds of Service in sandboxes. With an ExternalName Service, an Ingress controller would forward requests
+# to targets outside the network perimeter. With externalIPs, nodes would send traffic that is meant for other
+# destinations to the sandbox.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -175,7 +179,8 @@ spec:
   policyName: {{ $name }}-services
   validationActions: [Deny]
 ---
-# Of two routes with one host name the older wins, and a longer path always does: a sandbox could take the traffic of production.
+# Restricts the routes of a sandbox to its domain, so that it cannot take over production traffic. If two routes use the
+# same hostname, the one with the longer path wins. For equal paths, the older route wins.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -191,7 +196,8 @@ spec:
       - {apiGroups: [networking.k8s.io], apiVersions: ["*"], resources: [ingresses], operations: [CREATE, UPDATE]}
       - {apiGroups: [platform.steward.sh], apiVersions: ["*"], resources: [applications], operations: [CREATE, UPDATE]}
   matchConditions:
-    # What is older than the domain can still be suspended and deleted.
+    # Skips updates that do not change the routing, so that objects that predate the domain can still be suspended and
+    # deleted.
     - name: routing-changes
       expression: >-
         request.operation == 'CREATE' ||
@@ -202,13 +208,14 @@ spec:
         namespaceObject.metadata.?annotations[?'tendtech.io/domain'].orValue('')
     - name: spec
       expression: dyn(object.spec)
-    # An empty name stands for a rule that matches every host.
+    # An empty string in hosts represents a rule that matches every hostname.
     - name: hosts
       expression: >-
         request.kind.kind == 'Application' ? variables.spec.?route.?hostnames.orValue([]) :
         request.kind.kind == 'HTTPRoute' ? (size(variables.spec.?hostnames.orValue([])) > 0 ? variables.spec.hostnames : ['']) :
         has(variables.spec.defaultBackend) ? [''] : variables.spec.?rules.orValue([]).map(rule, rule.?host.orValue(''))
-    # The hosts that the request adds to spec.tls of an Ingress. cert-manager would issue their certificate to the owner.
+    # certificates lists the hosts that the request adds to spec.tls of an Ingress. They are checked because
+    # cert-manager would issue a certificate for them to the sandbox's owner.
     - name: certificates
       expression: >-
         variables.spec.?tls.orValue([]).map(tls, tls.?hosts.orValue([]).filter(host, request.operation == 'CREATE'

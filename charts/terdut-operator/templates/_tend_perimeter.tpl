@@ -9,7 +9,7 @@ policies:
   {{- if .cilium }}
   {{- $namespace := "k8s:io.kubernetes.pod.namespace" }}
   - kind: CiliumNetworkPolicy
-    name: default-deny # what is not between pods of the sandbox
+    name: default-deny # denies all traffic except between pods of the sandbox
     spec:
       endpointSelector: {}
       ingress: [{fromEndpoints: [{}]}]
@@ -24,7 +24,7 @@ policies:
         {{- with $dns.cidrs }}
         - toCIDR: {{ toJson . }}
           toPorts: [{ports: [{port: "53", protocol: ANY}]}]
-        - toEntities: [host] # no address range matches the node
+        - toEntities: [host] # Cilium's CIDR rules do not match the node
           toPorts: [{ports: [{port: "53", protocol: ANY}]}]
         {{- end }}
         {{- with $dns.namespaces }}
@@ -39,7 +39,7 @@ policies:
     spec:
       endpointSelector: {}
       ingress:
-        - fromEntities: [ingress] # the Gateways of Cilium itself
+        - fromEntities: [ingress] # Cilium's built-in Gateways
         {{- with $edge }}
         - fromEndpoints: [{matchExpressions: [{key: {{ $namespace }}, operator: In, values: {{ toJson . }}}]}]
         {{- end }}
@@ -53,7 +53,7 @@ policies:
   {{- else }}
   {{- $namespace := "kubernetes.io/metadata.name" }}
   - kind: NetworkPolicy
-    name: default-deny # what is not between pods of the sandbox
+    name: default-deny # denies all traffic except between pods of the sandbox
     spec:
       podSelector: {}
       policyTypes: [Ingress, Egress]

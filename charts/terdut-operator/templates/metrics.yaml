@@ -13,7 +13,7 @@ metadata:
   labels:
     {{- include "terdut.labels" . | nindent 4 }}
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     {{- include "terdut.selector" . | nindent 4 }}
@@ -37,7 +37,7 @@ spec:
       {{- include "terdut.selector" . | nindent 6 }}
   endpoints:
     - port: metrics
-      honorLabels: true # the namespace of a resource, not that of the operator
+      honorLabels: true # keep the resource's namespace label instead of the operator's
       {{- with .Values.metrics.serviceMonitor.interval }}
       interval: {{ . }}
       {{- end }}

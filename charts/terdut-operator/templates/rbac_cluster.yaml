@@ -8,7 +8,7 @@
 {{- range list "tenant" "owner" "viewer" }}
 {{- $role := $.Files.Get (printf "rbac/%s_role.yaml" .) | fromYaml }}
 ---
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

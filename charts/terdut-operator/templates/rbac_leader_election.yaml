@@ -1,7 +1,7 @@
 {{- include "terdut.defaults" . -}}
 {{/* terdut.leaderElection renders the Role and RoleBinding for leader election in the operator's own namespace. */}}
 {{- define "terdut.leaderElection" }}
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -8,7 +8,8 @@ metadata:
   labels:
     {{- include "terdut.labels" $ | nindent 4 }}
   annotations:
-    # The server outlives the release: without the operator, its finalizer would never be removed.
+    # Keep the TerdutServer when the Helm release is uninstalled. Deleting it would hang, because the operator would no
+    # longer be running to remove its finalizer.
     helm.sh/resource-policy: keep
 spec:
   {{- include "terdut.server.spec" . | nindent 2 }}

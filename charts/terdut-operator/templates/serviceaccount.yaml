@@ -13,7 +13,7 @@ metadata:
   annotations:
     {{- toYaml . | nindent 4 }}
   {{- end }}
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 {{- end }}
 {{- end }}

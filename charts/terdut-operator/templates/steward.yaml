@@ -61,7 +61,7 @@ pull secrets do not exist in the teams' namespaces.
 {{- if .Values.rbac.aggregate }}
 {{- range $role := list "edit" "view" }}
 ---
-# For people. The label adds it to a role of Kubernetes, and to those above.
+# This role is for users. Its aggregate-to label adds its rules to a built-in role, and to the roles that include it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

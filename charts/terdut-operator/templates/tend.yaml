@@ -1,8 +1,9 @@
 {{- include "terdut.defaults" . -}}
 {{- define "terdut.tend" }}
 ---
-# The owner of a sandbox gets this role in it, from the operator: the rights of the role edit, without those that open the
-# perimeter, raise the quota, lend the rights of others, or start what a suspension does not stop.
+# The operator grants this role to the owner of a sandbox, in the namespace of that sandbox. It is based on the built-in
+# edit role. It omits the permissions that would let the owner open the network perimeter, raise the quota, use the
+# permissions of others, or start workloads that a suspension does not stop.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -46,7 +47,7 @@ rules:
     verbs: [get, list, watch]
   {{- end }}
 ---
-# For people with an idea. The admission policies keep them from the Apps of others.
+# This role lets users create and manage Apps. The admission policies prevent them from changing other users' Apps.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

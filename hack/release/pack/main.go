@@ -1,5 +1,5 @@
-// Command pack writes a reproducible tar.gz archive of files and directories to standard output. It is used instead of
-// the tar command because only GNU tar has the options that a reproducible archive requires.
+// Command pack writes a reproducible tar.gz archive of files and directories to standard output. The tar command is not
+// a portable alternative, because only GNU tar has the options that a reproducible archive requires.
 //
 //	pack DIRECTORY NAME...
 package main

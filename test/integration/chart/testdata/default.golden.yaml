@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
@@ -167,7 +167,7 @@ rules:
     - patch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -199,7 +199,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -227,7 +227,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -318,7 +318,7 @@ subjects:
     namespace: terdut-system
 ---
 # Source: terdut-operator/templates/rbac_leader_election.yaml
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -382,7 +382,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator

@@ -66,7 +66,7 @@ metadata:
     helm.sh/chart: terdut-operator-0.10.0
   annotations:
     example.com/role: pager
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 # Source: terdut-operator/templates/extraobjects.yaml
@@ -235,7 +235,7 @@ rules:
     - patch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -267,7 +267,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -295,7 +295,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -386,7 +386,7 @@ subjects:
     namespace: terdut-system
 ---
 # Source: terdut-operator/templates/rbac_leader_election.yaml
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -450,7 +450,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator
@@ -649,7 +649,7 @@ spec:
             summary: "the operator cannot watch {{ $labels.type }} objects, so it misses changes to them"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchfails
         - alert: TerdutResourceNotReady
-          # Without what people have stopped, and sandboxes whose time or budget is over.
+          # Excludes resources that were stopped on purpose, and sandboxes that have expired or exceeded their budget.
           expr: >-
             time() - max by (kind, namespace, name, reason) (terdut_operator_condition_timestamp_seconds{job="pager-metrics",condition="Ready",status!="True",reason!~"Paused|Suspended|Requested|Expired|BudgetExceeded"}) > 30 * 60
           labels:
@@ -696,5 +696,5 @@ spec:
       app.kubernetes.io/instance: terdut-operator
   endpoints:
     - port: metrics
-      honorLabels: true # the namespace of a resource, not that of the operator
+      honorLabels: true # keep the resource's namespace label instead of the operator's
       interval: 30s

@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
@@ -157,7 +157,7 @@ subjects:
     namespace: terdut-system
 ---
 # Source: terdut-operator/templates/rbac_leader_election.yaml
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -221,7 +221,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator
@@ -349,7 +349,8 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
   annotations:
-    # The server outlives the release: without the operator, its finalizer would never be removed.
+    # Keep the TerdutServer when the Helm release is uninstalled. Deleting it would hang, because the operator would no
+    # longer be running to remove its finalizer.
     helm.sh/resource-policy: keep
 spec:
   allowedTeams:

@@ -89,7 +89,7 @@ metadata:
     app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 # Source: terdut-operator/templates/steward.yaml
@@ -104,7 +104,7 @@ metadata:
     app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
@@ -260,7 +260,7 @@ rules:
     - patch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -292,7 +292,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -320,7 +320,7 @@ rules:
     - watch
 ---
 # Source: terdut-operator/templates/rbac_cluster.yaml
-# For people. The aggregate-to labels add it to the roles admin, edit and view of Kubernetes.
+# This role is for users. Its aggregate-to labels add its rules to the built-in admin, edit or view roles.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -654,7 +654,7 @@ rules:
     - patch
 ---
 # Source: terdut-operator/templates/steward.yaml
-# For people. The label adds it to a role of Kubernetes, and to those above.
+# This role is for users. Its aggregate-to label adds its rules to a built-in role, and to the roles that include it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -679,7 +679,7 @@ rules:
     - update
 ---
 # Source: terdut-operator/templates/steward.yaml
-# For people. The label adds it to a role of Kubernetes, and to those above.
+# This role is for users. Its aggregate-to label adds its rules to a built-in role, and to the roles that include it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -862,7 +862,7 @@ subjects:
     namespace: terdut-system
 ---
 # Source: terdut-operator/templates/rbac_leader_election.yaml
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -893,7 +893,7 @@ rules:
     - patch
 ---
 # Source: terdut-operator/templates/steward.yaml
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -978,7 +978,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator
@@ -1002,7 +1002,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator-steward

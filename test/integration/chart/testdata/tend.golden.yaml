@@ -11,7 +11,7 @@ metadata:
     app.kubernetes.io/version: "v0.10.0"
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
-# The Deployment mounts the token itself. Other pods with this account do not get it by default.
+# The operator's Deployment mounts the token explicitly. Other pods that use this account do not mount it by default.
 automountServiceAccountToken: false
 ---
 # Source: terdut-operator/templates/tend.yaml
@@ -235,8 +235,9 @@ rules:
     - patch
 ---
 # Source: terdut-operator/templates/tend.yaml
-# The owner of a sandbox gets this role in it, from the operator: the rights of the role edit, without those that open the
-# perimeter, raise the quota, lend the rights of others, or start what a suspension does not stop.
+# The operator grants this role to the owner of a sandbox, in the namespace of that sandbox. It is based on the built-in
+# edit role. It omits the permissions that would let the owner open the network perimeter, raise the quota, use the
+# permissions of others, or start workloads that a suspension does not stop.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -319,7 +320,7 @@ rules:
     verbs: [get, list, watch]
 ---
 # Source: terdut-operator/templates/tend.yaml
-# For people with an idea. The admission policies keep them from the Apps of others.
+# This role lets users create and manage Apps. The admission policies prevent them from changing other users' Apps.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -399,7 +400,7 @@ subjects:
     name: "people"
 ---
 # Source: terdut-operator/templates/tend.yaml
-# The lease of the replica that works, and the Events about it.
+# This role lets the operator manage its leader election lease and record Events about it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -463,7 +464,7 @@ metadata:
     app.kubernetes.io/managed-by: Helm
     helm.sh/chart: terdut-operator-0.10.0
 spec:
-  # Headless, so that Prometheus reads every replica.
+  # The Service is headless so that Prometheus scrapes every replica.
   clusterIP: None
   selector:
     app.kubernetes.io/name: terdut-operator-tend
@@ -696,7 +697,7 @@ spec:
             summary: "the operator cannot watch {{ $labels.type }} objects, so it misses changes to them"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutwatchfails
         - alert: TerdutResourceNotReady
-          # Without what people have stopped, and sandboxes whose time or budget is over.
+          # Excludes resources that were stopped on purpose, and sandboxes that have expired or exceeded their budget.
           expr: >-
             time() - max by (kind, namespace, name, reason) (terdut_operator_condition_timestamp_seconds{job="terdut-operator-tend-metrics",condition="Ready",status!="True",reason!~"Paused|Suspended|Requested|Expired|BudgetExceeded"}) > 30 * 60
           labels:
@@ -762,10 +763,10 @@ spec:
       app.kubernetes.io/instance: terdut-operator
   endpoints:
     - port: metrics
-      honorLabels: true # the namespace of a resource, not that of the operator
+      honorLabels: true # keep the resource's namespace label instead of the operator's
 ---
 # Source: terdut-operator/templates/tend.yaml
-# Who created an App, and who asked for its promotion, is who the API server says.
+# Ensures that the requestedBy fields of an App name the authenticated users who created it and requested its promotion.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -801,7 +802,8 @@ spec:
         'spec.promotion.requestedBy is who asks for the promotion: set it to "' + variables.promoter + '"'
 ---
 # Source: terdut-operator/templates/tend.yaml
-# An App belongs to its owner. The operator may administer all of them.
+# Allows only the owner to change or delete an App. Users with the administer verb on Apps, including the operator, are
+# exempt.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -817,7 +819,7 @@ spec:
     resourceRules:
       - {apiGroups: [tendtech.io], apiVersions: ["*"], resources: [apps], operations: [CREATE, UPDATE, DELETE]}
   matchConditions:
-    # The garbage collector, which removes finalizers of its own.
+    # Exempts Kubernetes controllers, because the garbage collector must be able to remove its own finalizers.
     - name: not-kubernetes
       expression: >-
         !('system:serviceaccounts:kube-system' in request.userInfo.groups || request.userInfo.username == 'system:kube-controller-manager')
@@ -840,13 +842,14 @@ spec:
       message: >-
         with the deletion policy Retain, the sandbox would run on without a budget: set spec.deletionPolicy to Delete, or ask the platform team
       reason: Forbidden
-    # An App that Tend stored has no class yet.
+    # An App that was stored by the original Tend operator has no classRef yet, so its class may be set once.
     - expression: >-
         request.operation != 'UPDATE' || !has(oldObject.spec.classRef) || object.spec.classRef == oldObject.spec.classRef
       messageExpression: >-
         'classRef cannot change: set it to ' + oldObject.spec.classRef.name + ', or ask the platform team to move the App to another class'
       reason: Forbidden
-    # Without its finalizer, or with an owner that does not exist, an App would go and its sandbox run on.
+    # If an App lost its finalizer, or had an owner reference to a missing object, the App could disappear while its
+    # sandbox keeps running.
     - expression: >-
         request.operation == 'DELETE' || (request.operation == 'CREATE' ? !has(object.metadata.ownerReferences) :
         object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && object.metadata.?finalizers == oldObject.metadata.?finalizers)
@@ -867,7 +870,9 @@ spec:
       reason: Forbidden
 ---
 # Source: terdut-operator/templates/tend.yaml
-# By a name, an Ingress controller would lead people past the perimeter; by an address, nodes would send the traffic of others here.
+# Rejects two kinds of Service in sandboxes. With an ExternalName Service, an Ingress controller would forward requests
+# to targets outside the network perimeter. With externalIPs, nodes would send traffic that is meant for other
+# destinations to the sandbox.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -892,7 +897,8 @@ spec:
       reason: Forbidden
 ---
 # Source: terdut-operator/templates/tend.yaml
-# Of two routes with one host name the older wins, and a longer path always does: a sandbox could take the traffic of production.
+# Restricts the routes of a sandbox to its domain, so that it cannot take over production traffic. If two routes use the
+# same hostname, the one with the longer path wins. For equal paths, the older route wins.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -912,7 +918,8 @@ spec:
       - {apiGroups: [networking.k8s.io], apiVersions: ["*"], resources: [ingresses], operations: [CREATE, UPDATE]}
       - {apiGroups: [platform.steward.sh], apiVersions: ["*"], resources: [applications], operations: [CREATE, UPDATE]}
   matchConditions:
-    # What is older than the domain can still be suspended and deleted.
+    # Skips updates that do not change the routing, so that objects that predate the domain can still be suspended and
+    # deleted.
     - name: routing-changes
       expression: >-
         request.operation == 'CREATE' ||
@@ -923,13 +930,14 @@ spec:
         namespaceObject.metadata.?annotations[?'tendtech.io/domain'].orValue('')
     - name: spec
       expression: dyn(object.spec)
-    # An empty name stands for a rule that matches every host.
+    # An empty string in hosts represents a rule that matches every hostname.
     - name: hosts
       expression: >-
         request.kind.kind == 'Application' ? variables.spec.?route.?hostnames.orValue([]) :
         request.kind.kind == 'HTTPRoute' ? (size(variables.spec.?hostnames.orValue([])) > 0 ? variables.spec.hostnames : ['']) :
         has(variables.spec.defaultBackend) ? [''] : variables.spec.?rules.orValue([]).map(rule, rule.?host.orValue(''))
-    # The hosts that the request adds to spec.tls of an Ingress. cert-manager would issue their certificate to the owner.
+    # certificates lists the hosts that the request adds to spec.tls of an Ingress. They are checked because
+    # cert-manager would issue a certificate for them to the sandbox's owner.
     - name: certificates
       expression: >-
         variables.spec.?tls.orValue([]).map(tls, tls.?hosts.orValue([]).filter(host, request.operation == 'CREATE'
