@@ -14,7 +14,7 @@ alert, and check that its runbook exists.
     severity: {{ eq $module "terdut" | ternary "critical" "warning" }}
     module: {{ $module }}
   annotations:
-    summary: the operator of module {{ $module }} is down, so changes are not applied and statuses are out of date
+    summary: the operator for the {{ $module }} module is down, so changes are not applied and statuses are out of date
     runbook_url: {{ $docs }}/troubleshooting.md#terdutoperatordown
 - alert: TerdutReconcilesFail
   expr: >-
@@ -24,7 +24,7 @@ alert, and check that its runbook exists.
   labels:
     severity: warning
   annotations:
-    summary: {{ "over half of the reconciles of controller {{ $labels.controller }} are failing" | quote }}
+    summary: {{ "more than half of the reconciles in the {{ $labels.controller }} controller are failing" | quote }}
     runbook_url: {{ $docs }}/troubleshooting.md#terdutreconcilesfail
 - alert: TerdutWatchFails
   expr: sum by (type) (rate(terdut_operator_watch_errors_total{ {{- $job -}} }[5m])) > 0
@@ -87,7 +87,7 @@ alerts use $available instead, which selects all TerdutServers.
   labels:
     severity: warning
   annotations:
-    summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget" | quote }}
+    summary: {{ "App {{ $labels.name }}, owned by {{ $labels.owner }}, has spent {{ $value | humanizePercentage }} of its monthly budget" | quote }}
     runbook_url: {{ $docs }}/sandboxes/use.md#cost-suspension-and-end
 {{- end }}
 - alert: AppExpiresSoon
@@ -95,7 +95,7 @@ alerts use $available instead, which selects all TerdutServers.
   labels:
     severity: warning
   annotations:
-    summary: {{ "App {{ $labels.name }} of {{ $labels.owner }} expires in {{ $value | humanizeDuration }}, which stops its pods" | quote }}
+    summary: {{ "App {{ $labels.name }}, owned by {{ $labels.owner }}, expires in {{ $value | humanizeDuration }}. Its pods will then be stopped" | quote }}
     runbook_url: {{ $docs }}/sandboxes/use.md#cost-suspension-and-end
 - alert: AppCostsUnknown
   expr: >-

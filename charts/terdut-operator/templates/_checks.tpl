@@ -1,39 +1,39 @@
 {{/* terdut.checks rejects invalid combinations of values, which values.schema.json cannot detect. */}}
 {{- define "terdut.checks" -}}
 {{- if not (or .Values.modules.terdut.enabled .Values.modules.steward.enabled .Values.modules.tend.enabled) -}}
-{{- fail "modules enables no module: set modules.terdut.enabled to true" -}}
+{{- fail "no module is enabled. Set modules.terdut.enabled, modules.steward.enabled or modules.tend.enabled to true" -}}
 {{- end -}}
 {{- $own := .Release.Namespace -}}
 {{- $watched := .Values.watchNamespaces -}}
 {{- if and $watched .Values.modules.tend.enabled -}}
-{{- fail "modules.tend.enabled needs the whole cluster, because each App is a namespace: remove watchNamespaces, or set modules.tend.enabled to false" -}}
+{{- fail "the tend module must watch the whole cluster, because it creates a namespace for each App. Either remove watchNamespaces, or set modules.tend.enabled to false" -}}
 {{- end -}}
 {{- if and (not .Values.allowOwnNamespace) (has $own $watched) -}}
-{{- fail (printf "watchNamespaces names %q, the namespace of the release: deleting it would remove the operator before it has cleaned up. Install the operator in a namespace of its own, or set allowOwnNamespace: true" $own) -}}
+{{- fail (printf "watchNamespaces contains %q, which is the namespace of the Helm release. Deleting that namespace would hang, because the operator would be removed before it could remove its finalizers. Install the operator in a separate namespace, or set allowOwnNamespace: true" $own) -}}
 {{- end -}}
 {{- with .Values.server -}}
 {{- if .enabled -}}
 {{- if not $.Values.modules.terdut.enabled -}}
-{{- fail "server.enabled needs the module terdut: set modules.terdut.enabled to true" -}}
+{{- fail "server.enabled requires the terdut module. Set modules.terdut.enabled to true" -}}
 {{- end -}}
 {{- if not .namespace -}}
-{{- fail "server.enabled needs server.namespace: name an existing namespace other than the release's" -}}
+{{- fail "server.enabled requires server.namespace. Set it to an existing namespace other than the namespace of the Helm release" -}}
 {{- end -}}
 {{- if and .networking.listener (not (contains "/" .networking.listener)) (not $.Values.modules.terdut.defaultGateway) -}}
-{{- fail "server.networking.listener names only a listener: set modules.terdut.defaultGateway, or write <namespace>/<gateway>/<listener>" -}}
+{{- fail "server.networking.listener specifies a listener but no Gateway. Either set modules.terdut.defaultGateway, or write the listener as <namespace>/<gateway>/<listener>" -}}
 {{- end -}}
 {{- if and (eq .namespace $own) (not $.Values.allowOwnNamespace) -}}
-{{- fail (printf "server.namespace is %q, the namespace of the release: deleting it would remove the operator before it has cleaned up. Name another one, or set allowOwnNamespace: true" $own) -}}
+{{- fail (printf "server.namespace is %q, which is the namespace of the Helm release. Deleting that namespace would hang, because the operator would be removed before it could remove its finalizers. Choose another namespace for the server, or set allowOwnNamespace: true" $own) -}}
 {{- end -}}
 {{- if and $watched (not (has .namespace $watched)) -}}
-{{- fail (printf "server.namespace is %q, which is not among watchNamespaces: the operator would not see the server. Add it there" .namespace) -}}
+{{- fail (printf "server.namespace is %q, which is not in watchNamespaces, so the operator would ignore the TerdutServer. Add the namespace to watchNamespaces" .namespace) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
 {{- $names := list -}}
 {{- range .Values.extraEnv -}}
 {{- if has .name $names -}}
-{{- fail (printf "extraEnv names %q twice: remove one of them" .name) -}}
+{{- fail (printf "extraEnv defines the variable %q twice. Remove one of the entries" .name) -}}
 {{- end -}}
 {{- $names = append $names .name -}}
 {{- end -}}

@@ -52,7 +52,7 @@ The check ignores objects that have the same name as an object of this Helm rele
   {{- $name := include "terdut.fullname" . }}
   {{- $watched := .Values.watchNamespaces }}
   {{- $everywhere := or (not $watched) (eq .Values.overlapCheck "cluster") }}
-  {{- $message := "module %s already runs for %s (%s %s/%s), and two operators would undo each other's changes. Upgrade that installation instead, set modules.%[1]s.enabled=false, or give both separate watchNamespaces. overlapCheck=none skips this check" }}
+  {{- $message := "another installation already runs the %s module for %s (found %s %s/%s), and two operators would undo each other's changes. Upgrade the existing installation instead, set modules.%[1]s.enabled=false, or give the two installations watchNamespaces that do not overlap. To skip this check, set overlapCheck=none" }}
   {{- range $other := include "terdut.operators" (ternary "" .Release.Namespace $everywhere) | fromJsonArray }}
     {{- if and (has $module .modules) (not (and (eq .namespace $.Release.Namespace) (eq .name $name))) }}
       {{- range default (list "the whole cluster") .watched }}
@@ -84,8 +84,9 @@ used by another Helm release in the same namespace.
 {{- range include "terdut.operators" .Release.Namespace | fromJsonArray }}
 {{- if and (ne .release $.Release.Name) (dig (first .modules) "enabled" false $.Values.modules) (eq (join "" .suffix) $.Values.leaseSuffix) }}
 
-WARNING: Deployment {{ .name }} uses the same leader election lease, so only one of the two operators will work.
-Upgrade this release with --reset-then-reuse-values --set leaseSuffix={{ $.Release.Name | replace "." "-" }}
+WARNING: Deployment {{ .name }} uses the same leader election lease as this Helm release, so only one of the two
+operators will be active. To give this release its own lease, upgrade it with
+--reset-then-reuse-values --set leaseSuffix={{ $.Release.Name | replace "." "-" }}
 {{- end }}
 {{- end }}
 {{- end }}
@@ -105,6 +106,6 @@ because Helm needs the CRD for that object before the operator starts.
 {{- $connected := .Capabilities.APIVersions.Has "apps/v1/Deployment" }}
 {{- if and .Release.IsUpgrade $connected (not (.Capabilities.APIVersions.Has (print $group "/v1alpha1")))
       (or $hasResource .Values.watchNamespaces (not .Values.crds.upgrade)) }}
-{{- fail (printf "module %s needs its custom resource definitions, which helm upgrade does not install. In the directory of the chart, run: kubectl apply --server-side -f charts/%[1]s/crds" $module) }}
+{{- fail (printf "the CRDs of the %s module are missing, and helm upgrade does not install CRDs. Install them first. In the directory of the chart, run: kubectl apply --server-side -f charts/%[1]s/crds" $module) }}
 {{- end }}
 {{- end }}

@@ -39,18 +39,20 @@ WARNING: this upgrade has dropped these values{{ ternary ", or set them to their
   {{ . }}
 {{- end }}
 
-Unless you meant that, find the last revision that had all your values. Skip failed revisions, which may lack some too.
+If you did not intend this, find the last Helm revision that had all your values. Skip failed revisions, because they
+may also be missing values.
 
   helm history {{ $.Release.Name }} --namespace {{ $.Release.Namespace }}
 
 {{ if $sameChart -}}
-If it has this version of the chart, return to it, and then upgrade with all your values:
+If that revision uses the same chart version as this upgrade, roll back to it. Then upgrade again with all your values.
 
   helm rollback {{ $.Release.Name }} REVISION --namespace {{ $.Release.Namespace }}
 
 {{ end -}}
-Do not roll back to another version, because downgrades are not supported. Save its values instead, correct image.tag and
-image.digest if the file has them, and repeat the upgrade with --values earlier-values.yaml.
+If that revision uses a different chart version, do not roll back, because downgrades are not supported. Instead, save
+its values with the command below. If the saved file sets image.tag or image.digest, update them for the new version.
+Then repeat the upgrade with --values earlier-values.yaml.
 
   helm get values {{ $.Release.Name }} --revision REVISION --namespace {{ $.Release.Namespace }} --output yaml > earlier-values.yaml
 

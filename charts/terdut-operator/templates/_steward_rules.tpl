@@ -94,7 +94,7 @@ new path for a forbidden hostname. The API server evaluates a variable only if a
         variables.hostnames[0].filter(host, variables.newCertificate || variables.newPath || !(host in variables.hostnames[1]))
         .filter(host, {{ if not $wildcards }}host.startsWith('*') || {{ end -}}
         !{{ include "terdut.rules.list" $rules.domains }}.exists(allowed, ('.' + host).endsWith('.' + allowed)))
-        .map(host, 'spec.route.hostnames has ' + host)
+        .map(host, 'spec.route.hostnames contains ' + host)
     {{- end }}
 
     {{- /*
@@ -125,7 +125,7 @@ new path for a forbidden hostname. The API server evaluates a variable only if a
       expression: >-
         [variables.gateways[0]].filter(gateway, gateway != '' && !({{ include "terdut.rules.list" $gateways }} + [string(variables.gateways[1])])
         .exists(allowed, (gateway + '/').startsWith(allowed + '/')))
-        .map(gateway, 'spec.route joins ' + gateway)
+        .map(gateway, 'spec.route attaches to Gateway ' + gateway)
     {{- end }}
 
     {{- if kindIs "slice" $rules.certificateIssuers }}
@@ -170,19 +170,19 @@ new path for a forbidden hostname. The API server evaluates a variable only if a
     {{- end }}
 
     {{- with $rules.maxStorage }}
-    {{- $_ := set $allows "maxStorage" (print "at most " . " together") }}
+    {{- $_ := set $allows "maxStorage" (print "at most " . " in total") }}
     - name: storage
       expression: >-
         variables.data.map(all, ([0.0] + all.map(d, double(d.instances) * quantity(d.storage).asApproximateFloat())).sum())
     - name: maxStorageRefused
       expression: >-
         variables.storage[0] <= quantity('{{ . }}').asApproximateFloat() || variables.storage[0] <= variables.storage[1] ? [] :
-        ['the storage is ' + variables.data[0].filter(d, d.storage != '0')
+        ['the requested storage is ' + variables.data[0].filter(d, d.storage != '0')
         .map(d, string(d.instances) + ' x ' + string(d.storage) + ' for spec.' + string(d.name)).join(' and ')]
     {{- end }}
 
     {{- with $rules.maxManifest }}
-    {{- $_ := set $allows "maxManifest" (printf "at most %s; move large files into the image or a volume" .) }}
+    {{- $_ := set $allows "maxManifest" (printf "at most %s. Move large files into the image or a volume" .) }}
     # manifest approximates the size of the spec as JSON, in bytes. Processes and sidecars are measured field by field.
     # Fields that change during a release or scaling are excluded, so that an Application that already exceeds the limit
     # can still be released and scaled.
@@ -195,11 +195,11 @@ new path for a forbidden hostname. The API server evaluates a variable only if a
     - name: maxManifestRefused
       expression: >-
         variables.manifest[0] <= quantity('{{ . }}').asInteger() || variables.manifest[0] <= variables.manifest[1] ? [] :
-        ['the spec has ' + string((variables.manifest[0] + 1023) / 1024) + 'Ki']
+        ['the size of the spec is ' + string((variables.manifest[0] + 1023) / 1024) + 'Ki']
     {{- end }}
 
   {{- if not $allows }}
-  {{- fail (printf "modules.steward.rules.%s has no rule: add one, such as registries, or remove the set" .set) }}
+  {{- fail (printf "modules.steward.rules.%s contains no rules. Add a rule, such as registries, or remove the rule set" .set) }}
   {{- end }}
   validations:
     {{- range $rule, $allowed := $allows }}

@@ -16,7 +16,7 @@ func TestRuleValues(t *testing.T) {
 	for set, says := range map[string]string{
 		`{tiers: [standard]}`: "namespaceSelector",
 		`{namespaceSelector: {env: prod}, tiers: [standard]}`:    "'env'",
-		`{namespaceSelector: {}}`:                                "modules.steward.rules.teams has no rule",
+		`{namespaceSelector: {}}`:                                "modules.steward.rules.teams contains no rules",
 		`{namespaceSelector: {}, registry: [ghcr.io]}`:           "'registry'",
 		`{namespaceSelector: {}, registries: []}`:                "/teams/registries",
 		`{namespaceSelector: {}, registries: [nginx]}`:           "/teams/registries/0",

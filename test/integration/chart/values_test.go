@@ -43,11 +43,11 @@ func TestValues(t *testing.T) {
 		`watchNamespaces: [terdut-system]`:                              "allowOwnNamespace: true",
 		`extraArgs: [resync=5m]`:                                        "/extraArgs/0",
 		`extraArgs: [--watch-namespaces=a]`:                             "/extraArgs/0",
-		`extraEnv: [{name: A}, {name: A}]`:                              `extraEnv names "A" twice`,
+		`extraEnv: [{name: A}, {name: A}]`:                              `extraEnv defines the variable "A" twice`,
 		`server: {name: 1st}`:                                           "/server/name",
 		`server: {sweeper: {staleAfter: 6 hours}}`:                      "/server/sweeper/staleAfter",
 		`server: {database: {passwordSecretRef: {name: x}}}`:            "passwordSecretRef",
-		`server: {enabled: true}`:                                       "server.enabled needs server.namespace",
+		`server: {enabled: true}`:                                       "server.enabled requires server.namespace",
 		`server: {enabled: true, namespace: terdut-system}`:             "allowOwnNamespace: true",
 		`{watchNamespaces: [a], server: {enabled: true, namespace: b}}`: "watchNamespaces",
 

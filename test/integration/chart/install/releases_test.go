@@ -22,7 +22,7 @@ func TestSecondRelease(t *testing.T) {
 	}
 	const try = "install --dry-run=server"
 	refused := func(scope string) OmegaMatcher {
-		return MatchError(ContainSubstring("module steward already runs for " + scope))
+		return MatchError(ContainSubstring("already runs the steward module for " + scope))
 	}
 	w.run("install", chart, "--create-namespace", steward, strings.TrimSpace(same))
 	defer w.run("uninstall")
@@ -69,6 +69,6 @@ func TestRenamedChart(t *testing.T) {
 	defer w.run("uninstall")
 
 	_, err = w.helm.Run(t.Context(), "install", "second", chart, "--dry-run=server", "--skip-crds", "--namespace=kube-public", steward)
-	w.Expect(err).To(MatchError(ContainSubstring("module steward already runs for the whole cluster")))
+	w.Expect(err).To(MatchError(ContainSubstring("already runs the steward module for the whole cluster")))
 	w.Expect(w.command(plugin, "", "version")).To(ContainSubstring("Deployment " + w.system + "/" + release + "-fork-steward: v"))
 }

@@ -99,7 +99,7 @@ func TestTend(t *testing.T) {
 	}{
 		{"the creator changes", "own", alice, stop, ""},
 		{"the creator deletes", "own", alice, "", ""},
-		{"the creator deletes an App whose sandbox runs on", "kept", alice, "", "the sandbox would run on without a budget"},
+		{"the creator deletes an App whose sandbox runs on", "kept", alice, "", "the sandbox would keep running without a budget"},
 		{"another user changes", "own", bob, stop, "App own belongs to alice"},
 		{"another user deletes", "own", bob, "", "App own belongs to alice"},
 		{"the owner changes", "team", bob, stop, ""},
@@ -113,18 +113,18 @@ func TestTend(t *testing.T) {
 		{"the owner pauses the operator", "own", alice, `{"metadata":{"annotations":{"tendtech.io/paused":"true"}}}`, "ask the platform team"},
 		{"the owner reports a build", "own", alice, `{"metadata":{"annotations":{"tendtech.io/sandbox-image":"example.com/forged"}}}`, "ask the platform team"},
 		{"the owner asks for a reconcile", "own", alice, `{"metadata":{"annotations":{"tendtech.io/reconcile":"1"}}}`, ""},
-		{"the owner ends a hold", "held", alice, `{"metadata":{"annotations":{"tendtech.io/hold":null}}}`, "belong to the platform team"},
-		{"the owner empties a hold", "held", alice, `{"metadata":{"annotations":{"tendtech.io/hold":""}}}`, "belong to the platform team"},
-		{"the owner ends a pause", "held", alice, `{"metadata":{"annotations":{"tendtech.io/paused":null}}}`, "belong to the platform team"},
-		{"the owner removes all annotations", "held", alice, `{"metadata":{"annotations":null}}`, "belong to the platform team"},
+		{"the owner ends a hold", "held", alice, `{"metadata":{"annotations":{"tendtech.io/hold":null}}}`, "only the platform team can change or remove"},
+		{"the owner empties a hold", "held", alice, `{"metadata":{"annotations":{"tendtech.io/hold":""}}}`, "only the platform team can change or remove"},
+		{"the owner ends a pause", "held", alice, `{"metadata":{"annotations":{"tendtech.io/paused":null}}}`, "only the platform team can change or remove"},
+		{"the owner removes all annotations", "held", alice, `{"metadata":{"annotations":null}}`, "only the platform team can change or remove"},
 		{"the owner changes a held App", "held", alice, stop, ""},
 		{"an administrator ends a hold", "held", admin, `{"metadata":{"annotations":null}}`, ""},
 		{"the owner changes the class", "own", alice, move, "ask the platform team to move the App"},
 		{"a member of the group changes the class", "team", carol, move, "ask the platform team to move the App"},
 		{"an administrator changes the class", "own", admin, move, ""},
-		{"the owner prevents the clean-up", "own", alice, `{"metadata":{"finalizers":null}}`, "leave them as they are"},
+		{"the owner prevents the clean-up", "own", alice, `{"metadata":{"finalizers":null}}`, "Leave both fields unchanged"},
 		{"the owner has the garbage collector delete", "kept", alice,
-			`{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Namespace","name":"gone","uid":"1"}]}}`, "leave them as they are"},
+			`{"metadata":{"ownerReferences":[{"apiVersion":"v1","kind":"Namespace","name":"gone","uid":"1"}]}}`, "Leave both fields unchanged"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			app := idea(test.app, "", "", nil)
@@ -171,7 +171,7 @@ func TestTend(t *testing.T) {
 	moveAs := func(who client.Client) error {
 		return who.Patch(t.Context(), idea("own", "", "", nil), client.RawPatch(types.MergePatchType, []byte(move)), client.DryRunAll)
 	}
-	w.Expect(moveAs(alice)).To(MatchError(MatchRegexp(`set it to \S+, or ask the platform team to move the App`)), "with a status too")
+	w.Expect(moveAs(alice)).To(MatchError(MatchRegexp(`Set it back to \S+, or ask the platform team to move the App`)), "with a status too")
 	w.Expect(moveAs(admin)).To(Succeed())
 	for resource, allowed := range map[string]bool{
 		"apps/deployments": true, "/secrets": true, "/resourcequotas": false, "networking.k8s.io/networkpolicies": false, "rbac.authorization.k8s.io/rolebindings": false,
@@ -196,7 +196,7 @@ func TestTend(t *testing.T) {
 		},
 		func(s *corev1.ServiceSpec) { s.ExternalIPs = []string{"192.0.2.1"} },
 	} {
-		w.Expect(service(change)).To(MatchError(ContainSubstring("a Service in a sandbox leads to pods of the sandbox")))
+		w.Expect(service(change)).To(MatchError(ContainSubstring("a Service in a sandbox may only point to pods in that sandbox")))
 	}
 	w.Expect(alice.Delete(t.Context(), own)).To(Succeed())
 	w.Expect(bob.Delete(t.Context(), idea("team", "", "", nil))).To(Succeed())
@@ -231,9 +231,9 @@ func TestNamesWithoutMutation(t *testing.T) {
 	try := func(creator, promoter string) error {
 		return alice.Create(t.Context(), idea("names", creator, promoter, owner), client.DryRunAll)
 	}
-	w.Eventually(func() error { return try("bob", "alice") }).Should(MatchError(ContainSubstring(`set it to "alice"`)))
-	w.Expect(try("alice", "bob")).To(MatchError(ContainSubstring(`spec.promotion.requestedBy is who asks for the promotion: set it to "alice"`)))
-	w.Expect(try("", "")).To(MatchError(ContainSubstring(`spec.requestedBy is who creates the App: set it to "alice"`)))
+	w.Eventually(func() error { return try("bob", "alice") }).Should(MatchError(ContainSubstring(`Set it to "alice"`)))
+	w.Expect(try("alice", "bob")).To(MatchError(ContainSubstring(`spec.promotion.requestedBy must be the user who requests the promotion. Set it to "alice"`)))
+	w.Expect(try("", "")).To(MatchError(ContainSubstring(`spec.requestedBy must be the user who creates the App. Set it to "alice"`)))
 	w.Expect(try("alice", "alice")).To(Succeed())
 	w.Expect(try("alice", "")).To(Succeed())
 	w.Expect(admin.Create(t.Context(), idea("names", "bob", "bob", owner), client.DryRunAll)).To(Succeed(), "Argo CD writes what Git says")

@@ -124,7 +124,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, name: near, owner: alice}
             exp_annotations:
-              summary: App near of alice expires in 2d 0h 0m 0s, which stops its pods
+              summary: App near, owned by alice, expires in 2d 0h 0m 0s. Its pods will then be stopped
               runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
 
   - name: one class without any costs, and one with an idle sandbox

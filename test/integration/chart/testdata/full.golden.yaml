@@ -627,7 +627,7 @@ spec:
             severity: critical
             module: terdut
           annotations:
-            summary: the operator of module terdut is down, so changes are not applied and statuses are out of date
+            summary: the operator for the terdut module is down, so changes are not applied and statuses are out of date
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutoperatordown
         - alert: TerdutReconcilesFail
           expr: >-
@@ -637,7 +637,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "over half of the reconciles of controller {{ $labels.controller }} are failing"
+            summary: "more than half of the reconciles in the {{ $labels.controller }} controller are failing"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutreconcilesfail
         - alert: TerdutWatchFails
           expr: sum by (type) (rate(terdut_operator_watch_errors_total{job="pager-metrics"}[5m])) > 0

@@ -675,7 +675,7 @@ spec:
             severity: warning
             module: tend
           annotations:
-            summary: the operator of module tend is down, so changes are not applied and statuses are out of date
+            summary: the operator for the tend module is down, so changes are not applied and statuses are out of date
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutoperatordown
         - alert: TerdutReconcilesFail
           expr: >-
@@ -685,7 +685,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "over half of the reconciles of controller {{ $labels.controller }} are failing"
+            summary: "more than half of the reconciles in the {{ $labels.controller }} controller are failing"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/troubleshooting.md#terdutreconcilesfail
         - alert: TerdutWatchFails
           expr: sum by (type) (rate(terdut_operator_watch_errors_total{job="terdut-operator-tend-metrics"}[5m])) > 0
@@ -710,28 +710,28 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget"
+            summary: "App {{ $labels.name }}, owned by {{ $labels.owner }}, has spent {{ $value | humanizePercentage }} of its monthly budget"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppBudget90
           expr: max by (name, owner) (tend_app_budget_ratio) >= 0.9 < 1
           labels:
             severity: warning
           annotations:
-            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget"
+            summary: "App {{ $labels.name }}, owned by {{ $labels.owner }}, has spent {{ $value | humanizePercentage }} of its monthly budget"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppBudget100
           expr: max by (name, owner) (tend_app_budget_ratio) >= 1
           labels:
             severity: warning
           annotations:
-            summary: "App {{ $labels.name }} of {{ $labels.owner }} has spent {{ $value | humanizePercentage }} of its monthly budget"
+            summary: "App {{ $labels.name }}, owned by {{ $labels.owner }}, has spent {{ $value | humanizePercentage }} of its monthly budget"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppExpiresSoon
           expr: max by (name, owner) (tend_app_expiry_timestamp_seconds) - time() > 0 <= 14 * 24 * 3600
           labels:
             severity: warning
           annotations:
-            summary: "App {{ $labels.name }} of {{ $labels.owner }} expires in {{ $value | humanizeDuration }}, which stops its pods"
+            summary: "App {{ $labels.name }}, owned by {{ $labels.owner }}, expires in {{ $value | humanizeDuration }}. Its pods will then be stopped"
             runbook_url: https://git.ryuvia.com/niklas/terdut-operator/src/branch/main/docs/sandboxes/use.md#cost-suspension-and-end
         - alert: AppCostsUnknown
           expr: >-
@@ -795,11 +795,11 @@ spec:
     - expression: >-
         object.spec.?requestedBy.orValue('') == variables.creator || authorizer.group('tendtech.io').resource('apps').check('administer').allowed()
       messageExpression: >-
-        'spec.requestedBy is who creates the App: set it to "' + variables.creator + '"'
+        'spec.requestedBy must be the user who creates the App. Set it to "' + variables.creator + '"'
     - expression: >-
         !has(object.spec.promotion) || object.spec.promotion.?requestedBy.orValue('') == variables.promoter || authorizer.group('tendtech.io').resource('apps').check('administer').allowed()
       messageExpression: >-
-        'spec.promotion.requestedBy is who asks for the promotion: set it to "' + variables.promoter + '"'
+        'spec.promotion.requestedBy must be the user who requests the promotion. Set it to "' + variables.promoter + '"'
 ---
 # Source: terdut-operator/templates/tend.yaml
 # Allows only the owner to change or delete an App. Users with the administer verb on Apps, including the operator, are
@@ -835,18 +835,22 @@ spec:
         request.operation == 'CREATE' || request.userInfo.username == variables.owner
         || oldObject.spec.?owner.?group.orValue('') in request.userInfo.groups
       messageExpression: >-
-        'App ' + request.name + ' belongs to ' + variables.owner + ': only the owner, and who may administer Apps, can change or delete it'
+        'App ' + request.name + ' belongs to ' + variables.owner
+        + '. Only its owner, members of spec.owner.group and App administrators can change or delete it'
       reason: Forbidden
     - expression: >-
         request.operation != 'DELETE' || oldObject.spec.?deletionPolicy.orValue('Retain') == 'Delete'
       message: >-
-        with the deletion policy Retain, the sandbox would run on without a budget: set spec.deletionPolicy to Delete, or ask the platform team
+        the App cannot be deleted while its deletion policy is Retain, because the sandbox would keep running without a
+        budget. To delete the sandbox and its data too, set spec.deletionPolicy to Delete. Otherwise, ask the platform
+        team to delete the App
       reason: Forbidden
     # An App that was stored by the original Tend operator has no classRef yet, so its class may be set once.
     - expression: >-
         request.operation != 'UPDATE' || !has(oldObject.spec.classRef) || object.spec.classRef == oldObject.spec.classRef
       messageExpression: >-
-        'classRef cannot change: set it to ' + oldObject.spec.classRef.name + ', or ask the platform team to move the App to another class'
+        'you cannot change spec.classRef. Set it back to ' + oldObject.spec.classRef.name
+        + ', or ask the platform team to move the App to another class'
       reason: Forbidden
     # If an App lost its finalizer, or had an owner reference to a missing object, the App could disappear while its
     # sandbox keeps running.
@@ -854,19 +858,23 @@ spec:
         request.operation == 'DELETE' || (request.operation == 'CREATE' ? !has(object.metadata.ownerReferences) :
         object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences && object.metadata.?finalizers == oldObject.metadata.?finalizers)
       message: >-
-        finalizers and ownerReferences of an App keep its sandbox from running on without a budget: leave them as they are
+        you cannot set ownerReferences on an App or change its finalizers, because the App could then be deleted while
+        its sandbox keeps running without a budget. Leave both fields unchanged
       reason: Forbidden
     - expression: >-
         request.operation == 'DELETE' || object.metadata.?annotations.orValue({}).all(key, !key.startsWith('tendtech.io/') || key == 'tendtech.io/reconcile'
         || object.metadata.annotations[key] in ['', request.operation == 'CREATE' ? '' : oldObject.metadata.?annotations[?key].orValue('')])
       message: >-
-        annotations of tendtech.io, such as paused, or resume with a date, turn off the budget or report builds: ask the platform team to set them
+        you cannot set a value for a tendtech.io annotation other than tendtech.io/reconcile. These annotations describe
+        builds or can disable the budget, as tendtech.io/paused and a date in tendtech.io/resume do. Undo the change,
+        or ask the platform team to set the annotation
       reason: Forbidden
     - expression: >-
         request.operation != 'UPDATE' || ['tendtech.io/hold', 'tendtech.io/paused'].all(key,
         oldObject.metadata.?annotations[?key].orValue('') in ['', object.metadata.?annotations[?key].orValue('')])
       message: >-
-        the annotations tendtech.io/hold and tendtech.io/paused belong to the platform team: keep them, or ask it to remove them
+        only the platform team can change or remove the tendtech.io/hold and tendtech.io/paused annotations. Keep their
+        current values, or ask the platform team to remove them
       reason: Forbidden
 ---
 # Source: terdut-operator/templates/tend.yaml
@@ -893,7 +901,8 @@ spec:
     - expression: >-
         object.spec.?type.orValue('') != 'ExternalName' && size(object.spec.?externalIPs.orValue([])) == 0
       message: >-
-        a Service in a sandbox leads to pods of the sandbox: remove externalIPs, and choose another type than ExternalName
+        a Service in a sandbox may only point to pods in that sandbox. Remove spec.externalIPs, and use a type other
+        than ExternalName
       reason: Forbidden
 ---
 # Source: terdut-operator/templates/tend.yaml
@@ -946,13 +955,15 @@ spec:
     - expression: >-
         variables.domain == '' || variables.hosts.all(host, ('.' + host).endsWith('.' + variables.domain))
       messageExpression: >-
-        'this sandbox routes only under ' + variables.domain + ': name each host, such as web.' + variables.domain
+        'hostnames in this sandbox must be within the domain ' + variables.domain
+        + '. Specify each hostname explicitly, such as web.' + variables.domain
       reason: Forbidden
     - expression: >-
         variables.domain == '' || request.kind.kind != 'Ingress'
         || variables.certificates.all(hosts, hosts.all(host, ('.' + host).endsWith('.' + variables.domain)))
       messageExpression: >-
-        'this sandbox routes only under ' + variables.domain + ': remove the other hosts from spec.tls'
+        'hostnames in this sandbox must be within the domain ' + variables.domain
+        + '. Remove all other hosts from spec.tls'
       reason: Forbidden
 ---
 # Source: terdut-operator/templates/tend.yaml
