@@ -78,9 +78,9 @@ func Storage(mgr ctrl.Manager) error {
 	return watch(mgr, &corev1.PersistentVolumeClaim{}, bind)
 }
 
-// Rollouts registers a fake Deployment controller for a control plane that has no kube-controller-manager. It reports
-// each Deployment as rolled out without creating any pods. If the image has the tag "times-out", it immediately reports
-// that the progress deadline was exceeded.
+// Rollouts registers a fake Deployment controller for a control plane that does not run the real one. It reports each
+// Deployment as rolled out without creating any pods. If the image has the tag "times-out" and the Deployment is not
+// scaled to zero, it immediately reports that the progress deadline was exceeded.
 func Rollouts(mgr ctrl.Manager) error {
 	return watch(mgr, &appsv1.Deployment{}, func(ctx context.Context, c client.Client, d *appsv1.Deployment) error {
 		status := workload.RolledOut(d)

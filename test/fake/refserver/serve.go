@@ -150,8 +150,9 @@ var createdAt = regexp.MustCompile(`"(` + strings.Join([]string{
 	"created_at", wire.TeamCreatedAt, wire.DeadmanSwitchCreatedAt, wire.IntegrationCreatedAt, wire.CreatedIntegrationCreatedAt,
 }, "|") + `)":"([^"]+)",`)
 
-// addNanoseconds adds nanoseconds to a JSON creation timestamp. This imitates the response to a create request, in
-// which a real server returns the time as it was before PostgreSQL rounded it to microseconds.
+// addNanoseconds gives a JSON creation timestamp nanosecond precision, by shifting it by less than a microsecond. This
+// imitates the response to a create request, in which a server returns the time as it was before PostgreSQL rounded it
+// to microseconds.
 func addNanoseconds(field []byte) []byte {
 	parts := createdAt.FindSubmatch(field)
 	at, err := time.Parse(time.RFC3339Nano, string(parts[2]))
@@ -165,7 +166,7 @@ func addNanoseconds(field []byte) []byte {
 // service account, it also rejects every request that is not about that team.
 func (c *call) authorize(route *routers.Route) error {
 	given := strings.TrimPrefix(c.request.Header.Get("Authorization"), "Bearer ")
-	// An operation overrides the document's security requirement only if it does not need a key. The key of
+	// In the OpenAPI document, only the operations that need no key have their own security field. The key of
 	// Server.Admin is allowed to do everything.
 	if route.Operation.Security != nil || given == c.server.adminKey {
 		return nil

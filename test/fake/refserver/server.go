@@ -13,7 +13,7 @@
 //   - created_at has nanosecond precision in the response to a create request, and is rounded to microseconds in later
 //     responses.
 //   - IDs are never reused.
-//   - Lists are sorted newest first.
+//   - Lists are sorted newest first, except for the on-call schedule and the timeline of an incident.
 //   - Durations are formatted as by time.Duration.String.
 package refserver
 

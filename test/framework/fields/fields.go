@@ -1,5 +1,6 @@
 // Package fields provides test cases that change each field of an Application's spec, together with the expected
-// effect. The integration tests of the operator and of `kubectl terdut plan` share them.
+// effect. The integration tests of the operator and of `kubectl terdut plan` share them with the simulation in
+// test/sim/histories.
 package fields
 
 import (

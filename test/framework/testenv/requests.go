@@ -24,7 +24,7 @@ func (r *Requests) About(text string) []string {
 }
 
 // Writes returns the recorded write requests in the given namespaces, in the form "METHOD path". It excludes writes of
-// Events.
+// Events and Leases.
 func (r *Requests) Writes(namespaces ...string) []string {
 	return slices.DeleteFunc(r.writesAndEvents(namespaces...), func(write string) bool { return strings.Contains(write, "/events") })
 }

@@ -24,7 +24,7 @@ type group struct {
 	clusterScoped     bool
 }
 
-// served lists the kinds of third-party operators, and the built-in kinds that an Application does not create. The
+// served lists the kinds of third-party operators, and the built-in kinds that builtInChildren does not return. The
 // World also serves the kinds from builtInChildren and from this project's CRDs. The kinds of the Prometheus operator
 // are discoverable only through the REST mapper that [WithMonitoring] returns.
 var served = []group{
@@ -46,7 +46,7 @@ var served = []group{
 	{monitoringGroup + "/v1", "PrometheusRule ServiceMonitor PodMonitor Probe", false},
 }
 
-// builtInChildren returns the built-in Kubernetes kinds that the operator creates for an Application.
+// builtInChildren returns the built-in Kubernetes kinds in [kinds.Children], the table of an Application's child kinds.
 func builtInChildren() (groups []group) {
 	for _, child := range kinds.Children {
 		if child.Provider == "" {

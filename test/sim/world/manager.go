@@ -25,7 +25,8 @@ import (
 // Manager is a controller-runtime manager that represents one operator process. It does not run the controllers in the
 // background. Instead, the test calls their Reconcile methods.
 type Manager struct {
-	// The embedded interface is nil. Its remaining methods are not called while controllers are being registered.
+	// The embedded interface is nil, so a method that this type does not implement panics. Registering the controllers
+	// does not call any such method.
 	manager.Manager
 	// Controllers maps the name of each registered controller, such as terdutteam, to its reconciler.
 	Controllers map[string]reconcile.Reconciler
