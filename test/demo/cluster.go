@@ -25,25 +25,25 @@ import (
 )
 
 const (
-	// logs is the directory for the programs, and the output of everything that runs.
+	// logs is the directory that contains the binaries that the demo builds, and the logs of all components.
 	logs = ".demo"
-	// operatorUser has the rights of the operator's ServiceAccount in config/rbac.
+	// operatorUser is the user name of the operator's ServiceAccount, to which config/rbac grants permissions.
 	operatorUser = "system:serviceaccount:terdut-system:terdut-operator"
-	// resync is 10 minutes by default. Here nobody wants to wait for it.
+	// resync is the operator's resync interval. The default of 10 minutes is too long to wait for in a demo.
 	resync = 3 * time.Second
 )
 
-// demo is everything that runs.
+// demo contains the running components and the state that the steps share.
 type demo struct {
 	plane *controlplane.ControlPlane
-	// network is a forward proxy to the Services.
+	// network is the URL of a forward proxy through which the cluster's Services can be reached.
 	network *url.URL
 	api     *terdutapi.Client
-	// pages are the messages that phones get.
+	// pages receives each notification that is sent to the fake ntfy server, in the form "topic: message".
 	pages chan string
-	// manifest is the path or URL of the Application for production.
+	// manifest is the path of the Application manifest that the promotion has added to the production repository.
 	manifest string
-	// stops are called in reverse order.
+	// stops contains the functions that shut down the components. They are called in reverse order.
 	stops []func() error
 }
 
@@ -64,7 +64,7 @@ func (d *demo) start(ctx context.Context) error {
 	}
 	ctrl.SetLogger(logging.New(zap.Options{DestWriter: log}))
 	klog.SetLogger(ctrl.Log)
-	// The programs are built while Kubernetes starts.
+	// Build the binaries in the background while Kubernetes starts.
 	built := make(chan error, 1)
 	go func() {
 		build := exec.CommandContext(ctx, "go", "build", "-o", logs, "./test/fake/refserver/cmd/refserver", "./cmd/kubectl-terdut")
@@ -88,7 +88,7 @@ func (d *demo) start(ctx context.Context) error {
 		"apply --server-side -f config/default/namespace.yaml",
 		"apply --server-side -k config/rbac",
 		"apply --server-side -f config/rbac/steward/role.yaml -f config/rbac/tend/role.yaml",
-		// What the chart adds to them, as far as it is needed here.
+		// Create the roles and bindings that the Helm chart would add, limited to what the demo needs.
 		"create clusterrolebinding steward --clusterrole=terdut-operator-steward --user="+operatorUser,
 		"create clusterrolebinding tend --clusterrole=terdut-operator-tend --user="+operatorUser,
 		"create clusterrole tend-sandbox-owner --verb=* --resource=applications.platform.steward.sh",
@@ -122,7 +122,8 @@ func (d *demo) startPlane(ctx context.Context) (err error) {
 		return err
 	}
 	d.stops = append(d.stops, d.plane.Stop)
-	// For people, who may not have a kubectl.
+	// Link the kubeconfig and kubectl into the demo's directory, for users who explore the cluster and may not have
+	// kubectl installed.
 	kubectl, err := programs.Path("kubectl")
 	return errors.Join(err, os.Symlink(d.plane.AdminKubeconfig(), logs+"/kubeconfig"), os.Symlink(kubectl, logs+"/kubectl"))
 }
@@ -148,7 +149,7 @@ func (d *demo) startOperator() error {
 	return d.manage(mgr)
 }
 
-// manage runs a manager until everything stops.
+// manage starts a manager and waits until its cache has synced. The manager runs until the demo stops.
 func (d *demo) manage(mgr ctrl.Manager) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)

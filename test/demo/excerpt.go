@@ -9,8 +9,9 @@ import (
 
 var consoleBlock = regexp.MustCompile("(?ms)^```console\n(.*?)\n```")
 
-// checkExcerpt returns an error unless the first console block of a page is an excerpt of a transcript. It has all commands of the
-// transcript. Below each, it has lines of that command's output in their order.
+// checkExcerpt returns an error unless the first console block of a Markdown page is an excerpt of the transcript. The
+// block must contain every command of the transcript. Below each command, it may show any lines of that command's
+// output, in their original order.
 func checkExcerpt(page, transcript string) error {
 	block := consoleBlock.FindStringSubmatch(page)
 	if block == nil {

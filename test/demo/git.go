@@ -17,23 +17,25 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/programs"
 )
 
-// repository has what runs in production.
+// repository is the name of the Git repository that contains the production manifests.
 const repository = gitea.Organization + "/apps"
 
-// gitServer hosts the repository and its pull requests.
+// gitServer hosts the production repository and its pull requests.
 type gitServer interface {
-	// start returns the server's address, and the operator's token. Call stop after an error, too.
+	// start starts the server, and returns its URL and an API token for the operator. The caller must call stop even if
+	// start fails.
 	start(ctx context.Context) (url, token string, err error)
 	stop() error
-	// description returns the text of a pull request.
+	// description returns the body of a pull request.
 	description(number int64) (string, error)
-	// merge merges a pull request as Carol.
+	// merge merges a pull request as the user Carol.
 	merge(ctx context.Context, number int64) error
 	// checkOut writes the files of the main branch into a directory.
 	checkOut(ctx context.Context, directory string) error
 }
 
-// newGitServer returns Gitea if it is installed. Building it would take longer than all else in the demo.
+// newGitServer returns a real Gitea server if Gitea is installed, and otherwise an in-memory fake. It also returns a
+// name for the demo's output. The demo does not build Gitea, because that would take longer than all its other work.
 func newGitServer() (_ gitServer, name string) {
 	if _, err := programs.Path("gitea"); err != nil {
 		return &giteaStandIn{}, "a stand-in for Gitea"
@@ -70,7 +72,8 @@ func (g *realGitea) description(number int64) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer func() { _ = response.Body.Close() }() // it was read
+	// The response body is only read, so a close error does not matter.
+	defer func() { _ = response.Body.Close() }()
 	var request struct{ Body string }
 	err = json.NewDecoder(response.Body).Decode(&request)
 	return request.Body, err
@@ -85,11 +88,12 @@ func (g *realGitea) checkOut(ctx context.Context, directory string) error {
 	return err
 }
 
-// giteaStandIn serves Gitea's API from memory.
+// giteaStandIn is an in-memory fake of the Gitea API, which the demo uses if Gitea is not installed.
 type giteaStandIn struct {
 	listener *httptest.Server
-	mu       sync.Mutex // guards server
-	server   *gitfake.Server
+	// mu guards the server field.
+	mu     sync.Mutex
+	server *gitfake.Server
 }
 
 func (g *giteaStandIn) start(context.Context) (url, token string, err error) {

@@ -1,8 +1,11 @@
-// Command demo shows in about a minute how a failed release is rolled back, how an idea gets to production, and who is called
-// when it fails there. It applies files of config/samples to a real Kubernetes API server, with pods as local processes and the
-// reference server (test/fake/refserver) in place of terdut-server. The pull request is on Gitea, or on a stand-in for it.
+// Command demo is a tour of the operator that takes about a minute. It shows how a failed release is rolled back, how a
+// service is promoted from a sandbox to production, and who is paged when the service fails there.
 //
-//	make demo           play all steps and stop everything
+// The demo applies manifests from config/samples to a real Kubernetes API server. Pods run as local processes, and the
+// reference server (test/fake/refserver) replaces terdut-server. The pull request is opened on Gitea, or on a fake if
+// Gitea is not installed.
+//
+//	make demo           run all steps and stop everything
 //	KEEP=1 make demo    leave everything running until Ctrl-C
 package main
 
@@ -35,14 +38,17 @@ var steps = []struct {
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	context.AfterFunc(ctx, stop) // a second Ctrl-C does not wait
+	// Restore the default signal handling after the first signal, so that a second Ctrl-C exits without waiting for the
+	// cleanup.
+	context.AfterFunc(ctx, stop)
 	if err := run(ctx, os.Getenv("KEEP") != ""); err != nil {
 		fmt.Fprintln(os.Stderr, "demo:", err)
 		os.Exit(1)
 	}
 }
 
-// run plays the steps until one fails, and stops everything.
+// run runs the steps in order until one fails, and then stops all components. If keep is true, it skips the last step,
+// which deletes the resources. If the other steps succeed, it then waits for Ctrl-C before it stops the components.
 func run(ctx context.Context, keep bool) error {
 	err := os.Chdir(figures.Root())
 	if err != nil {

@@ -20,8 +20,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 )
 
-// startNode starts a node that runs the reference server in place of all images but [brokenImage]. Its pods have an ntfy
-// as their proxy, which delivers to d.pages.
+// startNode starts a fake node, and fakes of CloudNativePG and its backup plugin. The node runs the reference server in
+// place of every image except [brokenImage]. The server parameter is the path of the reference server's binary.
+//
+// The pods use a fake ntfy server as their HTTP proxy, which passes their notifications to d.pages.
 func (d *demo) startNode(server string) error {
 	d.pages = make(chan string, 10)
 	phones := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {

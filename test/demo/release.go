@@ -9,21 +9,23 @@ import (
 	"strings"
 )
 
-// brokenImage is the image of config/samples/failed-release. Its program exits at once.
+// brokenImage is the image in config/samples/failed-release. The demo simulates it with a process that exits
+// immediately with an error.
 const brokenImage = "ghcr.io/org/payments-api:v1.1.0"
 
-// problem matches a warning, and a part that is not ready.
+// problem matches a warning or a condition that is not True in the output of kubectl terdut status.
 var problem = regexp.MustCompile(`warning|False|Unknown`)
 
-// release deploys the README's Application, then a release that crashes, and rolls that back. The README shows an excerpt.
+// release deploys the Application from the README, updates it to an image that crashes, and rolls the update back. It
+// then verifies that the README's excerpt matches the output of these commands.
 func (d *demo) release(ctx context.Context) error {
 	var transcript strings.Builder
 	for _, line := range []struct {
 		command  string
 		exitCode int
-		// isHealthy is true if the output must show no problem.
+		// isHealthy is true if the command's output must not contain a warning or a condition that is not True.
 		isHealthy bool
-		// then is what happens afterwards, outside of the transcript.
+		// then is an optional function that runs after the command. Its output is not part of the transcript.
 		then func() error
 	}{
 		{command: "apply -k config/samples/application", then: func() error { return d.awaitBackup(ctx) }},
@@ -54,12 +56,14 @@ func (d *demo) release(ctx context.Context) error {
 	return checkExcerpt(string(readme), transcript.String())
 }
 
-// awaitBackup waits for the first backup, which Ready does not wait for.
+// awaitBackup waits for the first backup of the database. The Application's Ready condition does not depend on that
+// backup.
 func (d *demo) awaitBackup(ctx context.Context) error {
 	return d.play(ctx, "the database starts, and gets its first backup", "wait sapp payments-api --for=condition=BackupReady")
 }
 
-// show runs a command, and prints and returns its standard output. Another exit code is an error.
+// show runs a kubectl command, and prints and returns its standard output. It returns an error if the command's exit
+// code differs from the expected one.
 func (d *demo) show(ctx context.Context, command string, exitCode int) (string, error) {
 	var stdout, stderr strings.Builder
 	err := during("$ kubectl "+command, func() error {

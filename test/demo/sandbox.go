@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/framework/gitea"
 )
 
-// digest matches a digest. Its beginning is enough for a reader.
+// digest matches a SHA-256 digest and captures its beginning, so that the demo can abbreviate digests in its output.
 var digest = regexp.MustCompile(`(sha256:\w{12})\w+`)
 
 func (d *demo) sandbox(ctx context.Context) error {
@@ -28,7 +28,7 @@ func (d *demo) sandbox(ctx context.Context) error {
 	return d.ready(ctx, "tend-app-payments-api")
 }
 
-// promote takes the sandbox to production through a pull request.
+// promote promotes the sandbox's Application to production through a pull request, and checks out the merged manifest.
 func (d *demo) promote(ctx context.Context) error {
 	server, name := newGitServer()
 	err := during("start "+name+", with a repository for what runs in production", func() error { return d.startGit(ctx, server) })
@@ -56,7 +56,7 @@ func (d *demo) promote(ctx context.Context) error {
 	return during("check the repository out in "+clone+", as a GitOps tool does", func() error { return server.checkOut(ctx, clone) })
 }
 
-// startGit starts the Git server, and adds its repository to the rules for sandboxes.
+// startGit starts the Git server, and configures its repository and a build pipeline in the AppClass of the sandbox.
 func (d *demo) startGit(ctx context.Context, server gitServer) error {
 	d.stops = append(d.stops, server.stop)
 	url, token, err := server.start(ctx)
@@ -73,7 +73,7 @@ func (d *demo) startGit(ctx context.Context, server gitServer) error {
 	return err
 }
 
-// merge prints the pull request and merges it as Carol.
+// merge prints an excerpt of the promotion's pull request, and merges the pull request as the user Carol.
 func (d *demo) merge(ctx context.Context, server gitServer) error {
 	url, err := d.kubectl(ctx, "get tapp payments-api -o=jsonpath={.status.promotion.url}")
 	if err != nil {

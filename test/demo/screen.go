@@ -14,18 +14,20 @@ import (
 const (
 	indent = "     "
 	width  = 88
-	// patience is how long something may take that needs a second on an idle machine.
+	// patience is the timeout for the demo's waits. Most of them take about a second on an idle machine.
 	patience = 2 * time.Minute
 )
 
-// say prints lines below the title of the step.
+// say prints indented lines below the title of the current step.
 func say(format string, args ...any) {
 	for line := range strings.SplitSeq(strings.TrimSpace(fmt.Sprintf(format, args...)), "\n") {
 		fmt.Println(strings.TrimRight(indent+line, " "))
 	}
 }
 
-// during prints what is being done, and then how long it took. A long command gets a second line, as a shell accepts it.
+// during prints a description, calls the do function, and then prints how long the call took. A description that
+// exceeds the width must be a command with a flag. It is split before a flag with a backslash, so that it can still be
+// pasted into a shell.
 func during(what string, do func() error) error {
 	if len(what) > width {
 		at := strings.LastIndex(what[:width-1], " -")
@@ -43,7 +45,8 @@ func during(what string, do func() error) error {
 	return err
 }
 
-// run runs kubectl commands as an administrator, and prints them. Of those that get something, it prints the answer.
+// run runs kubectl commands with the administrator's kubeconfig. For a get command, it prints only the output. For any
+// other command, it prints only the command line.
 func (d *demo) run(ctx context.Context, commands ...string) error {
 	for _, command := range commands {
 		if !strings.HasPrefix(command, "get ") {
@@ -61,7 +64,7 @@ func (d *demo) run(ctx context.Context, commands ...string) error {
 	return nil
 }
 
-// play runs kubectl commands, and prints what they are for.
+// play runs kubectl commands, and prints the given description instead of the commands and their output.
 func (d *demo) play(ctx context.Context, what string, commands ...string) error {
 	return during(what, func() error {
 		for _, command := range commands {
@@ -73,13 +76,14 @@ func (d *demo) play(ctx context.Context, what string, commands ...string) error 
 	})
 }
 
-// kubectl runs a command and returns what it prints.
+// kubectl runs a kubectl command and returns its combined standard output and standard error.
 func (d *demo) kubectl(ctx context.Context, command string) (string, error) {
 	return output(d.command(ctx, command))
 }
 
-// command returns a command of kubectl or of the plugin. Its words have no spaces. Single quotes, with which a shell needs it,
-// are removed.
+// command converts a command line without the leading "kubectl" into a command that runs kubectl or the terdut plugin.
+// It splits the line at spaces, so arguments must not contain any. It removes single quotes, which are there only so
+// that the printed line works in a shell. It adds a timeout to commands that wait.
 func (d *demo) command(ctx context.Context, command string) *exec.Cmd {
 	words := strings.Fields(strings.ReplaceAll(command, "'", ""))
 	if words[0] == "wait" || words[0] == "delete" || slices.Contains(words, "--wait") {
@@ -87,13 +91,16 @@ func (d *demo) command(ctx context.Context, command string) *exec.Cmd {
 	}
 	if words[0] == "terdut" {
 		plugin := exec.CommandContext(ctx, filepath.Join(logs, "kubectl-terdut"), words[1:]...)
-		plugin.Env = append(os.Environ(), "KUBECONFIG="+d.plane.AdminKubeconfig()) // it would repeat a flag in its suggestions
+		// Pass the kubeconfig in the environment, because the plugin would repeat a --kubeconfig flag in the commands
+		// that it suggests.
+		plugin.Env = append(os.Environ(), "KUBECONFIG="+d.plane.AdminKubeconfig())
 		return plugin
 	}
 	return d.plane.Kubectl(ctx, words...)
 }
 
-// output runs a command and returns what it prints; on failure, the error contains it.
+// output runs a command and returns its combined standard output and standard error. If the command fails, the error
+// contains that output.
 func output(command *exec.Cmd) (string, error) {
 	text, err := command.CombinedOutput()
 	if err != nil {

@@ -13,11 +13,13 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/test/fake/neighbours"
 )
 
-// backupStore is the name of the ObjectStore in each namespace with backups. No bucket is behind it.
+// backupStore is the name of the ObjectStore that the demo creates in each namespace that needs backups. The bucket
+// that it refers to does not exist.
 const backupStore = "backups"
 
 const (
-	// nodes give each instance of a database a node of its own. The operator only counts them.
+	// nodes is a manifest of three Node objects, so that each instance of a database could run on a separate node. The
+	// operator only counts the nodes.
 	nodes = `
 {apiVersion: v1, kind: Node, metadata: {name: node-a}}
 ---
@@ -34,7 +36,7 @@ spec:
 `
 )
 
-// createSite creates what a healthy service needs from its platform.
+// createSite creates the Nodes and the backup store that an Application needs in order to be reported as healthy.
 func (d *demo) createSite(ctx context.Context) error {
 	if err := d.create(ctx, nodes); err != nil {
 		return err
@@ -49,19 +51,21 @@ func (d *demo) createBackupStore(ctx context.Context, namespace string) error {
 // create creates the objects of a manifest.
 func (d *demo) create(ctx context.Context, manifest string) error {
 	command := d.command(ctx, "create -f -")
-	command.Stdin = strings.NewReader("---" + manifest) // without it, kubectl takes a text that begins with { for JSON
+	// Prepend a YAML document separator, because kubectl would otherwise parse a manifest that begins with { as JSON.
+	command.Stdin = strings.NewReader("---" + manifest)
 	_, err := output(command)
 	return err
 }
 
-// completeBackups stands in for the backup plugin of CloudNativePG: each Backup succeeds at once.
+// completeBackups registers a fake of CloudNativePG's backup plugin, which completes each Backup immediately.
 func completeBackups(mgr ctrl.Manager) error {
 	return neighbours.Operate(mgr, cnpg.APIVersion, "Backup", func(backup *metav1.PartialObjectMetadata) (any, []client.Object) {
 		return cnpg.Completed(backup.CreationTimestamp.Time), nil
 	})
 }
 
-// pipelineRun is a run of the platform's pipeline for Bob's idea, and pipelineResult is what Tekton reports of it.
+// pipelineRun is the manifest of a Tekton PipelineRun that builds Bob's service with the platform team's pipeline.
+// pipelineResult is the status that Tekton would report for that PipelineRun.
 const (
 	pipelineRun = `
 apiVersion: tekton.dev/v1
@@ -86,7 +90,7 @@ status:
 `
 )
 
-// standInForTekton reports a successful build.
+// standInForTekton simulates a successful build by creating a PipelineRun and writing its status.
 func (d *demo) standInForTekton(ctx context.Context) error {
 	return during("Tekton does not run here: the demo writes its report of a build", func() error {
 		if err := d.create(ctx, pipelineRun); err != nil {

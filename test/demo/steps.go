@@ -11,7 +11,7 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// application is the manifest that the README shows.
+// application is the path of the Application manifest that the README shows.
 const application = "config/samples/application/application.yaml"
 
 func (d *demo) join(ctx context.Context) error {
@@ -33,7 +33,7 @@ func (d *demo) join(ctx context.Context) error {
 	return err
 }
 
-// key reads a key that the operator keeps in a Secret.
+// key returns the API key or integration key that the operator has stored in a Secret.
 func (d *demo) key(ctx context.Context, namespace, secret string) (string, error) {
 	return d.kubectl(ctx, "get secret "+secret+" -n "+namespace+" -o=go-template={{.data.key|base64decode}}")
 }
@@ -55,7 +55,7 @@ func (d *demo) produce(ctx context.Context) error {
 	)
 }
 
-// ready waits until the Application in a namespace is Ready.
+// ready waits until the payments-api Application in the given namespace is Ready.
 func (d *demo) ready(ctx context.Context, namespace string) error {
 	return d.run(ctx, "wait sapp payments-api -n "+namespace+" --for=condition=Ready")
 }
@@ -87,12 +87,13 @@ func (d *demo) alert(ctx context.Context) error {
 	return d.page(ctx, key, "CheckoutFails")
 }
 
-// webhook returns the key with which Alertmanager sends alerts.
+// webhook returns the integration key with which Alertmanager sends the Application's alerts to terdut-server.
 func (d *demo) webhook(ctx context.Context) (string, error) {
 	return d.key(ctx, "payments", "payments-api-terdut-webhook")
 }
 
-// page sends an alert as Alertmanager does, and waits until alice's phone gets it.
+// page sends an alert to the reference server as Alertmanager would, and waits until the fake ntfy server receives the
+// page for Alice.
 func (d *demo) page(ctx context.Context, key, alert string) error {
 	err := d.api.SendAlerts(ctx, key, terdutapi.AlertmanagerWebhook{
 		Version: "4", GroupKey: alert, Status: terdutapi.AlertFiring, Receiver: "payments",
@@ -213,7 +214,8 @@ func (d *demo) remove(ctx context.Context) error {
 	)
 }
 
-// invite says how to look around, and prints what phones get until Ctrl-C.
+// invite prints instructions for exploring the cluster. It then prints each page that the fake ntfy server receives,
+// until the user presses Ctrl-C.
 func (d *demo) invite(ctx context.Context) {
 	fmt.Println("\nEverything keeps running until Ctrl-C. In another terminal, in this directory:")
 	say(`

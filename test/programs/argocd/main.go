@@ -1,5 +1,5 @@
-// Command argocd runs the application controller or the repository server of Argo CD. Argo CD's own command has all other
-// components too, which take minutes to compile.
+// Command argocd runs Argo CD's application controller or its repository server. The tests do not use the upstream
+// command, because it includes all other Argo CD components, which take minutes to compile.
 package main
 
 import (

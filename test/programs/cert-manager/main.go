@@ -1,5 +1,6 @@
-// Command cert-manager runs the controllers of cert-manager that take an annotated Ingress to a certificate from a CA issuer.
-// The upstream main package is not part of cert-manager's Go module. The cluster is the one in KUBECONFIG.
+// Command cert-manager runs the cert-manager controllers that are needed to issue a certificate for an annotated
+// Ingress from a CA issuer. It connects to the cluster in the KUBECONFIG environment variable. The tests cannot build
+// the upstream main package, because it is not part of cert-manager's Go module.
 package main
 
 import (
@@ -23,7 +24,7 @@ import (
 	_ "github.com/cert-manager/cert-manager/pkg/issuer/ca"
 )
 
-// options are the upstream defaults, as far as these controllers read them.
+// options contains the upstream defaults for the settings that the imported controllers read.
 var options = controller.ContextOptions{
 	Kubeconfig:    os.Getenv("KUBECONFIG"),
 	IssuerOptions: controller.IssuerOptions{ClusterResourceNamespace: "cert-manager"},
@@ -43,7 +44,8 @@ func main() {
 	log.Fatal(run(context.Background()))
 }
 
-// run starts each controller that an import has registered, and returns when the first of them stops.
+// run starts all controllers that the imported packages have registered. It returns an error as soon as one of them
+// stops.
 func run(ctx context.Context) error {
 	factory, err := controller.NewContextFactory(ctx, options)
 	if err != nil {

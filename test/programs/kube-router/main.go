@@ -1,5 +1,6 @@
-// Command kube-router runs the network policy controller of kube-router, and nothing else: the upstream main package also
-// carries BGP, IPVS and the SDK of a cloud. It takes the upstream flags, and changes the iptables of its network namespace.
+// Command kube-router runs only the network policy controller of kube-router. It accepts the upstream flags, and
+// changes the iptables rules of its network namespace. The tests do not use the upstream main package, because it also
+// includes BGP, IPVS and the SDK of a cloud provider.
 package main
 
 import (
@@ -24,7 +25,7 @@ func main() {
 	log.Fatal(run(config))
 }
 
-// run returns only with an error.
+// run runs the network policy controller until it fails or stops. It never returns nil.
 func run(config *options.KubeRouterConfig) error {
 	access, err := clientcmd.BuildConfigFromFlags("", config.Kubeconfig)
 	if err != nil {
@@ -58,7 +59,8 @@ func run(config *options.KubeRouterConfig) error {
 
 	heartbeats := make(chan *healthcheck.ControllerHeartbeat)
 	go func() {
-		for range heartbeats { // the controller blocks unless they are read
+		// Discard the heartbeats, because the controller blocks if nothing receives them.
+		for range heartbeats {
 		}
 	}()
 	var running sync.WaitGroup

@@ -1,5 +1,5 @@
-// Command velero runs the server of Velero and its built-in plugins. The tests create Backups and Restores as objects, and need
-// none of Velero's other commands.
+// Command velero runs the Velero server and its built-in plugins. It omits Velero's other commands, because the tests
+// create Backup and Restore objects directly.
 package main
 
 import (

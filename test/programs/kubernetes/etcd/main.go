@@ -1,4 +1,4 @@
-// The etcd server, built from its module: the upstream main package does nothing more than this.
+// Command etcd builds the etcd server from its Go module. It is equivalent to the upstream main package.
 package main
 
 import (

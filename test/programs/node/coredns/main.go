@@ -1,4 +1,5 @@
-// CoreDNS with what a cluster's DNS needs, and nothing else: the upstream main package carries the SDKs of every cloud.
+// Command coredns is a build of CoreDNS with only the plugins that cluster DNS needs. The tests do not use the upstream
+// main package, because it depends on the SDKs of many cloud providers.
 package main
 
 import (
@@ -12,7 +13,7 @@ import (
 )
 
 func main() {
-	// The order in which a query passes the plugins, whatever their order in the Corefile.
+	// This list sets the order in which the plugins handle a query, regardless of their order in the Corefile.
 	dnsserver.Directives = []string{"errors", "health", "ready", "cache", "kubernetes"}
 	coremain.Run()
 }

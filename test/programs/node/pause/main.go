@@ -1,4 +1,5 @@
-// Command pause waits until it is told to end. It is the process that holds the network namespace of a pod.
+// Command pause is the pause container of the test cluster, which keeps the network namespace of a pod alive. It does
+// nothing until it receives SIGINT or SIGTERM.
 package main
 
 import (
