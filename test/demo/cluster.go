@@ -72,7 +72,7 @@ func (d *demo) start(ctx context.Context) error {
 		built <- buildErr
 	}()
 	err = errors.Join(
-		during("start etcd, API server and controller manager", func() error { return d.startPlane(ctx) }),
+		during("start etcd, the API server and the controller manager", func() error { return d.startPlane(ctx) }),
 		during("build the kubectl plugin and the reference server", func() error { return <-built }),
 	)
 	if err != nil {
@@ -81,10 +81,10 @@ func (d *demo) start(ctx context.Context) error {
 	if err = d.startNode(filepath.Join(logs, "refserver")); err != nil {
 		return err
 	}
-	if err = during("register three nodes, and a store for backups", func() error { return d.createSite(ctx) }); err != nil {
+	if err = during("register three nodes and a backup store", func() error { return d.createSite(ctx) }); err != nil {
 		return err
 	}
-	err = d.play(ctx, "create the rights of the operator, and of Bob",
+	err = d.play(ctx, "grant permissions to the operator and to Bob",
 		"apply --server-side -f config/default/namespace.yaml",
 		"apply --server-side -k config/rbac",
 		"apply --server-side -f config/rbac/steward/role.yaml -f config/rbac/tend/role.yaml",
@@ -98,7 +98,7 @@ func (d *demo) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return during("start the operator with these rights and no others", d.startOperator)
+	return during("start the operator with only these permissions", d.startOperator)
 }
 
 func (d *demo) startPlane(ctx context.Context) (err error) {
@@ -159,7 +159,7 @@ func (d *demo) manage(mgr ctrl.Manager) error {
 		return <-ended
 	})
 	if !mgr.GetCache().WaitForCacheSync(ctx) {
-		return errors.New("the cache is not filled")
+		return errors.New("the manager's cache did not sync")
 	}
 	return nil
 }

@@ -26,13 +26,14 @@ func checkExcerpt(page, transcript string) error {
 			rest = rest[1:]
 		}
 		if len(rest) == 0 || rest[0] != line {
-			return fmt.Errorf("README.md shows %q, which the demo has not printed there: copy its output", line)
+			return fmt.Errorf("README.md shows the line %q, but the demo did not print it at that position. Copy the "+
+				"output of the demo into README.md", line)
 		}
 		rest = rest[1:]
 	}
 	for _, line := range rest {
 		if isCommand(line) {
-			return fmt.Errorf("README.md lacks %q: copy the output of the demo", line)
+			return fmt.Errorf("README.md does not show the command %q. Copy the output of the demo into README.md", line)
 		}
 	}
 	return nil

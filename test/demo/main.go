@@ -25,14 +25,14 @@ var steps = []struct {
 	do    func(*demo, context.Context) error
 }{
 	{"Start Kubernetes and the operator", (*demo).start},
-	{"A release fails, and is rolled back", (*demo).release},
-	{"The platform team runs a server for on-call, and team Payments joins it", (*demo).join},
-	{"Bob has an idea, and gets a sandbox in which he runs it", (*demo).sandbox},
-	{"Bob asks for production with a pull request, and Carol merges it", (*demo).promote},
-	{"His Application runs in production", (*demo).produce},
-	{"When it fails, Alice's phone rings", (*demo).alert},
-	{"What somebody changes by hand is restored, and no database is lost", (*demo).change},
-	{"Rotate the key with which alerts are sent", (*demo).rotate},
+	{"A release fails and is rolled back", (*demo).release},
+	{"The platform team runs an on-call server, and the Payments team joins it", (*demo).join},
+	{"Bob creates a sandbox and tries out a new service in it", (*demo).sandbox},
+	{"Bob requests a promotion to production, and Carol merges the pull request", (*demo).promote},
+	{"Bob's Application runs in production", (*demo).produce},
+	{"When the service fails, Alice is paged", (*demo).alert},
+	{"Manual changes are reverted, and a removed database is retained", (*demo).change},
+	{"Rotate the key that Alertmanager uses to send alerts", (*demo).rotate},
 	{"Delete everything", (*demo).remove},
 }
 

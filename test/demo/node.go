@@ -51,5 +51,6 @@ func (d *demo) startNode(server string) error {
 	if err = errors.Join(node.SetupWithManager(mgr), neighbours.CloudNativePG(mgr), completeBackups(mgr)); err != nil {
 		return fmt.Errorf("set up the node: %w", err)
 	}
-	return during("no kubelet and no CloudNativePG run here: start their stand-ins", func() error { return d.manage(mgr) })
+	return during("start stand-ins for the kubelet and CloudNativePG, which do not run in this demo",
+		func() error { return d.manage(mgr) })
 }

@@ -36,7 +36,7 @@ func (d *demo) release(ctx context.Context) error {
 	} {
 		answer, err := d.show(ctx, line.command, line.exitCode)
 		if err == nil && line.isHealthy && problem.MatchString(answer) {
-			err = errors.New("the status of a healthy service shows a problem")
+			err = errors.New("kubectl terdut status reports a problem for an Application that should be healthy")
 		}
 		if err == nil && line.then != nil {
 			err = line.then()
@@ -59,7 +59,8 @@ func (d *demo) release(ctx context.Context) error {
 // awaitBackup waits for the first backup of the database. The Application's Ready condition does not depend on that
 // backup.
 func (d *demo) awaitBackup(ctx context.Context) error {
-	return d.play(ctx, "the database starts, and gets its first backup", "wait sapp payments-api --for=condition=BackupReady")
+	return d.play(ctx, "wait for the database to start and complete its first backup",
+		"wait sapp payments-api --for=condition=BackupReady")
 }
 
 // show runs a kubectl command, and prints and returns its standard output. It returns an error if the command's exit

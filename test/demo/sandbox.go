@@ -31,7 +31,8 @@ func (d *demo) sandbox(ctx context.Context) error {
 // promote promotes the sandbox's Application to production through a pull request, and checks out the merged manifest.
 func (d *demo) promote(ctx context.Context) error {
 	server, name := newGitServer()
-	err := during("start "+name+", with a repository for what runs in production", func() error { return d.startGit(ctx, server) })
+	err := during("start "+name+", with a repository for the production manifests",
+		func() error { return d.startGit(ctx, server) })
 	if err != nil {
 		return err
 	}
@@ -53,7 +54,8 @@ func (d *demo) promote(ctx context.Context) error {
 	}
 	const clone = logs + "/apps"
 	d.manifest = clone + "/apps/payments-api/application.yaml"
-	return during("check the repository out in "+clone+", as a GitOps tool does", func() error { return server.checkOut(ctx, clone) })
+	return during("check out the repository into "+clone+", as a GitOps tool would",
+		func() error { return server.checkOut(ctx, clone) })
 }
 
 // startGit starts the Git server, and configures its repository and a build pipeline in the AppClass of the sandbox.
@@ -81,18 +83,18 @@ func (d *demo) merge(ctx context.Context, server gitServer) error {
 	}
 	number, err := strconv.ParseInt(path.Base(url), 10, 64)
 	if err != nil {
-		return fmt.Errorf("read the number of %s: %w", url, err)
+		return fmt.Errorf("parse the number of pull request %s: %w", url, err)
 	}
 	description, err := server.description(number)
 	if err != nil {
-		return fmt.Errorf("read %s: %w", url, err)
+		return fmt.Errorf("read pull request %s: %w", url, err)
 	}
-	say("The operator has opened %s:", url)
+	say("The operator has opened the pull request %s:", url)
 	for line := range strings.Lines(description) {
 		if strings.HasPrefix(line, "    ") {
 			say("%s", digest.ReplaceAllString(line, "$1..."))
 		}
 	}
-	say("Carol has read this and merges it.")
+	say("Carol reviews the pull request and merges it.")
 	return server.merge(ctx, number)
 }

@@ -92,7 +92,7 @@ status:
 
 // standInForTekton simulates a successful build by creating a PipelineRun and writing its status.
 func (d *demo) standInForTekton(ctx context.Context) error {
-	return during("Tekton does not run here: the demo writes its report of a build", func() error {
+	return during("simulate a successful Tekton build, because Tekton does not run in this demo", func() error {
 		if err := d.create(ctx, pipelineRun); err != nil {
 			return err
 		}

@@ -112,7 +112,7 @@ func (d *demo) page(ctx context.Context, key, alert string) error {
 		say("A stand-in for Alertmanager sends %s.\nA stand-in for ntfy receives %s", alert, got)
 		return nil
 	case <-time.After(patience):
-		return errors.New("nobody was paged")
+		return errors.New("timed out waiting for Alice to be paged")
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -129,7 +129,7 @@ func (d *demo) change(ctx context.Context) error {
 		return err
 	}
 	for _, team := range teams {
-		say("Somebody renames team %s on the server.", team.Name)
+		say("A user renames the team %s directly on the server.", team.Name)
 		if _, err = d.api.RenameTeam(ctx, team.ID, "Nobody"); err != nil {
 			return err
 		}
@@ -141,7 +141,7 @@ func (d *demo) change(ctx context.Context) error {
 		return err
 	}
 	const events = "events -n payments --field-selector=reason=DriftCorrected"
-	err = d.play(ctx, "the operator restores both, and writes Events",
+	err = d.play(ctx, "the operator reverts both changes and records Events",
 		"wait "+events+",involvedObject.kind=Application --for=create",
 		"wait "+events+",involvedObject.kind=TerdutTeam --for=create",
 	)
@@ -165,7 +165,7 @@ func (d *demo) change(ctx context.Context) error {
 	}
 	after, err := d.kubectl(ctx, identity)
 	if err == nil && after != before {
-		err = errors.New("the database is another one")
+		err = errors.New("the database Cluster was recreated instead of being retained")
 	}
 	return err
 }
@@ -183,7 +183,7 @@ func (d *demo) rotate(ctx context.Context) error {
 		return err
 	}
 	if after == before {
-		return errors.New("the Secret has the old key")
+		return errors.New("the webhook Secret still contains the old key after the rotation")
 	}
 	if err = d.page(ctx, after, "SentWithTheNewKey"); err != nil {
 		return err
@@ -196,7 +196,7 @@ func (d *demo) remove(ctx context.Context) error {
 	if err := d.run(ctx, "delete sapp --all -A"); err != nil {
 		return err
 	}
-	say("The database stays until somebody deletes it, or the namespace:")
+	say("The database is retained until you delete it or its namespace:")
 	if err := d.run(ctx, "get clusters payments-api-db -n payments", "delete terdut --all -n payments"); err != nil {
 		return err
 	}
@@ -205,9 +205,9 @@ func (d *demo) remove(ctx context.Context) error {
 		return err
 	}
 	if len(teams) > 0 {
-		return fmt.Errorf("the server still has the teams %v", teams)
+		return fmt.Errorf("the teams %v still exist on the server after their TerdutTeams were deleted", teams)
 	}
-	say("The team is gone from the server, too.")
+	say("The operator has also deleted the team on the server.")
 	return d.run(ctx,
 		"delete terdut --all -n platform-oncall",
 		"delete tapp/payments-api namespace/payments namespace/platform-oncall",
@@ -217,7 +217,8 @@ func (d *demo) remove(ctx context.Context) error {
 // invite prints instructions for exploring the cluster. It then prints each page that the fake ntfy server receives,
 // until the user presses Ctrl-C.
 func (d *demo) invite(ctx context.Context) {
-	fmt.Println("\nEverything keeps running until Ctrl-C. In another terminal, in this directory:")
+	fmt.Println("\nEverything keeps running until you press Ctrl-C.")
+	fmt.Println("Try these commands in another terminal, from this directory:")
 	say(`
 export KUBECONFIG=$PWD/%[1]s/kubeconfig PATH=$PWD/%[1]s:$PATH
 kubectl get tapp,sapp,terdut,pods -A
