@@ -1,4 +1,4 @@
-// Package charts has the version of this release, from the chart.
+// Package charts provides the operator version, which it reads from the embedded Chart.yaml of the Helm chart.
 package charts
 
 import (
@@ -11,13 +11,14 @@ import (
 //go:embed terdut-operator/Chart.yaml
 var chart []byte
 
-// Version returns the version of this release, such as v0.2.0.
+// Version returns the operator version, such as v0.2.0.
 func Version() string {
 	var c struct {
 		AppVersion string `json:"appVersion"`
 	}
 	if err := yaml.Unmarshal(chart, &c); err != nil {
-		panic(fmt.Sprintf("read Chart.yaml: %v", err)) // embedded, and covered by a test
+		// Chart.yaml is embedded and covered by a test, so this can only fail in a broken build.
+		panic(fmt.Sprintf("read Chart.yaml: %v", err))
 	}
 	return c.AppVersion
 }

@@ -1,10 +1,10 @@
-// Package conditiontext describes the messages of conditions in all modules.
+// Package conditiontext defines how warnings are appended to condition messages. All modules use the same format.
 package conditiontext
 
 import "strings"
 
-// WarningSeparator precedes each warning at the end of a message.
+// WarningSeparator precedes each warning that is appended to a condition message.
 const WarningSeparator = "; warning: "
 
-// Warnings returns the warnings at the end of a message.
+// Warnings returns the warnings that are appended to a condition message.
 func Warnings(message string) []string { return strings.Split(message, WarningSeparator)[1:] }

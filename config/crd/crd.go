@@ -1,4 +1,4 @@
-// Package crd embeds the custom resource definitions, which are generated from api/.
+// Package crd embeds the operator's CRDs, which are generated from the types in api/.
 package crd
 
 import (
@@ -11,23 +11,24 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// VersionAnnotation is the annotation with the version of a definition, such as v0.2.0.
+// VersionAnnotation on a CRD contains the operator version that the CRD was generated for, such as v0.2.0.
 const VersionAnnotation = "terdut.ryuvia.com/version"
 
 //go:embed *_*.yaml
 var files embed.FS
 
-// modules maps API groups to the modules that reconcile them.
+// modules maps each API group to the operator module that reconciles its resources.
 var modules = map[string]string{"terdut.ryuvia.com": "terdut", "platform.steward.sh": "steward", "tendtech.io": "tend"}
 
-// Module returns the module of the definition with this name, or "" for that of another project.
+// Module returns the operator module that a CRD belongs to, given the name of the CRD. It returns "" for a CRD of
+// another project.
 func Module(name string) string {
 	_, group, _ := strings.Cut(name, ".")
 	return modules[group]
 }
 
-// All returns the definitions. They are unstructured, because a typed object has fields that
-// the files do not set, and a server-side apply would own them.
+// All returns all of the operator's CRDs as unstructured objects. A typed object would also contain fields that the
+// YAML files do not set, and a server-side apply would take ownership of those fields.
 func All() ([]*unstructured.Unstructured, error) {
 	names, err := fs.Glob(files, "*.yaml")
 	if err != nil {

@@ -53,6 +53,7 @@ func run(ctx context.Context, namespace, name, server, displayName string) error
 	team := terdutac.TerdutTeam(name, namespace).WithSpec(terdutac.TerdutTeamSpec().
 		WithServerRef(terdutac.ServerRef().WithNamespace(serverNamespace).WithName(serverName)).
 		WithDisplayName(displayName))
-	// Without client.ForceOwnership, a field that another manager has set to another value is a conflict.
+	// Without client.ForceOwnership, the apply fails with a conflict if another field manager has set one of these
+	// fields to a different value.
 	return c.Apply(ctx, team, client.FieldOwner("apply-team"))
 }

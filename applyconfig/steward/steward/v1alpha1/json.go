@@ -6,21 +6,22 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/api/spelling"
 )
 
-// This file is not generated. A client decodes the answer to an apply into the apply configuration.
+// This file is not generated. A client decodes the response to an apply request into the apply configuration, so the
+// apply configurations must accept the same JSON forms as the API types.
 
-// UnmarshalJSON also reads a version that is an integer.
+// UnmarshalJSON decodes a database configuration, and accepts the version as either a string or an integer.
 func (b *DatabaseApplyConfiguration) UnmarshalJSON(data []byte) error {
 	type plain DatabaseApplyConfiguration
 	return json.Unmarshal(spelling.Integers(data, "version"), (*plain)(b))
 }
 
-// UnmarshalJSON also reads a port that is an integer.
+// UnmarshalJSON decodes a metrics configuration, and accepts the port as either a string or an integer.
 func (b *MetricsApplyConfiguration) UnmarshalJSON(data []byte) error {
 	type plain MetricsApplyConfiguration
 	return json.Unmarshal(spelling.Integers(data, "port"), (*plain)(b))
 }
 
-// UnmarshalJSON also reads an availability that is an integer.
+// UnmarshalJSON decodes an objectives configuration, and accepts the availability as either a string or an integer.
 func (b *ObjectivesApplyConfiguration) UnmarshalJSON(data []byte) error {
 	type plain ObjectivesApplyConfiguration
 	return json.Unmarshal(spelling.Integers(data, "availability"), (*plain)(b))

@@ -1,6 +1,6 @@
 package v1alpha1
 
-// This file serves format 0.1. It is not generated.
+// This file is not generated. It keeps the names that Go programs written for operator version 0.1 use.
 
 // AdoptionLeaveApplyConfiguration is an entry of allowedTeams.adopt.
 //
