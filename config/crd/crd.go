@@ -40,11 +40,11 @@ func All() ([]*unstructured.Unstructured, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read a custom resource definition: %w", err)
 		}
-		definition := &unstructured.Unstructured{}
-		if err := yaml.Unmarshal(raw, &definition.Object); err != nil {
+		object := &unstructured.Unstructured{}
+		if err := yaml.Unmarshal(raw, &object.Object); err != nil {
 			return nil, fmt.Errorf("read %s: %w", name, err)
 		}
-		all = append(all, definition)
+		all = append(all, object)
 	}
 	return all, nil
 }
