@@ -18,9 +18,10 @@ const (
 // +kubebuilder:validation:Enum=small;medium;large;xlarge
 type Size string
 
-// SecretRef refers to a Secret in the namespace of the Application.
+// SecretRef refers to a Secret in the namespace of the Application. OnCall also uses it to refer to a TerdutTeam.
 type SecretRef struct {
-	// name is the name of the referenced object in the namespace of the Application.
+	// name is the name of the Secret, or of the TerdutTeam in the case of onCall.teamRef. The object must be in the
+	// namespace of the Application.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
@@ -137,8 +138,8 @@ type Extension string
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.backup) || !has(self.time)",message="backup and time each say where the restore ends: remove one"
 type Restore struct {
-	// archive is the folder in the backup store to restore from, such as payments.shop-db-20261203t091200-17. You can
-	// find it in status.database.archive of the original Application.
+	// archive is the folder in the backup store to restore from, as shown in status.database.archive of the original
+	// Application, such as payments.shop-db-20261203t091200-17.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9][-A-Za-z0-9_.]*$`
 	Archive string `json:"archive"`

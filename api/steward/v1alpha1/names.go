@@ -49,8 +49,9 @@ const (
 	// revision, and on the Deployments and CronJobs that run it.
 	AnnotationRevision = Domain + "/revision"
 	// AnnotationMigration contains the ID of a migration. It is set on the migration Job, and on the workload's
-	// Deployment once the migration has succeeded. If a revert to an earlier image proceeded although its migration
-	// failed, the value on the Deployment has the suffix "-tolerated".
+	// Deployment once the migration has succeeded. When a user reverts to an earlier image, the operator may roll out
+	// that image even though the migration fails. In that case, the value on the Deployment has the suffix
+	// "-tolerated".
 	AnnotationMigration = Domain + "/migration"
 	// AnnotationKeys lists the generated keys that the Application was using. It is set on the workload's Deployment
 	// and on the objects that store data.

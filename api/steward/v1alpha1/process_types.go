@@ -161,7 +161,7 @@ type Job struct {
 	Name ProcessName `json:"name"`
 	// Process contains the container settings that differ from the workload.
 	Process `json:",inline"`
-	// schedule determines when the job runs. It is a cron expression with five fields, or a macro such as @daily.
+	// schedule determines when the job runs, as a cron expression with five fields or a macro such as @daily.
 	Schedule Schedule `json:"schedule"`
 	// timeZone is the time zone of the schedule, such as Europe/Stockholm. Defaults to UTC.
 	// +optional

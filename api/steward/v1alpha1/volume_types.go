@@ -23,9 +23,8 @@ type VolumeBackup struct {
 
 // VolumeRestore selects the volume snapshot to restore from the backup store.
 type VolumeRestore struct {
-	// repository is the folder in the backup store to restore from, such as
-	// restic_payments.shop-data-20261203t091200-3fa9c1. You can find it in status.volume.repository of the original
-	// Application.
+	// repository is the folder in the backup store to restore from, as shown in status.volume.repository of the
+	// original Application, such as restic_payments.shop-data-20261203t091200-3fa9c1.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9][-A-Za-z0-9_.]*$`
 	Repository string `json:"repository"`

@@ -94,7 +94,8 @@ type Workload struct {
 	// +kubebuilder:default=true
 	InjectCredentials *bool `json:"injectCredentials,omitempty"`
 	// securityProfile is the Pod Security Standard that the pods comply with. Defaults to Baseline, which can run
-	// ordinary images that start as root.
+	// ordinary images that start as root. In a namespace that enforces the restricted standard, new pods use Restricted
+	// regardless of this field.
 	// +optional
 	// +kubebuilder:default=Baseline
 	// +kubebuilder:validation:Enum=Baseline;Restricted

@@ -130,7 +130,7 @@ type Purpose struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=500
 	Summary string `json:"summary"`
-	// decisionsAboutPeople states whether the App is involved in making decisions about people.
+	// decisionsAboutPeople is true if the App takes part in making decisions about people.
 	DecisionsAboutPeople *bool `json:"decisionsAboutPeople"`
 }
 
@@ -412,7 +412,7 @@ const (
 	CostWarning90 CostState = "warning-90"
 	// CostExceeded means that the budget has been used up, but the sandbox has not been suspended because of it.
 	CostExceeded CostState = "exceeded"
-	// CostSuspended means that the sandbox has been suspended because it used up its budget.
+	// CostSuspended means that the sandbox is being suspended, or is already suspended, because it used up its budget.
 	CostSuspended CostState = "suspended"
 )
 

@@ -103,14 +103,14 @@ const QuotaOnRequests = "Requests"
 
 // Policy is the template for a network policy that the operator creates in each sandbox.
 type Policy struct {
-	// kind is the kind of policy to create. CiliumNetworkPolicy requires Cilium.
+	// kind is NetworkPolicy, or CiliumNetworkPolicy if Cilium is installed.
 	// +kubebuilder:validation:Enum=NetworkPolicy;CiliumNetworkPolicy
 	Kind string `json:"kind"`
 	// name is the name of the policy in each sandbox.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Name string `json:"name"`
-	// spec is the spec of the network policy. __APP_NAMESPACE__ is replaced with the namespace of the sandbox.
+	// spec is the spec of the network policy, in which __APP_NAMESPACE__ is replaced with the namespace of the sandbox.
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Spec runtime.RawExtension `json:"spec"`
 }
@@ -208,9 +208,8 @@ type Git struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(([a-z0-9]|__APP__|[$][{][^}]+[}])(-*([a-z0-9]|__APP__|[$][{][^}]+[}]))*)?$') || oldSelf.hasValue() && oldSelf.value() == self",optionalOldSelf=true,message="namespace is the name of a namespace, such as app-__APP__: use lower case letters, digits, '-' and __APP__"
 	Namespace string `json:"namespace,omitempty"`
-	// tokenSecretRef refers to the Secret with the credentials for the Git server. Its key token must contain an access
-	// token with write access to the repository. If the server uses a private CA, put the CA certificate in the key
-	// ca.crt.
+	// tokenSecretRef refers to a Secret that contains a Git access token in the key token, and a CA certificate in
+	// ca.crt if the server uses a private CA. The token needs write access to the repository.
 	TokenSecretRef NamespacedRef `json:"tokenSecretRef"`
 	// approverGroup is the team from which the operator requests a review of each pull request. On GitLab, it is the
 	// path of a group.

@@ -11,9 +11,10 @@ const (
 
 	// ConditionClassReady reports which AppClass applies to the App.
 	//
-	// The CRD rejects a change to spec.classRef until the status contains this condition. This protects Apps during an
-	// upgrade: the CRDs are upgraded first, and before operator version 0.7 there was no admission policy that
-	// prevented owners from changing their class.
+	// The CRD rejects a change to spec.classRef until the status contains this condition, which the operator sets from
+	// version 0.7 on. Earlier versions have no admission policy that prevents owners from changing their class. The
+	// CRDs are upgraded before the operator, so without this rule an owner could choose another class during the
+	// upgrade.
 	ConditionClassReady     = "ClassReady"
 	ConditionNamespaceReady = "NamespaceReady"
 	ConditionPerimeterReady = "PerimeterReady"

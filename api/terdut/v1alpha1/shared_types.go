@@ -86,8 +86,9 @@ type RemoteStatus struct {
 	// +optional
 	Remote *RemoteIdentity `json:"remote,omitempty"`
 	// former lists the objects that remain in previous teams after spec.teamRef was changed. The operator deletes them
-	// once the object in the new team works. On a TerdutTeam, the list instead identifies a team that has disappeared
-	// from the server, until the replacement team has been given the team's name.
+	// once the object in the new team works. A TerdutTeam uses this list differently: if its team disappears from the
+	// server, the operator creates a replacement, and lists the lost team here until the replacement has received its
+	// final name.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=100

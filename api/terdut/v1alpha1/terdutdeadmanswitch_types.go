@@ -42,9 +42,9 @@ type TerdutDeadmanSwitchSpec struct {
 	// +kubebuilder:validation:MaxLength=200
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^(new-[0-9a-f]{8}|retired-[0-9]+)$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="names such as new-0a1b2c3d and retired-7 are reserved for the operator: choose another name"
 	Name string `json:"name"`
-	// matcher selects the alert that is expected to keep arriving. It consists of comma-separated label=value pairs,
-	// such as alertname=Watchdog,cluster=prod. Unnecessary quotes around a value are removed before the matcher is sent
-	// to the server.
+	// matcher selects the alert that is expected to keep arriving, using comma-separated label=value pairs, such as
+	// alertname=Watchdog,cluster=prod. Unnecessary quotes around a value are removed before the matcher is sent to the
+	// server.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches(r'^ *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?(, *[a-zA-Z_][a-zA-Z0-9_]* *=( *\"([^\"\\\\]|\\\\.)*\" *|[^=~,\"\\x27][^,]*)?)*$') || (oldSelf.hasValue() && oldSelf.value() == self)",optionalOldSelf=true,message="matcher is label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod"

@@ -63,7 +63,7 @@ type TerdutEscalationRuleSpec struct {
 type EscalationLevel struct {
 	// timeout is how long an incident may remain unacknowledged before it escalates to the next level.
 	Timeout Duration `json:"timeout"`
-	// targets lists the people to page at this level. They are paged together, in the listed order.
+	// targets lists the people who are paged together at this level, in the listed order.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=20

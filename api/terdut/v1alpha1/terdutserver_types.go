@@ -114,8 +114,8 @@ const TakeOverHelm TakeOver = "Helm"
 //
 // +kubebuilder:validation:XValidation:rule="self.url.matches('^https://[^/?#@]+(/[^?#@]*)?$') || self.url.matches('^http://[a-z0-9]([-a-z0-9]*[a-z0-9])?[.][a-z0-9]([-a-z0-9]*[a-z0-9])?[.]svc([.][-a-z0-9.]+)?(:[0-9]+)?(/[^?#@]*)?$')",fieldPath=".url",message="url must be https://host[:port][/prefix], or http:// to a Service such as http://terdut.oncall.svc:8080, without user, query and fragment"
 type ServerExternal struct {
-	// url is the base URL of the server. It must use https, unless the host is a Service in this cluster with a name of
-	// the form <service>.<namespace>.svc.
+	// url is the base URL of the server, which must use https unless the host is a Service in this cluster, named as
+	// <service>.<namespace>.svc.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	URL string `json:"url"`
