@@ -44,13 +44,13 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          TerdutAlertSource is an integration of a team: a webhook that alerts are sent to. The
-          server shows its URL and key only once; the operator keeps them in the Secret
-          <name>-terdut-webhook, or in webhookSecretName.
+          TerdutAlertSource is a webhook through which a team receives alerts. terdut-server calls it an integration. The
+          server reveals the webhook's URL and key only once, so the operator stores them in the Secret <name>-terdut-webhook,
+          or in the Secret named by webhookSecretName.
 
-          The annotation terdut.ryuvia.com/rotate creates a new integration with a new key, and
-          so does the loss of that Secret. The old key works for rotationGrace: until then,
-          whatever sends alerts must have read the Secret again.
+          If you change the terdut.ryuvia.com/rotate annotation, or if that Secret is lost, the operator creates a new
+          integration with a new key. The old key remains valid for rotationGrace. Every sender of alerts must reload the
+          Secret within that time.
         properties:
           apiVersion:
             description: |-
@@ -70,25 +70,27 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the desired state.
+            description: spec is the desired state of the alert source.
             properties:
               deletionPolicy:
                 default: Delete
                 description: |-
-                  deletionPolicy is what happens to the integration and its Secret when this
-                  TerdutAlertSource is deleted: Delete (default) deletes both, Orphan keeps both.
+                  deletionPolicy determines what happens to the integration and its Secret when this TerdutAlertSource is deleted.
+                  Delete removes both, and Orphan keeps both. Defaults to Delete.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               existingKeySecretRef:
                 description: |-
-                  existingKeySecretRef is a Secret with url and key of an existing integration of this
-                  name. The server shows a key only once, so an existing integration cannot be adopted
-                  without it. A key that the server rejects is not adopted. It may be removed after the adoption.
+                  existingKeySecretRef adopts an existing integration that has the same name. It refers to a Secret that contains
+                  the integration's url and key. The server reveals a key only once, so the operator cannot adopt an integration
+                  without this Secret. The integration is not adopted if the server rejects the key. You can remove the field after
+                  the adoption.
                 properties:
                   name:
-                    description: name of the object, such as payments.
+                    description: name is the name of the referenced object, such as
+                      payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -97,14 +99,15 @@ spec:
                 - name
                 type: object
               kind:
-                description: kind of software that sends the alerts. A change creates
-                  a new key.
+                description: kind is the type of software that sends the alerts. Changing
+                  it creates a new key.
                 enum:
                 - alertmanager
                 type: string
               name:
-                description: name of the integration, such as alertmanager, unique
-                  in its team. A change keeps the key.
+                description: |-
+                  name is the name of the integration on the server, such as alertmanager. It must be unique within the team.
+                  Changing it renames the integration and keeps the key.
                 maxLength: 200
                 minLength: 1
                 type: string
@@ -116,8 +119,8 @@ spec:
                     (oldSelf.hasValue() && oldSelf.value() == self)'
               rotationGrace:
                 description: |-
-                  rotationGrace is how long the previous key works after a rotation; 1h when not set.
-                  0s revokes it at once, as after a leak. A change applies to the next rotation.
+                  rotationGrace is how long the previous key remains valid after a rotation. Set it to 0s to revoke the previous
+                  key immediately, for example after a leak. A change applies from the next rotation. Defaults to 1h.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -126,11 +129,12 @@ spec:
                   rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
               teamRef:
                 description: |-
-                  teamRef names the TerdutTeam that is paged. Another team gets an integration with a
-                  new key, and the old key works for rotationGrace after that.
+                  teamRef names the TerdutTeam that receives the alerts. Changing it creates an integration with a new key in the
+                  new team. The old key then remains valid for rotationGrace.
                 properties:
                   name:
-                    description: name of the object, such as payments.
+                    description: name is the name of the referenced object, such as
+                      payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -140,8 +144,9 @@ spec:
                 type: object
               webhookSecretName:
                 description: |-
-                  webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;
-                  <name>-terdut-webhook when empty. A change moves them there and keeps the key.
+                  webhookSecretName is the name of the Secret to which the operator writes url, key and internalURL, such as
+                  alert-webhook. Changing it moves these values to the new Secret and keeps the key. Defaults to
+                  <name>-terdut-webhook, where <name> is the name of this resource.
                 maxLength: 253
                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                 type: string
@@ -152,13 +157,14 @@ spec:
             type: object
           status:
             default: {}
-            description: status is the observed state.
+            description: status is the state of the alert source as last observed
+              by the operator.
             properties:
               conditions:
                 description: |-
-                  conditions are Ready, ReferencesResolved and Synced; CredentialsReady on a
-                  TerdutTeam with a key of its own; Reconciling, Stalled, Paused and Degraded only
-                  while they are True. CannotPage is True if an alert for the team would page nobody.
+                  conditions contains Ready, ReferencesResolved and Synced. A TerdutTeam with its own API key also has
+                  CredentialsReady. Reconciling, Stalled, Paused and Degraded are present only while they are True. CannotPage is
+                  True if an alert for the team would not page anyone.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -220,43 +226,45 @@ spec:
                 x-kubernetes-list-type: map
               former:
                 description: |-
-                  former are the objects that a change of teamRef has left in other teams. They are
-                  deleted once the object in the new team works. A TerdutTeam keeps the record of a lost
-                  team here, until its replacement has its name.
+                  former lists the objects that remain in previous teams after spec.teamRef was changed. The operator deletes them
+                  once the object in the new team works. A TerdutTeam uses this list differently: if its team disappears from the
+                  server, the operator creates a replacement, and lists the lost team here until the replacement has received its
+                  final name.
                 items:
-                  description: FormerObject is an object in a team that the resource
-                    no longer refers to.
+                  description: FormerObject identifies an object on terdut-server
+                    in a team that the resource no longer refers to.
                   properties:
                     createdAt:
                       description: createdAt is when the server created the object.
                       format: date-time
                       type: string
                     deleteAfter:
-                      description: deleteAfter is when it is deleted. It is set once
-                        the object in the new team works.
+                      description: deleteAfter is when the operator will delete the
+                        object. It is set once the object in the new team works.
                       format: date-time
                       type: string
                     id:
-                      description: id is the server-side ID of the object.
+                      description: id is the ID of the object on the server.
                       format: int64
                       type: integer
                     name:
-                      description: name is the object's name as the server last returned
-                        it. An escalation policy has none, and records its TerdutTeam.
+                      description: |-
+                        name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+                        contains the name of its TerdutTeam instead.
                       maxLength: 400
                       type: string
                     ownerUID:
                       description: |-
-                        ownerUID is the UID of the resource that wrote this record. A record with
-                        another UID was copied or restored, and is ignored.
+                        ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                        from another resource, and is ignored.
                       maxLength: 64
                       type: string
                     server:
-                      description: server is the TerdutServer, as <namespace>/<name>.
+                      description: server identifies the TerdutServer, as <namespace>/<name>.
                       maxLength: 317
                       type: string
                     teamID:
-                      description: teamID is the server-side ID of the team.
+                      description: teamID is the ID of the previous team on the server.
                       format: int64
                       type: integer
                   required:
@@ -269,99 +277,101 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               integrationID:
-                description: integrationID is the server-side ID of the integration.
+                description: integrationID is the ID of the integration on the server.
                 format: int64
                 type: integer
               observedGeneration:
                 default: -1
                 description: |-
-                  observedGeneration is the last generation that was applied to the server; -1
-                  before the first.
+                  observedGeneration is the last generation of the spec that the operator applied to the server. It is -1 until the
+                  first generation has been applied.
                 format: int64
                 type: integer
               pendingCreate:
                 description: |-
-                  pendingCreate is a create call whose result was not recorded yet.
+                  pendingCreate describes a create request to the server whose result has not been recorded yet.
 
-                  Deprecated: only version 0.1 wrote it.
+                  Deprecated: only operator version 0.1 wrote it.
                 properties:
                   id:
-                    description: id of the object once the server has answered.
+                    description: id is the ID of the created object. It is set once
+                      the server has responded.
                     format: int64
                     type: integer
                   name:
-                    description: name that the create call carries. It is never computed
-                      again.
+                    description: name is the name that is sent in the create request.
+                      Once stored, it is never recomputed.
                     maxLength: 400
                     type: string
                   ownerUID:
                     description: |-
-                      ownerUID is the UID of the resource that wrote this intent. One under
-                      another UID was copied or restored and counts for nothing.
+                      ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                      from another resource, and is ignored.
                     maxLength: 64
                     type: string
                   replaces:
-                    description: replaces is the ID of the object that the new one
-                      takes the place of.
+                    description: replaces is the ID of the object that the new object
+                      replaces.
                     format: int64
                     type: integer
                   rotate:
                     description: |-
-                      rotate is the value of the annotation terdut.ryuvia.com/rotate that the
-                      creation answers; only alert sources have it.
+                      rotate is the value of the terdut.ryuvia.com/rotate annotation that triggered the create request. It is only set
+                      for alert sources.
                     maxLength: 256
                     type: string
                 required:
                 - name
                 type: object
               reconciled:
-                description: |-
-                  reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-                  was handled.
+                description: reconciled is the last value of the terdut.ryuvia.com/reconcile
+                  annotation that the operator has handled.
                 maxLength: 256
                 type: string
               remote:
-                description: remote is the object on the server that belongs to this
-                  resource.
+                description: remote identifies the object on terdut-server that this
+                  resource manages.
                 properties:
                   adopted:
                     description: |-
-                      adopted is true if the object existed before this resource.
+                      adopted is true if the object already existed on the server before this resource was created.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     type: boolean
                   askedName:
                     description: |-
-                      askedName is the name in the spec, if the server spells it differently.
+                      askedName is the name from the spec. It is set if the server returned the name with a different spelling.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     maxLength: 400
                     type: string
                   createdAt:
                     description: |-
-                      createdAt is when the server created the object. Together with the ID it
-                      identifies the object: a server that was restored from a backup reuses IDs.
+                      createdAt is when the server created the object. The ID alone does not identify the object, because a server that
+                      was restored from a backup reuses IDs, so the operator compares both.
                     format: date-time
                     type: string
                   id:
-                    description: id is the server-side ID of the object. An escalation
-                      policy has that of its team.
+                    description: id is the ID of the object on the server. For an
+                      escalation policy, it is the ID of the team.
                     format: int64
                     type: integer
                   name:
-                    description: name is the object's name as the server last returned
-                      it. An escalation policy has none, and records its TerdutTeam.
+                    description: |-
+                      name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+                      contains the name of its TerdutTeam instead.
                     maxLength: 400
                     type: string
                   ownerUID:
                     description: |-
-                      ownerUID is the UID of the resource that wrote this record. A record with
-                      another UID was copied or restored, and is ignored.
+                      ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                      from another resource, and is ignored.
                     maxLength: 64
                     type: string
                   server:
-                    description: server is the TerdutServer, as <namespace>/<name>.
-                      Records of version 0.1 lack it.
+                    description: |-
+                      server identifies the TerdutServer, as <namespace>/<name>. It is missing from entries that operator version 0.1
+                      wrote.
                     maxLength: 317
                     type: string
                   serverName:
@@ -382,11 +392,11 @@ spec:
                     description: |-
                       serverUID is the UID of the TerdutServer.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     maxLength: 64
                     type: string
                   teamID:
-                    description: teamID is the server-side ID of the team that the
+                    description: teamID is the ID on the server of the team that the
                       object belongs to.
                     format: int64
                     type: integer
@@ -397,30 +407,33 @@ spec:
                 type: object
               retiring:
                 description: |-
-                  retiring is the previous integration, whose key still works: an object with id,
-                  createdAt and deleteAfter. It has no schema, because version 0.1 stored a list here.
+                  retiring describes the previous integration, whose key is still valid after a rotation. It is an object with the
+                  fields id, createdAt and deleteAfter. It has no schema, because operator version 0.1 stored a list in this field.
                 x-kubernetes-preserve-unknown-fields: true
               rotated:
-                description: rotated is the last value of the annotation terdut.ryuvia.com/rotate
-                  that was handled.
+                description: rotated is the last value of the terdut.ryuvia.com/rotate
+                  annotation that the operator has handled.
                 maxLength: 256
                 type: string
               testAlert:
-                description: testAlert is what the server says about the last test
-                  alert of the Application that has this source.
+                description: testAlert shows how the server handled the last test
+                  alert of the Application that owns this alert source.
                 properties:
                   error:
-                    description: error is why the last look at the server has failed.
+                    description: error explains why the operator's last attempt to
+                      read the incident from the server failed.
                     maxLength: 256
                     type: string
                   incidentID:
-                    description: incidentID is the server-side ID of the incident,
-                      once it was seen.
+                    description: |-
+                      incidentID is the ID of the incident that the test alert opened. It is set once the operator has found the
+                      incident on the server.
                     format: int64
                     type: integer
                   notified:
-                    description: notified are the users to whom the server has sent
-                      a notification. An empty name is a notification without a user.
+                    description: |-
+                      notified lists the users to whom the server has sent a notification. An empty name represents a notification that
+                      was not addressed to a user.
                     items:
                       maxLength: 256
                       type: string
@@ -428,8 +441,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   notifyFailed:
-                    description: notifyFailed are the users for whom that has failed.
-                      The timeline of the incident has the cause.
+                    description: |-
+                      notifyFailed lists the users whom the server failed to notify. The incident's timeline on the server shows the
+                      cause.
                     items:
                       maxLength: 256
                       type: string
@@ -437,17 +451,20 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   requested:
-                    description: requested is the time in the annotation terdut.ryuvia.com/test-alert.
+                    description: requested is the start time of the test, taken from
+                      the terdut.ryuvia.com/test-alert annotation.
                     format: date-time
                     type: string
                 required:
                 - requested
                 type: object
               webhookURLSecretRef:
-                description: webhookURLSecretRef is the Secret with url, key and internalURL.
+                description: webhookURLSecretRef refers to the Secret that contains
+                  the webhook's url, key and internalURL.
                 properties:
                   name:
-                    description: name of the object, such as payments.
+                    description: name is the name of the referenced object, such as
+                      payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$

@@ -102,7 +102,7 @@ test('mistakes within blocks and lists are marked', async () => {
     ['workload: {replicas: 2}', /Missing property "image"/],
     ['workload: {image: a, resources: {limits: {memory: 512MB}}}', /Expected a quantity/],
     ['tier: production', /Valid values: "critical", "standard", "development"/],
-    ['route: {hostnames: ["https://shop.example.com"]}', /Not in the expected form: hostnames that are routed/],
+    ['route: {hostnames: ["https://shop.example.com"]}', /Not in the expected form: hostnames lists the hostnames to route/],
   ]
   await Promise.all(mistakes.map(async ([line, want]) => {
     const { marks } = await open(`${shop}  ${line}\n`)
@@ -129,7 +129,7 @@ test('workload, its fields and values are completed', async () => {
 
 test('a field shows its description and its default', async () => {
   const { contents } = await ask('textDocument/hover', shop + '  ti|er: critical\n')
-  assert.match(contents.value.replaceAll('\\', ''), /tier sets everything that the spec leaves open/)
+  assert.match(contents.value.replaceAll('\\', ''), /tier describes how important the Application is/)
   const { items } = await ask('textDocument/completion', shop + '  tier: |\n')
   assert.deepEqual(items.filter(item => item.detail === 'Default value').map(item => item.label), ['standard'])
 })

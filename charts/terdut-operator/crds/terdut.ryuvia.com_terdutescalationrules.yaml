@@ -41,9 +41,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          TerdutEscalationRule is the escalation policy of a team: who is paged, in
-          which order, how often. A team has one policy; a second rule for the same
-          team waits until the first is deleted.
+          TerdutEscalationRule is the escalation policy of a team. It defines who is paged, in which order, and how often. A
+          team can have only one policy, so a second rule for the same team waits until the first rule is deleted.
         properties:
           apiVersion:
             description: |-
@@ -63,42 +62,47 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the desired state.
+            description: spec is the desired state of the escalation policy.
             properties:
               deletionPolicy:
                 default: Delete
                 description: |-
-                  deletionPolicy is what happens to the policy on the server when this
-                  TerdutEscalationRule is deleted: Delete (default) clears it, or applies the next rule
-                  that waits for the team; Orphan keeps it.
+                  deletionPolicy determines what happens to the policy on the server when this TerdutEscalationRule is deleted.
+                  Delete clears the policy, or replaces it if another rule is waiting for the same team. Orphan keeps the policy.
+                  Defaults to Delete.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               fallbackTopic:
-                description: fallbackTopic is the ntfy topic, such as payments-fallback,
-                  that is paged when nobody else can be reached.
+                description: fallbackTopic is the ntfy topic that is paged when nobody
+                  else can be reached, such as payments-fallback.
                 maxLength: 64
                 pattern: ^[-_A-Za-z0-9]*$
                 type: string
               levels:
-                description: levels are paged in this order.
+                description: levels lists the escalation steps in the order in which
+                  they are paged.
                 items:
-                  description: EscalationLevel is one step of a policy.
+                  description: EscalationLevel is one step of an escalation policy.
                   properties:
                     targets:
-                      description: targets are paged together, in this order.
+                      description: targets lists the people who are paged together
+                        at this level, in the listed order.
                       items:
                         description: EscalationTarget is a person to page.
                         properties:
                           kind:
-                            description: kind is oncall or user.
+                            description: kind selects whether to page the person who
+                              is on call or a specific user.
                             enum:
                             - oncall
                             - user
                             type: string
                           username:
-                            description: username of a user of the server.
+                            description: |-
+                              username is the name of the terdut-server user to page. It is required if kind is user, and must not be set
+                              otherwise.
                             maxLength: 200
                             type: string
                         required:
@@ -114,9 +118,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     timeout:
-                      description: |-
-                        timeout is the time after which an incident that nobody has acknowledged goes to the
-                        next level.
+                      description: timeout is how long an incident may remain unacknowledged
+                        before it escalates to the next level.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -139,19 +142,20 @@ spec:
                 x-kubernetes-list-type: atomic
               repeatCount:
                 default: 0
-                description: repeatCount is how often the levels are repeated after
-                  the last one. Default 0.
+                description: repeatCount is how many times the levels are repeated
+                  after the last level has been paged. Defaults to 0.
                 format: int32
                 maximum: 100
                 minimum: 0
                 type: integer
               teamRef:
                 description: |-
-                  teamRef names the TerdutTeam whose policy this is. A change sets the policy of the
-                  new team, and then clears that of the old one.
+                  teamRef names the TerdutTeam that the policy applies to. Changing it sets the policy of the new team, and then
+                  clears the policy of the old team.
                 properties:
                   name:
-                    description: name of the object, such as payments.
+                    description: name is the name of the referenced object, such as
+                      payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -165,13 +169,14 @@ spec:
             type: object
           status:
             default: {}
-            description: status is the observed state.
+            description: status is the state of the escalation policy as last observed
+              by the operator.
             properties:
               conditions:
                 description: |-
-                  conditions are Ready, ReferencesResolved and Synced; CredentialsReady on a
-                  TerdutTeam with a key of its own; Reconciling, Stalled, Paused and Degraded only
-                  while they are True. CannotPage is True if an alert for the team would page nobody.
+                  conditions contains Ready, ReferencesResolved and Synced. A TerdutTeam with its own API key also has
+                  CredentialsReady. Reconciling, Stalled, Paused and Degraded are present only while they are True. CannotPage is
+                  True if an alert for the team would not page anyone.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -233,43 +238,45 @@ spec:
                 x-kubernetes-list-type: map
               former:
                 description: |-
-                  former are the objects that a change of teamRef has left in other teams. They are
-                  deleted once the object in the new team works. A TerdutTeam keeps the record of a lost
-                  team here, until its replacement has its name.
+                  former lists the objects that remain in previous teams after spec.teamRef was changed. The operator deletes them
+                  once the object in the new team works. A TerdutTeam uses this list differently: if its team disappears from the
+                  server, the operator creates a replacement, and lists the lost team here until the replacement has received its
+                  final name.
                 items:
-                  description: FormerObject is an object in a team that the resource
-                    no longer refers to.
+                  description: FormerObject identifies an object on terdut-server
+                    in a team that the resource no longer refers to.
                   properties:
                     createdAt:
                       description: createdAt is when the server created the object.
                       format: date-time
                       type: string
                     deleteAfter:
-                      description: deleteAfter is when it is deleted. It is set once
-                        the object in the new team works.
+                      description: deleteAfter is when the operator will delete the
+                        object. It is set once the object in the new team works.
                       format: date-time
                       type: string
                     id:
-                      description: id is the server-side ID of the object.
+                      description: id is the ID of the object on the server.
                       format: int64
                       type: integer
                     name:
-                      description: name is the object's name as the server last returned
-                        it. An escalation policy has none, and records its TerdutTeam.
+                      description: |-
+                        name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+                        contains the name of its TerdutTeam instead.
                       maxLength: 400
                       type: string
                     ownerUID:
                       description: |-
-                        ownerUID is the UID of the resource that wrote this record. A record with
-                        another UID was copied or restored, and is ignored.
+                        ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                        from another resource, and is ignored.
                       maxLength: 64
                       type: string
                     server:
-                      description: server is the TerdutServer, as <namespace>/<name>.
+                      description: server identifies the TerdutServer, as <namespace>/<name>.
                       maxLength: 317
                       type: string
                     teamID:
-                      description: teamID is the server-side ID of the team.
+                      description: teamID is the ID of the previous team on the server.
                       format: int64
                       type: integer
                   required:
@@ -284,93 +291,95 @@ spec:
               observedGeneration:
                 default: -1
                 description: |-
-                  observedGeneration is the last generation that was applied to the server; -1
-                  before the first.
+                  observedGeneration is the last generation of the spec that the operator applied to the server. It is -1 until the
+                  first generation has been applied.
                 format: int64
                 type: integer
               pendingCreate:
                 description: |-
-                  pendingCreate is a create call whose result was not recorded yet.
+                  pendingCreate describes a create request to the server whose result has not been recorded yet.
 
-                  Deprecated: only version 0.1 wrote it.
+                  Deprecated: only operator version 0.1 wrote it.
                 properties:
                   id:
-                    description: id of the object once the server has answered.
+                    description: id is the ID of the created object. It is set once
+                      the server has responded.
                     format: int64
                     type: integer
                   name:
-                    description: name that the create call carries. It is never computed
-                      again.
+                    description: name is the name that is sent in the create request.
+                      Once stored, it is never recomputed.
                     maxLength: 400
                     type: string
                   ownerUID:
                     description: |-
-                      ownerUID is the UID of the resource that wrote this intent. One under
-                      another UID was copied or restored and counts for nothing.
+                      ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                      from another resource, and is ignored.
                     maxLength: 64
                     type: string
                   replaces:
-                    description: replaces is the ID of the object that the new one
-                      takes the place of.
+                    description: replaces is the ID of the object that the new object
+                      replaces.
                     format: int64
                     type: integer
                   rotate:
                     description: |-
-                      rotate is the value of the annotation terdut.ryuvia.com/rotate that the
-                      creation answers; only alert sources have it.
+                      rotate is the value of the terdut.ryuvia.com/rotate annotation that triggered the create request. It is only set
+                      for alert sources.
                     maxLength: 256
                     type: string
                 required:
                 - name
                 type: object
               reconciled:
-                description: |-
-                  reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-                  was handled.
+                description: reconciled is the last value of the terdut.ryuvia.com/reconcile
+                  annotation that the operator has handled.
                 maxLength: 256
                 type: string
               remote:
-                description: remote is the object on the server that belongs to this
-                  resource.
+                description: remote identifies the object on terdut-server that this
+                  resource manages.
                 properties:
                   adopted:
                     description: |-
-                      adopted is true if the object existed before this resource.
+                      adopted is true if the object already existed on the server before this resource was created.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     type: boolean
                   askedName:
                     description: |-
-                      askedName is the name in the spec, if the server spells it differently.
+                      askedName is the name from the spec. It is set if the server returned the name with a different spelling.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     maxLength: 400
                     type: string
                   createdAt:
                     description: |-
-                      createdAt is when the server created the object. Together with the ID it
-                      identifies the object: a server that was restored from a backup reuses IDs.
+                      createdAt is when the server created the object. The ID alone does not identify the object, because a server that
+                      was restored from a backup reuses IDs, so the operator compares both.
                     format: date-time
                     type: string
                   id:
-                    description: id is the server-side ID of the object. An escalation
-                      policy has that of its team.
+                    description: id is the ID of the object on the server. For an
+                      escalation policy, it is the ID of the team.
                     format: int64
                     type: integer
                   name:
-                    description: name is the object's name as the server last returned
-                      it. An escalation policy has none, and records its TerdutTeam.
+                    description: |-
+                      name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+                      contains the name of its TerdutTeam instead.
                     maxLength: 400
                     type: string
                   ownerUID:
                     description: |-
-                      ownerUID is the UID of the resource that wrote this record. A record with
-                      another UID was copied or restored, and is ignored.
+                      ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                      from another resource, and is ignored.
                     maxLength: 64
                     type: string
                   server:
-                    description: server is the TerdutServer, as <namespace>/<name>.
-                      Records of version 0.1 lack it.
+                    description: |-
+                      server identifies the TerdutServer, as <namespace>/<name>. It is missing from entries that operator version 0.1
+                      wrote.
                     maxLength: 317
                     type: string
                   serverName:
@@ -391,11 +400,11 @@ spec:
                     description: |-
                       serverUID is the UID of the TerdutServer.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     maxLength: 64
                     type: string
                   teamID:
-                    description: teamID is the server-side ID of the team that the
+                    description: teamID is the ID on the server of the team that the
                       object belongs to.
                     format: int64
                     type: integer
@@ -406,28 +415,28 @@ spec:
                 type: object
               retiring:
                 description: |-
-                  retiring are replaced objects on the server that are still to be deleted.
+                  retiring lists objects on the server that have been replaced and still have to be deleted.
 
-                  Deprecated: only version 0.1 wrote it.
+                  Deprecated: only operator version 0.1 wrote it.
                 items:
                   description: |-
-                    RetiringObject is a replaced object on the server that is still to be deleted.
+                    RetiringObject is an object on terdut-server that has been replaced and still has to be deleted.
 
-                    Deprecated: only version 0.1 wrote it.
+                    Deprecated: only operator version 0.1 wrote it.
                   properties:
                     createdAt:
-                      description: createdAt is its created_at as the server gave
-                        it (RFC 3339).
+                      description: createdAt is the creation time of the object as
+                        the server reported it, in RFC 3339 format.
                       maxLength: 64
                       type: string
                     deleteAfter:
                       description: |-
-                        deleteAfter is the time from which on it may be deleted; absent means at
-                        once.
+                        deleteAfter is the earliest time at which the object may be deleted. If it is not set, the object may be deleted
+                        immediately.
                       format: date-time
                       type: string
                     id:
-                      description: id is its server-side ID.
+                      description: id is the ID of the replaced object on the server.
                       format: int64
                       type: integer
                   required:

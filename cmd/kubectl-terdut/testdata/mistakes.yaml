@@ -36,7 +36,7 @@ spec:
   volume: {paths: {data: /data}, size: 5Gi}
 #> a.yaml: Application default/a
 #>   spec.volume.size: unknown field: did you mean storage? spec.volume also has backup, deletionPolicy, paths, restore, shared
-#>   spec.volume.storage: is required: add text such as 20Gi (storage is its size)
+#>   spec.volume.storage: is required: add text such as 20Gi (storage is the size of the volume)
 #> error: the manifest has 2 mistakes
 ---
 # Variables as a map.
@@ -418,7 +418,7 @@ spec:
   timeout: 15m
 #> a.yaml: TerdutDeadmanSwitch default/a
 #>   spec.matcher: must be text; matcher is label=value pairs separated by commas, without braces, =~ and !=, such as alertname=Watchdog,cluster=prod
-#>   spec.severity: is required: add text such as critical (severity of that incident)
+#>   spec.severity: is required: add text such as critical (severity is the severity of the incident that the switch opens)
 #> error: the manifest has 2 mistakes
 ---
 # terdut: a kind without its prefix.
@@ -526,10 +526,10 @@ spec:
 #>   spec.observability.alerts[0].annotations: unknown field: write summary and description directly in the alert, and put links into description
 #>   spec.observability.alerts[0].keep_firing_for: unknown field: remove it, or use a longer range in expr to keep the alert firing
 #>   spec.observability.alerts[0].labels: unknown field: the operator sets the labels, so remove them. For the severity critical, write urgent: true
-#>   spec.observability.alerts[0].name: is required: add text such as NoPayments (name of the alert)
-#>   spec.observability.alerts[0].summary: is required: add text (summary says in one line what is wrong)
+#>   spec.observability.alerts[0].name: is required: add text such as NoPayments (name is the name of the alert)
+#>   spec.observability.alerts[0].summary: is required: add text (summary describes the problem in one line)
 #>   spec.observability.alerts[1].alert: unknown field: write name in its place
-#>   spec.observability.alerts[1].name: is required: add text such as NoPayments (name of the alert)
+#>   spec.observability.alerts[1].name: is required: add text such as NoPayments (name is the name of the alert)
 #>   spec.observability.alerts[1].runbook_url: unknown field: put the link into description
 #>   spec.observability.alerts[1].severity: unknown field: for critical, write urgent: true. Any other alert is a warning
 #> error: the manifest has 10 mistakes

@@ -5,21 +5,24 @@ package v1alpha1
 // AlertApplyConfiguration represents a declarative configuration of the Alert type for use
 // with apply.
 //
-// Alert is an alert that a team writes for its application.
+// Alert is a Prometheus alert that a team defines for its own Application.
 type AlertApplyConfiguration struct {
-	// name of the alert, such as NoPayments.
+	// name is the name of the alert, such as NoPayments.
 	Name *string `json:"name,omitempty"`
-	// expr is a PromQL expression. The alert fires for each series of its result. The operator limits each selector to the
-	// namespace of the Application.
+	// expr is the PromQL expression of the alert. The alert fires once for each series in the result. The operator
+	// restricts every selector in the expression to the namespace of the Application.
 	Expr *string `json:"expr,omitempty"`
-	// for is how long expr must have a result before the alert fires, such as 5m or 1h30m. Default: it fires at once.
+	// for is how long expr must return a result before the alert fires, such as 5m or 1h30m. By default, the alert
+	// fires immediately.
 	For *string `json:"for,omitempty"`
-	// summary says in one line what is wrong. Its templates may show $value, also through the humanize functions, and a
-	// label of $labels.
+	// summary describes the problem in one line. It may contain templates that print a label from $labels, or print
+	// $value, optionally formatted with one of the humanize functions.
 	Summary *string `json:"summary,omitempty"`
-	// description says more, such as what to do. It may have the same templates as summary.
+	// description gives further details about the alert, for example how to respond. It may contain the same templates
+	// as summary.
 	Description *string `json:"description,omitempty"`
-	// urgent gives the alert the severity critical, in the critical tier or with onCall. Any other alert is a warning.
+	// urgent gives the alert the severity critical, provided that the Application is in the critical tier or has
+	// spec.onCall. In all other cases, the severity is warning. Defaults to false.
 	Urgent *bool `json:"urgent,omitempty"`
 }
 

@@ -14,14 +14,13 @@ import (
 // ApplicationApplyConfiguration represents a declarative configuration of the Application type for use
 // with apply.
 //
-// Application is a service with its database, cache and queue, credentials, scaling and
-// alerts.
+// Application describes a service together with its database, cache, queue, credentials, scaling and alerts.
 type ApplicationApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec is the desired state.
+	// spec is the desired state of the Application.
 	Spec *ApplicationSpecApplyConfiguration `json:"spec,omitempty"`
-	// status is the observed state.
+	// status is the state of the Application as last observed by the operator.
 	Status *ApplicationStatusApplyConfiguration `json:"status,omitempty"`
 }
 

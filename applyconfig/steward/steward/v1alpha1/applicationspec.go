@@ -11,43 +11,58 @@ import (
 //
 // ApplicationSpec is the desired state of an Application.
 type ApplicationSpecApplyConfiguration struct {
-	// team that the application belongs to.
+	// team is the name of the team that the Application belongs to. It appears in the labels of objects and alerts, and
+	// in the APP_TEAM variable. Changing it does not restart the pods.
 	Team *string `json:"team,omitempty"`
-	// owner is a person or a mailing list to ask about the application.
+	// owner is the person or mailing list to contact about the Application. It appears in the labels of the
+	// Application's objects. Changing it does not restart the pods.
 	Owner *string `json:"owner,omitempty"`
-	// tier sets everything that the spec leaves open. status.effective shows the result.
+	// tier describes how important the Application is. It selects the defaults for replicas, database and queue
+	// instances, backups, alerts and data retention. status.effective shows the resulting values. Defaults to standard.
 	Tier *stewardv1alpha1.Tier `json:"tier,omitempty"`
-	// suspended stops workload, workers, jobs and cache, and hibernates the database. A running
-	// migration may finish first. Data stays.
+	// suspended stops the workload, workers, jobs and cache, and hibernates the database. A migration that is already
+	// running is allowed to finish first. Stored data is kept. Defaults to false.
 	Suspended *bool `json:"suspended,omitempty"`
-	// workload is what runs. Without it, the Application is its data services.
+	// workload is the main process of the service, which runs as a Deployment. If it is omitted, the Application
+	// provides only its database, cache and queue.
 	Workload *WorkloadApplyConfiguration `json:"workload,omitempty"`
-	// migration runs once for each image, before any pod gets that image.
+	// migration is a command that prepares the database for a new image. It runs once for each image, before any other
+	// pod is updated to that image. It also runs when you change this block or replace the database.
 	Migration *MigrationApplyConfiguration `json:"migration,omitempty"`
-	// rollout says when a new version has failed, and whether the previous one returns.
+	// rollout defines when the rollout of a new revision counts as failed, and whether the operator then returns to the
+	// previous revision.
 	Rollout *RolloutApplyConfiguration `json:"rollout,omitempty"`
-	// workers are further processes that run all the time.
+	// workers are long-running processes in addition to the workload. Each worker runs as its own Deployment. It
+	// inherits the workload's settings, except for args, ports, healthCheck, sidecars, replicas and strategy.
 	Workers *[]WorkerApplyConfiguration `json:"workers,omitempty"`
-	// jobs run on a schedule.
+	// jobs are commands that run on a schedule, each as its own CronJob. A job inherits the workload's container and
+	// pod settings, except for args, ports, healthCheck and sidecars.
 	Jobs *[]JobApplyConfiguration `json:"jobs,omitempty"`
-	// volume keeps files.
+	// volume provides persistent storage for files. It is a PersistentVolumeClaim that the workload, migration, workers
+	// and jobs all mount.
 	Volume *VolumeApplyConfiguration `json:"volume,omitempty"`
-	// scaling sets the number of pods by load.
+	// scaling adjusts the number of workload pods to the load, using a HorizontalPodAutoscaler.
 	Scaling *ScalingApplyConfiguration `json:"scaling,omitempty"`
-	// route makes the first port of the workload reachable from outside.
+	// route makes the first port of the workload reachable from outside the cluster, through an HTTPRoute or an
+	// Ingress. Unless you set gateway, listener or ingressClass, the operator's site settings decide which kind a new
+	// route is.
 	Route *RouteApplyConfiguration `json:"route,omitempty"`
-	// network isolates workload, workers, jobs, database and queue with NetworkPolicies. Without it,
-	// all pods of the cluster may connect to them.
+	// network restricts incoming connections to the workload, workers, jobs, database and queue with NetworkPolicies.
+	// If it is omitted, every pod in the cluster can connect to them.
 	Network *NetworkApplyConfiguration `json:"network,omitempty"`
-	// database is a PostgreSQL of CloudNativePG, or one of your own.
+	// database gives the Application a PostgreSQL database. The operator creates it with CloudNativePG, unless
+	// secretRef refers to an existing database.
 	Database *DatabaseApplyConfiguration `json:"database,omitempty"`
-	// cache is a Valkey, or a cache of your own.
+	// cache gives the Application a Redis-compatible cache. The operator runs Valkey, unless secretRef refers to an
+	// existing cache.
 	Cache *CacheApplyConfiguration `json:"cache,omitempty"`
-	// queue is a RabbitMQ of its cluster operator, or one of your own.
+	// queue gives the Application a RabbitMQ broker. The operator creates it with the RabbitMQ cluster operator, unless
+	// secretRef refers to an existing broker.
 	Queue *QueueApplyConfiguration `json:"queue,omitempty"`
-	// observability configures metrics and alerts.
+	// observability configures how Prometheus scrapes the Application's metrics, and which alerts it evaluates.
 	Observability *ObservabilityApplyConfiguration `json:"observability,omitempty"`
-	// onCall makes urgent alerts critical in any tier. Write {} to leave their routing to the site's Alertmanager.
+	// onCall gives the Application's urgent alerts the severity critical, regardless of the tier. Set it to {} to leave
+	// the routing of these alerts to the cluster's Alertmanager configuration.
 	OnCall *OnCallApplyConfiguration `json:"onCall,omitempty"`
 }
 

@@ -11,36 +11,39 @@ import (
 //
 // ApplicationStatus is the observed state of an Application.
 type ApplicationStatusApplyConfiguration struct {
-	// conditions are Ready, and one for each block of the spec.
+	// conditions contains the Ready condition, and a condition for each part of the Application that the spec
+	// configures.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
-	// observedGeneration is the last generation that was applied; -1 before the first.
+	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+	// generation has been applied.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
-	// reconciled is the last value of the annotation platform.steward.sh/reconcile that was
-	// handled.
+	// reconciled is the last value of the platform.steward.sh/reconcile annotation that the operator has handled.
 	Reconciled *string `json:"reconciled,omitempty"`
-	// phase sums up the conditions: Provisioning, Ready, Degraded, Down, Failed, Suspended or Deleting.
+	// phase summarizes the conditions as Provisioning, Ready, Degraded, Down, Failed, Suspended or Deleting.
 	Phase *string `json:"phase,omitempty"`
-	// revision compares what runs with what is wanted.
+	// revision compares the revision that the pods run with the revision that the spec describes. A revision is a
+	// numbered version of the settings of the Application's processes.
 	Revision *RevisionStatusApplyConfiguration `json:"revision,omitempty"`
-	// url is the address of the first hostname of the route.
+	// url is the external address of the workload. It uses the first hostname of the route that is not a wildcard.
 	URL *string `json:"url,omitempty"`
-	// effective is what the spec and its tier result in.
+	// effective shows the settings that are in effect after the defaults of the tier have been applied to the spec.
 	Effective *EffectiveApplyConfiguration `json:"effective,omitempty"`
-	// database says what can be restored. It stays when the database is lost.
+	// database describes the database backups that can be restored. It remains in the status if the database is lost.
 	Database *DatabaseStatusApplyConfiguration `json:"database,omitempty"`
-	// volume says which files can be restored. It stays when the claim is lost.
+	// volume describes the volume backups that can be restored. It remains in the status if the PersistentVolumeClaim
+	// is lost.
 	Volume *VolumeStatusApplyConfiguration `json:"volume,omitempty"`
-	// backup is the last backup that the annotation platform.steward.sh/backup has asked for.
+	// backup describes the last backup that was requested with the platform.steward.sh/backup annotation.
 	Backup *BackupStatusApplyConfiguration `json:"backup,omitempty"`
-	// drill describes the restore drills of the database.
+	// drill describes the restore drills, which test the database backups by restoring them into a temporary copy.
 	Drill *DrillStatusApplyConfiguration `json:"drill,omitempty"`
-	// protected are the database and the volume, once they were ready with the policy Retain. If one
-	// disappears, it is not replaced by an empty one.
+	// protected lists the database and the volume once they have been ready with the deletion policy Retain. If a
+	// listed object disappears, the operator does not replace it with an empty one.
 	Protected []ProtectedDataApplyConfiguration `json:"protected,omitempty"`
-	// retained names databases, queues and volumes that were kept when their block was removed, such
-	// as "Cluster payments-db".
+	// retained lists the databases, queues and volumes that the operator kept after they were removed from the spec,
+	// such as "Cluster payments-db".
 	Retained []string `json:"retained,omitempty"`
-	// children names the objects that the operator maintains, such as "Service payments".
+	// children lists the objects that the operator maintains for the Application, such as "Service payments".
 	Children []string `json:"children,omitempty"`
 }
 

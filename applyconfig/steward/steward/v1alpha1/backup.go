@@ -7,11 +7,13 @@ package v1alpha1
 //
 // Backup configures the backups of a database.
 type BackupApplyConfiguration struct {
-	// enabled turns backups on. Default: by tier.
+	// enabled turns database backups on or off. Defaults to true in the critical and standard tiers. In the development
+	// tier, it defaults to true only if schedule is set. Turning backups on or off restarts the database.
 	Enabled *bool `json:"enabled,omitempty"`
-	// schedule of the backups. Default "0 3 * * *".
+	// schedule is the cron schedule of the full backups. Defaults to "0 3 * * *".
 	Schedule *string `json:"schedule,omitempty"`
-	// drill proves on a schedule that the backups can be restored. It needs room for one more instance.
+	// drill tests the backups on a schedule, by restoring them into a temporary database. The namespace needs capacity
+	// for one more database instance.
 	Drill *DrillApplyConfiguration `json:"drill,omitempty"`
 }
 

@@ -9,19 +9,20 @@ import (
 // BackupPartApplyConfiguration represents a declarative configuration of the BackupPart type for use
 // with apply.
 //
-// BackupPart is the requested backup of a database or a volume.
+// BackupPart describes the requested backup of either the database or the volume.
 type BackupPartApplyConfiguration struct {
-	// phase is Running, Succeeded or Failed.
+	// phase is the state of the backup: Running, Succeeded or Failed.
 	Phase *string `json:"phase,omitempty"`
-	// message says what it waits for, or why it has failed.
+	// message explains what the backup is waiting for, or why it failed.
 	Message *string `json:"message,omitempty"`
-	// completionTime is when it ended. For a volume, it is the time to restore.
+	// completionTime is when the backup ended. To restore a volume backup, use this value as spec.volume.restore.time.
 	CompletionTime *v1.Time `json:"completionTime,omitempty"`
-	// folder is the archive or the repository that has the backup.
+	// folder is the folder in the backup store that contains the backup: the archive of the database, or the restic
+	// repository of the volume.
 	Folder *string `json:"folder,omitempty"`
-	// id names the backup of a database, for spec.database.restore.backup.
+	// id identifies a database backup. To restore the backup, use this value as spec.database.restore.backup.
 	ID *string `json:"id,omitempty"`
-	// version is the major version of that database.
+	// version is the PostgreSQL major version of a database backup.
 	Version *int32 `json:"version,omitempty"`
 }
 

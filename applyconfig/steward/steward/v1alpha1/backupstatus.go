@@ -9,17 +9,20 @@ import (
 // BackupStatusApplyConfiguration represents a declarative configuration of the BackupStatus type for use
 // with apply.
 //
-// BackupStatus answers the annotation platform.steward.sh/backup.
+// BackupStatus describes a backup that was requested with the platform.steward.sh/backup annotation.
 type BackupStatusApplyConfiguration struct {
-	// request is the value of the annotation.
+	// request is the value of the platform.steward.sh/backup annotation that requested this backup.
 	Request *string `json:"request,omitempty"`
-	// startTime is when the operator took the request.
+	// startTime is when the operator accepted the backup request.
 	StartTime *v1.Time `json:"startTime,omitempty"`
-	// completionTime is set once all parts have succeeded or failed.
+	// completionTime is when the request finished. It is set once the database backup and the volume backup have each
+	// either succeeded or failed.
 	CompletionTime *v1.Time `json:"completionTime,omitempty"`
-	// database is absent if the Application has no database with backups.
+	// database describes the requested backup of the database. It is omitted if the Application has no database with
+	// backups.
 	Database *BackupPartApplyConfiguration `json:"database,omitempty"`
-	// volume is absent if the Application has no volume with backups. It begins after the database.
+	// volume describes the requested backup of the volume, which starts after the database backup. It is omitted if the
+	// Application has no volume with backups.
 	Volume *BackupPartApplyConfiguration `json:"volume,omitempty"`
 }
 

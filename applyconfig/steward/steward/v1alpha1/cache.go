@@ -9,23 +9,29 @@ import (
 // CacheApplyConfiguration represents a declarative configuration of the Cache type for use
 // with apply.
 //
-// Cache is a Valkey, or a cache of your own.
+// Cache configures a Valkey cache that the operator runs, or refers to an existing cache.
 type CacheApplyConfiguration struct {
-	// type is the protocol.
+	// type is the protocol of the cache. Only redis is supported.
 	Type *string `json:"type,omitempty"`
-	// secretRef is a cache of your own: a Secret with the keys uri, host, port and password.
+	// secretRef selects an existing cache that the operator does not manage for this Application. It refers to a Secret
+	// with the keys uri, host, port and password, of which only uri is required.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
-	// size is CPU and memory. Default small.
+	// size selects the CPU and memory of each cache instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi) or
+	// xlarge (8, 16Gi). Defaults to small.
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
-	// evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
-	// that expire (volatile-lru), or none (noeviction), which job queues need and which is the
-	// default with storage.
+	// evictionPolicy determines which keys are evicted when the cache is full: any key (allkeys-lru), only keys with an
+	// expiry (volatile-lru), or none (noeviction). Job queues need noeviction. Defaults to noeviction if storage is
+	// set, and to allkeys-lru otherwise.
 	EvictionPolicy *string `json:"evictionPolicy,omitempty"`
-	// storage is the size of a volume on which the keys survive a restart.
+	// storage is the size of a persistent volume that preserves the keys across restarts. By default, the keys are only
+	// kept in memory. Adding storage to an existing cache empties the cache.
 	Storage *string `json:"storage,omitempty"`
-	// highAvailability runs three instances and three Sentinels as a RedisFailover. No tier turns it on.
+	// highAvailability runs three cache instances and three Sentinels as a RedisFailover, which requires the Redis
+	// operator. Changing it starts an empty cache. Defaults to false in every tier.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
-	// deletionPolicy is for the storage, as for the database.
+	// deletionPolicy determines whether the cache's storage is kept or deleted when you remove this block or delete the
+	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+	// never turns Retain into Delete for existing storage.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

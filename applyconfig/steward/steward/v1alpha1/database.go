@@ -9,43 +9,51 @@ import (
 // DatabaseApplyConfiguration represents a declarative configuration of the Database type for use
 // with apply.
 //
-// Database is a PostgreSQL of CloudNativePG, or one of your own.
+// Database configures a PostgreSQL database that CloudNativePG runs, or refers to an existing database.
 type DatabaseApplyConfiguration struct {
-	// type is the engine.
+	// type is the database engine. Only postgres is supported.
 	Type *string `json:"type,omitempty"`
-	// secretRef is a database of your own: a Secret with the keys uri, host, port, username,
-	// password and dbname. A change to or from a database of the operator stops all pods before
-	// the new ones start, and retains that database.
+	// secretRef selects an existing database that the operator does not manage for this Application. It refers to a
+	// Secret with the keys uri, host, port, username, password and dbname, of which only uri is required. When you
+	// change from a managed database to secretRef or back, all pods stop before the new pods start. The managed
+	// database is retained.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
-	// version is the major version. Default: that of the existing database, else the default
-	// of CloudNativePG. Raising it stops the database until the upgrade has ended.
+	// version is the PostgreSQL major version. Defaults to the version of the existing database, or to CloudNativePG's
+	// default for a new database. Raising it starts a major upgrade, and the database is stopped until the upgrade has
+	// finished.
 	Version *string `json:"version,omitempty"`
-	// locale decides how text is sorted and which letters have a case. It applies only when an empty
-	// database is created, and the image must have it. Default C.UTF-8.
+	// locale determines how text is sorted, and which letters have an upper and a lower case. It only applies when an
+	// empty database is created, and must be available in the PostgreSQL image. Defaults to C.UTF-8.
 	Locale *string `json:"locale,omitempty"`
-	// size is CPU and memory of each instance. Default small.
+	// size selects the CPU and memory of each database instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi)
+	// or xlarge (8, 16Gi). Changing it restarts the database. Defaults to small.
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
-	// storage of each instance. It can grow. Default 10Gi.
+	// storage is the disk size of each database instance. It can be increased, but not decreased. Defaults to 10Gi.
 	Storage *string `json:"storage,omitempty"`
-	// maxConnections is how many connections each instance accepts. A change restarts the database. Default 100.
+	// maxConnections is the number of connections that each database instance accepts. Changing it restarts the
+	// database. Defaults to 100.
 	MaxConnections *int32 `json:"maxConnections,omitempty"`
-	// highAvailability runs three instances. Default: true for tier critical.
+	// highAvailability runs three database instances instead of one. Defaults to true in the critical tier, where it
+	// cannot be turned off, and to false in the other tiers.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
-	// antiAffinity says whether the instances of a highly available database must be on different
-	// nodes. A change restarts them in turn. Default: Required if the cluster has three nodes when the
-	// database first gets standbys, else Preferred. That choice stays.
+	// antiAffinity determines whether the instances of a highly available database must run on different nodes.
+	// Changing it restarts the instances one at a time. The default is chosen once, when the database first gets
+	// standbys: Required if the cluster has at least three nodes, and Preferred otherwise.
 	AntiAffinity *stewardv1alpha1.AntiAffinity `json:"antiAffinity,omitempty"`
-	// backup configures backups, for which the site sets a store.
+	// backup configures the backups of the database. They require a backup store in the operator's site settings.
 	Backup *BackupApplyConfiguration `json:"backup,omitempty"`
-	// extensions are installed before a migration starts. Removing one from the list drops nothing.
+	// extensions lists the PostgreSQL extensions to install. They are installed before a migration starts. Removing an
+	// extension from the list does not drop it.
 	Extensions *[]stewardv1alpha1.Extension `json:"extensions,omitempty"`
-	// additionalDatabases are created beside the database app, with the same owner and extensions,
-	// before a migration starts. Removing one from the list drops nothing.
+	// additionalDatabases lists databases to create in addition to the default database, which is named app. They have
+	// the same owner and extensions, and are created before a migration starts. Removing a name from the list does not
+	// drop the database.
 	AdditionalDatabases *[]stewardv1alpha1.LogicalDatabaseName `json:"additionalDatabases,omitempty"`
-	// restore fills a new database from a backup. It changes nothing in one that exists.
+	// restore initializes a new database from a backup. It does not change a database that already exists.
 	Restore *RestoreApplyConfiguration `json:"restore,omitempty"`
-	// deletionPolicy is what happens to the data when this block or the Application goes.
-	// Default: Delete for tier development, else Retain.
+	// deletionPolicy determines whether the database is kept or deleted when you remove this block or delete the
+	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+	// never turns Retain into Delete for an existing database.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

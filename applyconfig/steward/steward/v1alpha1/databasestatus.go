@@ -11,24 +11,30 @@ import (
 //
 // DatabaseStatus describes the backups of a database.
 type DatabaseStatusApplyConfiguration struct {
-	// archive is the folder of the backup store that the database writes to. After a major upgrade,
-	// it is the earlier folder until the new one has a backup.
+	// archive is the folder in the backup store that the database writes its backups and write-ahead log to. After a
+	// major upgrade, this field still shows the old folder until the new folder contains a backup.
 	Archive *string `json:"archive,omitempty"`
-	// archiveVersion is the major version of the archive, while that is the folder from before an upgrade.
+	// archiveVersion is the PostgreSQL major version of the backups in archive. It is only set while archive still
+	// shows the folder from before a major upgrade.
 	ArchiveVersion *int32 `json:"archiveVersion,omitempty"`
-	// previousArchive is the last folder before archive that had a backup.
+	// previousArchive is the most recent folder that the database used before the current archive and that contained a
+	// backup.
 	PreviousArchive *string `json:"previousArchive,omitempty"`
-	// version is the major version of the data.
+	// version is the PostgreSQL major version of the database's data.
 	Version *int32 `json:"version,omitempty"`
-	// image of the database, unless it comes from a catalog. A restore of this archive uses it again.
+	// image is the PostgreSQL image of the database. It is empty if the image comes from an image catalog. A restore of
+	// this archive uses the same image.
 	Image *string `json:"image,omitempty"`
-	// maxConnections is the highest value that the archive was written with, unless that is the default. A restore needs it.
+	// maxConnections is the highest connection limit that the database used while it wrote to the archive. A restore of
+	// the archive needs at least this limit. It is omitted if the database only used the default.
 	MaxConnections *int32 `json:"maxConnections,omitempty"`
 	// firstRecoverabilityPoint is the earliest time that can be restored from the archive.
 	FirstRecoverabilityPoint *v1.Time `json:"firstRecoverabilityPoint,omitempty"`
-	// lastSuccessfulBackup is the time of the last full backup. Later times are restored from archived WAL.
+	// lastSuccessfulBackup is the time of the last full backup. Later points in time are restored from the archived
+	// write-ahead log.
 	LastSuccessfulBackup *v1.Time `json:"lastSuccessfulBackup,omitempty"`
-	// restored is spec.database.restore once it was used. It is not used a second time.
+	// restored is a copy of spec.database.restore, recorded after the operator has used it. The operator does not
+	// perform the same restore a second time.
 	Restored *RestoreApplyConfiguration `json:"restored,omitempty"`
 }
 

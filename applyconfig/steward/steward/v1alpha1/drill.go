@@ -9,14 +9,16 @@ import (
 // DrillApplyConfiguration represents a declarative configuration of the Drill type for use
 // with apply.
 //
-// Drill restores the backups of a database into a copy, checks that, and deletes it.
+// Drill configures restore drills. A drill restores the database backups into a temporary database, checks that
+// database, and then deletes it.
 type DrillApplyConfiguration struct {
-	// schedule of the drills, in UTC. The first one starts as soon as there is a backup. Default "0 5 * * 0".
+	// schedule is the cron schedule of the restore drills, in UTC. The first drill starts as soon as a backup exists.
+	// Defaults to "0 5 * * 0".
 	Schedule *string `json:"schedule,omitempty"`
-	// query runs in the copy as the user app, and must return one row with the value true.
-	// Default: "select true".
+	// query is an SQL query that checks the restored database. It runs as the user app, and must return one row with
+	// the value true. Defaults to "select true".
 	Query *string `json:"query,omitempty"`
-	// timeout is the time after which a drill has failed. Default 2h.
+	// timeout is how long a drill may take before it counts as failed. Defaults to 2h.
 	Timeout *stewardv1alpha1.Timeout `json:"timeout,omitempty"`
 }
 

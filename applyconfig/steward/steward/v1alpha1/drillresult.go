@@ -9,19 +9,21 @@ import (
 // DrillResultApplyConfiguration represents a declarative configuration of the DrillResult type for use
 // with apply.
 //
-// DrillResult is how a restore drill has ended.
+// DrillResult describes the outcome of a finished restore drill.
 type DrillResultApplyConfiguration struct {
-	// result is Passed, or the reason of the condition RestoreVerified.
+	// result is Passed if the drill succeeded. Otherwise it is the failure reason that the RestoreVerified condition
+	// reports.
 	Result *string `json:"result,omitempty"`
-	// message says what the drill has found.
+	// message describes the findings of the drill.
 	Message *string `json:"message,omitempty"`
-	// startTime is when it began.
+	// startTime is when the drill started.
 	StartTime *v1.Time `json:"startTime,omitempty"`
-	// durationSeconds is how long it took.
+	// durationSeconds is how long the drill took.
 	DurationSeconds *int64 `json:"durationSeconds,omitempty"`
-	// archive is the folder of the backup store that it read.
+	// archive is the folder in the backup store that the drill restored from.
 	Archive *string `json:"archive,omitempty"`
-	// subject is that of the running drill. With another one, or none, the next drill is due at once.
+	// subject is a hash of the drill's inputs: the archive, the query and the platform.steward.sh/drill annotation. If
+	// it is empty or no longer matches the current inputs, the next drill is due immediately.
 	Subject *string `json:"subject,omitempty"`
 }
 

@@ -11,13 +11,13 @@ import (
 //
 // DrillStatus describes the restore drills of a database.
 type DrillStatusApplyConfiguration struct {
-	// due is when the next drill should start. It stays until that has a result.
+	// due is when the next drill should start. It does not advance until that drill has produced a result.
 	Due *v1.Time `json:"due,omitempty"`
-	// running is the drill that goes on.
+	// running describes the drill that is currently in progress.
 	Running *RunningDrillApplyConfiguration `json:"running,omitempty"`
-	// last is the last drill that has a result.
+	// last describes the most recent drill that produced a result.
 	Last *DrillResultApplyConfiguration `json:"last,omitempty"`
-	// lastSuccess is when the last drill that passed had started.
+	// lastSuccess is the start time of the most recent drill that passed.
 	LastSuccess *v1.Time `json:"lastSuccess,omitempty"`
 }
 

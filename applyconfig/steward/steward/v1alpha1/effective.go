@@ -9,19 +9,21 @@ import (
 // EffectiveApplyConfiguration represents a declarative configuration of the Effective type for use
 // with apply.
 //
-// Effective is what a spec and its tier result in.
+// Effective contains the settings that are in effect after the defaults of the tier have been applied to the spec.
 type EffectiveApplyConfiguration struct {
-	// replicas of the workload.
+	// replicas is the number of workload pods that results from the spec and the tier. An autoscaler may run a
+	// different number.
 	Replicas *int32 `json:"replicas,omitempty"`
 	// databaseInstances is the number of PostgreSQL instances.
 	DatabaseInstances *int32 `json:"databaseInstances,omitempty"`
-	// backupSchedule is when the database is backed up; absent without backups.
+	// backupSchedule is the cron schedule of the database backups. It is omitted if backups are turned off.
 	BackupSchedule *string `json:"backupSchedule,omitempty"`
-	// scrapeInterval of Prometheus.
+	// scrapeInterval is how often Prometheus scrapes the Application's metrics.
 	ScrapeInterval *string `json:"scrapeInterval,omitempty"`
-	// availability is the objective that alerts watch.
+	// availability is the percentage of successful requests that the alerts use as their objective.
 	Availability *string `json:"availability,omitempty"`
-	// dataDeletionPolicy is what happens to the database when it is not wanted any more.
+	// dataDeletionPolicy determines whether the database is kept or deleted when it is removed from the spec or the
+	// Application is deleted.
 	DataDeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"dataDeletionPolicy,omitempty"`
 }
 

@@ -5,9 +5,9 @@ package v1alpha1
 // FieldRefApplyConfiguration represents a declarative configuration of the FieldRef type for use
 // with apply.
 //
-// FieldRef names a field of a pod.
+// FieldRef selects a field of a pod.
 type FieldRefApplyConfiguration struct {
-	// fieldPath is such as status.podIP.
+	// fieldPath is the path of the pod field to read, such as status.podIP.
 	FieldPath *string `json:"fieldPath,omitempty"`
 }
 

@@ -5,11 +5,11 @@ package v1alpha1
 // GatewayRefApplyConfiguration represents a declarative configuration of the GatewayRef type for use
 // with apply.
 //
-// GatewayRef names a Gateway.
+// GatewayRef refers to a Gateway of the Gateway API.
 type GatewayRefApplyConfiguration struct {
-	// name of the Gateway.
+	// name is the name of the Gateway.
 	Name *string `json:"name,omitempty"`
-	// namespace of the Gateway. Default: that of the Application.
+	// namespace is the namespace of the Gateway. Defaults to the namespace of the Application.
 	Namespace *string `json:"namespace,omitempty"`
 }
 

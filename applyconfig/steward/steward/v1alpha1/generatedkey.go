@@ -9,13 +9,15 @@ import (
 // GeneratedKeyApplyConfiguration represents a declarative configuration of the GeneratedKey type for use
 // with apply.
 //
-// GeneratedKey is an environment variable with random letters and digits.
+// GeneratedKey is an environment variable whose value consists of randomly generated letters and digits.
 type GeneratedKeyApplyConfiguration struct {
-	// name of the variable, such as SECRET_KEY.
+	// name is the name of the environment variable, such as SECRET_KEY.
 	Name *string `json:"name,omitempty"`
-	// length of a new value. Default 64.
+	// length is the number of characters to generate. Changing it does not affect an existing value. Defaults to 64.
 	Length *int32 `json:"length,omitempty"`
-	// format of a new value: hex uses only 0-9 and a-f, and length counts these characters. Default: letters and digits.
+	// format selects the characters of the generated value. With hex, the value contains only 0-9 and a-f, and length
+	// counts these characters. By default, it contains letters and digits. Changing the format does not affect an
+	// existing value.
 	Format *stewardv1alpha1.KeyFormat `json:"format,omitempty"`
 }
 

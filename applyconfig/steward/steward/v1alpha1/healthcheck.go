@@ -5,31 +5,35 @@ package v1alpha1
 // HealthCheckApplyConfiguration represents a declarative configuration of the HealthCheck type for use
 // with apply.
 //
-// HealthCheck is an HTTP request, a command or a gRPC call that succeeds in a ready pod.
+// HealthCheck is an HTTP request, a command or a gRPC call that must succeed for a pod to be ready.
 type HealthCheckApplyConfiguration struct {
-	// path of an HTTP request, such as /healthz.
+	// path checks the container with an HTTP GET request to the given path, such as /healthz.
 	Path *string `json:"path,omitempty"`
-	// command runs in the container, without a shell, and ends with 0.
+	// command checks the container by running a command in it, without a shell. The check passes if the command exits
+	// with 0.
 	Command *[]string `json:"command,omitempty"`
-	// grpc calls the standard health service of gRPC, without TLS.
+	// grpc checks the container by calling the standard gRPC health service, without TLS.
 	GRPC *bool `json:"grpc,omitempty"`
-	// port of the request. Default: the first port.
+	// port is the port number for an HTTP or gRPC check. Defaults to the first port.
 	Port *int32 `json:"port,omitempty"`
-	// host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
-	// address of the pod.
+	// host sets the Host header of an HTTP check, such as shop.example.com. Use it if the server only responds to its
+	// own hostnames. Defaults to the address of the pod.
 	Host *string `json:"host,omitempty"`
-	// timeoutSeconds is how long an answer may take. Default 1; for a command, 10.
+	// timeoutSeconds is how long a single check may take. Defaults to 1, or to 10 for a command.
 	TimeoutSeconds *int32 `json:"timeoutSeconds,omitempty"`
-	// periodSeconds is the time between two requests. Default 5; for a command, 15.
+	// periodSeconds is the interval between checks. Defaults to 5, or to 15 for a command.
 	PeriodSeconds *int32 `json:"periodSeconds,omitempty"`
-	// initialDelaySeconds is the time before the first request.
+	// initialDelaySeconds is the delay before the first check. Defaults to 0.
 	InitialDelaySeconds *int32 `json:"initialDelaySeconds,omitempty"`
-	// failureThreshold is how many requests in a row must fail. Default 3.
+	// failureThreshold is the number of consecutive failed checks after which the container counts as unhealthy.
+	// Defaults to 3.
 	FailureThreshold *int32 `json:"failureThreshold,omitempty"`
-	// liveness also restarts a container that fails the check. It gets ten minutes to start.
+	// liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
+	// container has ten minutes to pass the check. Defaults to false.
 	Liveness *bool `json:"liveness,omitempty"`
-	// livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
-	// and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+	// livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
+	// and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+	// path depends on a database.
 	LivenessPath *string `json:"livenessPath,omitempty"`
 }
 

@@ -10,19 +10,20 @@ import (
 // JobApplyConfiguration represents a declarative configuration of the Job type for use
 // with apply.
 //
-// Job is a command that runs on a schedule, never twice at the same time.
+// Job is a command that runs on a schedule. Scheduled runs never overlap.
 type JobApplyConfiguration struct {
-	// name of the job, such as clean-up.
+	// name is the name of the job, such as clean-up. Its CronJob is named <application>-<name>.
 	Name *stewardv1alpha1.ProcessName `json:"name,omitempty"`
-	// Process is what runs.
+	// Process contains the container settings that differ from the workload.
 	ProcessApplyConfiguration `json:""`
-	// schedule in cron format with five fields, or one such as @daily.
+	// schedule determines when the job runs, as a cron expression with five fields or a macro such as @daily.
 	Schedule *string `json:"schedule,omitempty"`
-	// timeZone of the schedule, such as Europe/Stockholm. Default UTC.
+	// timeZone is the time zone of the schedule, such as Europe/Stockholm. Defaults to UTC.
 	TimeZone *string `json:"timeZone,omitempty"`
-	// timeout after which a run is stopped and has failed. Default 1h.
+	// timeout is how long a run may take before it is stopped and counts as failed. Defaults to 1h.
 	Timeout *stewardv1alpha1.Timeout `json:"timeout,omitempty"`
-	// suspend starts no further runs, and lets a run that has begun finish. It applies at once to the revision that runs.
+	// suspend prevents further runs of the job. A run that has already started is allowed to finish. Changing it takes
+	// effect immediately, even while an earlier revision is still running. Defaults to false.
 	Suspend *bool `json:"suspend,omitempty"`
 }
 

@@ -5,13 +5,13 @@ package v1alpha1
 // KeyRefApplyConfiguration represents a declarative configuration of the KeyRef type for use
 // with apply.
 //
-// KeyRef names a key of a Secret or ConfigMap.
+// KeyRef selects a key of a Secret or ConfigMap.
 type KeyRefApplyConfiguration struct {
-	// name of the object.
+	// name is the name of the Secret or ConfigMap.
 	Name *string `json:"name,omitempty"`
-	// key in it.
+	// key is the key to read from the Secret or ConfigMap.
 	Key *string `json:"key,omitempty"`
-	// optional lets the pods start without it.
+	// optional allows the pods to start even if the object or the key does not exist.
 	Optional *bool `json:"optional,omitempty"`
 }
 

@@ -5,23 +5,27 @@ package v1alpha1
 // MetricsApplyConfiguration represents a declarative configuration of the Metrics type for use
 // with apply.
 //
-// Metrics says where Prometheus finds metrics.
+// Metrics configures where Prometheus scrapes the metrics of an Application, and which metrics describe its requests.
 type MetricsApplyConfiguration struct {
-	// enabled turns on the scraping of the workload and of each worker with a port named metrics, and the alerts on
-	// the workload's requests. Those on pods and data do not depend on it. Default true.
+	// enabled turns on scraping for the workload and for each worker that has a port named metrics. It also turns on
+	// the alerts about the workload's requests. Alerts about pods and data services do not depend on it. Defaults to
+	// true.
 	Enabled *bool `json:"enabled,omitempty"`
-	// port of the workload, by name or number. Default: "metrics", else the first port.
+	// port is the name or number of the workload port that serves the metrics. Defaults to the port named metrics, or
+	// to the first port if there is no port with that name.
 	Port *string `json:"port,omitempty"`
-	// path of the metrics, such as /actuator/prometheus. Default /metrics.
+	// path is the HTTP path that serves the metrics, such as /actuator/prometheus. Defaults to /metrics.
 	Path *string `json:"path,omitempty"`
-	// requestCounter is the metric that counts requests, such as http_requests_total. Default: those of common
-	// libraries. Here and in the next two fields, a name with dots also matches its spelling with underscores.
+	// requestCounter is the name of the metric that counts requests, such as http_requests_total. By default, the
+	// alerts use the counters of common instrumentation libraries. A name that contains dots also matches the same name
+	// with underscores.
 	RequestCounter *string `json:"requestCounter,omitempty"`
-	// statusLabel is the label of requestCounter, such as status, whose value is the HTTP status: 503 or 5xx. Default
-	// code.
+	// statusLabel is the label of requestCounter that contains the HTTP status, such as status. Its values may have the
+	// form 503 or 5xx. A name that contains dots also matches the same name with underscores. Defaults to code.
 	StatusLabel *string `json:"statusLabel,omitempty"`
-	// durationHistogram is the histogram of the durations of requests, in seconds, such as
-	// http_request_duration_seconds. Default: those of common libraries.
+	// durationHistogram is the name of the histogram that measures request durations in seconds, such as
+	// http_request_duration_seconds. By default, the alerts use the histograms of common instrumentation libraries. A
+	// name that contains dots also matches the same name with underscores.
 	DurationHistogram *string `json:"durationHistogram,omitempty"`
 }
 

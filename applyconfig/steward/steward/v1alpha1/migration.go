@@ -12,9 +12,9 @@ import (
 //
 // Migration is a command that prepares the database for a new image.
 type MigrationApplyConfiguration struct {
-	// Process is what runs.
+	// Process contains the container settings that differ from the workload.
 	ProcessApplyConfiguration `json:""`
-	// timeout after which it is stopped and has failed. Default 1h.
+	// timeout is how long the migration may run before it is stopped and counts as failed. Defaults to 1h.
 	Timeout *stewardv1alpha1.Timeout `json:"timeout,omitempty"`
 }
 

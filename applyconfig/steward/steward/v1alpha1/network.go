@@ -5,12 +5,13 @@ package v1alpha1
 // NetworkApplyConfiguration represents a declarative configuration of the Network type for use
 // with apply.
 //
-// Network says who may connect to the pods of an Application, its database and its queue. Its own
-// processes, Applications that use the Secret of a service, and the cluster's Gateway, Prometheus
-// and data operators always may. Outgoing connections are not restricted.
+// Network defines which clients may connect to the pods, database and queue of an Application. Some clients are always
+// allowed: the Application's own processes, other Applications that use the Secret of one of its data services, and the
+// cluster's Gateway, Prometheus and data service operators. Outgoing connections are not restricted.
 type NetworkApplyConfiguration struct {
-	// allowFrom are further Applications that may connect: to the ports of workload and workers,
-	// to the database and to the queue.
+	// allowFrom lists other Applications that may connect to the ports of the workload and the workers, to the database
+	// and to the queue. The Application's own processes do not need to be listed. Changing the list does not restart
+	// any pods.
 	AllowFrom []NetworkPeerApplyConfiguration `json:"allowFrom,omitempty"`
 }
 

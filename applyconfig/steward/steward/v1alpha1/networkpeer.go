@@ -5,11 +5,12 @@ package v1alpha1
 // NetworkPeerApplyConfiguration represents a declarative configuration of the NetworkPeer type for use
 // with apply.
 //
-// NetworkPeer is an Application with all its processes.
+// NetworkPeer identifies an Application whose processes are all allowed to connect.
 type NetworkPeerApplyConfiguration struct {
-	// application is its name, such as checkout. It need not exist.
+	// application is the name of the Application that may connect, such as checkout. It does not have to exist yet.
 	Application *string `json:"application,omitempty"`
-	// namespace that it is in, such as payments. Default: that of this Application.
+	// namespace is the namespace of the Application that may connect, such as payments. Defaults to the namespace of
+	// this Application.
 	Namespace *string `json:"namespace,omitempty"`
 }
 

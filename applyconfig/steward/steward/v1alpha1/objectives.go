@@ -5,12 +5,14 @@ package v1alpha1
 // ObjectivesApplyConfiguration represents a declarative configuration of the Objectives type for use
 // with apply.
 //
-// Objectives are what the alerts watch.
+// Objectives contains the availability and latency targets that an Application's alerts monitor.
 type ObjectivesApplyConfiguration struct {
-	// availability is the percentage of requests that succeed, from 95 to 99.99, such as
-	// "99.9". Default: by tier.
+	// availability is the percentage of requests that should succeed, such as "99.9". It must be between 95 and 99.99.
+	// Defaults to 99.9 in the critical tier and 99.5 in the standard tier. The development tier has no default
+	// objective.
 	Availability *string `json:"availability,omitempty"`
-	// latencyP99 is the time within which 99 % of the requests are answered, such as 300ms.
+	// latencyP99 is the time within which 99% of the requests should complete, such as 300ms. If it is not set, there
+	// is no latency alert.
 	LatencyP99 *string `json:"latencyP99,omitempty"`
 }
 

@@ -5,14 +5,16 @@ package v1alpha1
 // ObservabilityApplyConfiguration represents a declarative configuration of the Observability type for use
 // with apply.
 //
-// Observability configures metrics and alerts.
+// Observability configures the metrics and alerts of an Application.
 type ObservabilityApplyConfiguration struct {
-	// metrics says where Prometheus finds them.
+	// metrics configures where Prometheus scrapes the Application's metrics, and which metrics describe its requests.
 	Metrics *MetricsApplyConfiguration `json:"metrics,omitempty"`
-	// objectives are what the alerts watch.
+	// objectives sets the availability and latency targets for the workload's requests. Alerts fire when they are
+	// missed.
 	Objectives *ObjectivesApplyConfiguration `json:"objectives,omitempty"`
-	// alerts are your own alerts. An alert with a mistake keeps its previous rule, and the condition MonitoringReady has a
-	// warning. A suspension pauses them, and a sandbox gets none.
+	// alerts lists your own Prometheus alerts. If an alert is invalid, its previous rule stays in effect, and the
+	// MonitoringReady condition reports a warning. These alerts are paused while the Application is suspended, and are
+	// not created in a sandbox.
 	Alerts *[]AlertApplyConfiguration `json:"alerts,omitempty"`
 }
 

@@ -5,9 +5,10 @@ package v1alpha1
 // OnCallApplyConfiguration represents a declarative configuration of the OnCall type for use
 // with apply.
 //
-// OnCall says that the urgent alerts of an application page somebody.
+// OnCall configures paging for the urgent alerts of an Application.
 type OnCallApplyConfiguration struct {
-	// teamRef is a TerdutTeam in the namespace of the Application. The operator routes critical alerts to it.
+	// teamRef refers to a TerdutTeam in the namespace of the Application. If it is set, the operator routes the
+	// Application's critical alerts to that team.
 	TeamRef *SecretRefApplyConfiguration `json:"teamRef,omitempty"`
 }
 

@@ -5,15 +5,16 @@ package v1alpha1
 // PortApplyConfiguration represents a declarative configuration of the Port type for use
 // with apply.
 //
-// Port is a port of the container and of the Service.
+// Port is a port that a container listens on and that its Service exposes.
 type PortApplyConfiguration struct {
-	// name of the port, such as http.
+	// name is the name of the port, such as http.
 	Name *string `json:"name,omitempty"`
-	// containerPort is its number, such as 8080.
+	// containerPort is the port number, such as 8080.
 	ContainerPort *int32 `json:"containerPort,omitempty"`
-	// protocol is always TCP.
+	// protocol is the transport protocol. Only TCP is supported.
 	Protocol *string `json:"protocol,omitempty"`
-	// appProtocol tells proxies what the port speaks, such as kubernetes.io/h2c for gRPC without TLS.
+	// appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
+	// TLS.
 	AppProtocol *string `json:"appProtocol,omitempty"`
 }
 

@@ -9,34 +9,43 @@ import (
 // ProcessApplyConfiguration represents a declarative configuration of the Process type for use
 // with apply.
 //
-// Process says how a migration, worker or job differs from the workload. It inherits everything
-// else but args, ports, healthCheck and sidecars.
+// Process contains the settings in which a migration, worker or job differs from the workload. The process inherits all
+// other container and pod settings from the workload, except for args, ports, healthCheck and sidecars.
 type ProcessApplyConfiguration struct {
-	// image replaces the image of the workload, and with it the command. It is a name such as ghcr.io/org/app:v1.0.0.
+	// image is the container image of this process, such as ghcr.io/org/app:v1.0.0. Defaults to the workload's image.
+	// If you set it, the process does not inherit the workload's command.
 	Image *string `json:"image,omitempty"`
-	// command replaces the entrypoint of the image.
+	// command replaces the entrypoint of the image. Defaults to the workload's command, unless this process sets its
+	// own image.
 	Command []string `json:"command,omitempty"`
-	// args are the arguments of the command.
+	// args are the arguments of the command. They are not inherited from the workload.
 	Args []string `json:"args,omitempty"`
-	// env adds to the variables of the workload, and replaces those of the same name.
+	// env lists environment variables in addition to those inherited from the workload. A variable with the same name
+	// overrides the inherited one.
 	Env []v1.EnvVar `json:"env,omitempty"`
-	// resources replace those of the workload.
+	// resources sets the requests and limits of this process. If it is set, it completely replaces the workload's
+	// resources.
 	Resources *v1.ResourceRequirements `json:"resources,omitempty"`
-	// podLabels add to those of the workload, and replace those of the same name.
+	// podLabels are added to the pod labels inherited from the workload. A label with the same key overrides the
+	// inherited one.
 	PodLabels map[string]string `json:"podLabels,omitempty"`
-	// podAnnotations add to those of the workload, and replace those of the same name.
+	// podAnnotations are added to the pod annotations inherited from the workload. An annotation with the same key
+	// overrides the inherited one.
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
-	// sidecars are further containers in its pods.
+	// sidecars are additional containers in the pods of this process. The workload's sidecars are not inherited.
 	Sidecars []SidecarApplyConfiguration `json:"sidecars,omitempty"`
-	// runAsUser replaces that of the workload.
+	// runAsUser is the user ID that this process runs as. Defaults to the workload's runAsUser.
 	RunAsUser *int64 `json:"runAsUser,omitempty"`
-	// readOnlyRootFilesystem replaces the workload's value.
+	// readOnlyRootFilesystem makes the root filesystem of this process read-only. Defaults to the workload's setting.
 	ReadOnlyRootFilesystem *bool `json:"readOnlyRootFilesystem,omitempty"`
-	// nodeSelector replaces that of the workload.
+	// nodeSelector lists the labels that a node must have to run this process. If it is set, it completely replaces the
+	// workload's nodeSelector.
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
-	// tolerations replace those of the workload.
+	// tolerations are the tolerations of this process's pods. If any are set, they completely replace the workload's
+	// tolerations.
 	Tolerations []v1.Toleration `json:"tolerations,omitempty"`
-	// priorityClassName replaces that of the workload with a class such as low-priority.
+	// priorityClassName is the PriorityClass of this process's pods, such as low-priority. Defaults to the workload's
+	// class.
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
 }
 

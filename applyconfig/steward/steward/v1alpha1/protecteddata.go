@@ -5,11 +5,11 @@ package v1alpha1
 // ProtectedDataApplyConfiguration represents a declarative configuration of the ProtectedData type for use
 // with apply.
 //
-// ProtectedData identifies a database or a volume.
+// ProtectedData identifies a database or volume that the operator must not replace with an empty one if it disappears.
 type ProtectedDataApplyConfiguration struct {
-	// kind of the object.
+	// kind is the kind of the object that contains the data.
 	Kind *string `json:"kind,omitempty"`
-	// uid of the object.
+	// uid is the UID of the object that contains the data.
 	UID *string `json:"uid,omitempty"`
 }
 

@@ -9,18 +9,23 @@ import (
 // QueueApplyConfiguration represents a declarative configuration of the Queue type for use
 // with apply.
 //
-// Queue is a RabbitMQ of its cluster operator, or one of your own.
+// Queue configures a RabbitMQ broker that the RabbitMQ cluster operator runs, or refers to an existing broker.
 type QueueApplyConfiguration struct {
-	// type is the engine.
+	// type is the message broker. Only rabbitmq is supported.
 	Type *string `json:"type,omitempty"`
-	// secretRef is a queue of your own: a Secret with the keys connection_string, host, port,
-	// username and password.
+	// secretRef selects an existing broker that the operator does not manage for this Application. It refers to a
+	// Secret with the keys connection_string, host, port, username and password, of which only connection_string is
+	// required.
 	SecretRef *SecretRefApplyConfiguration `json:"secretRef,omitempty"`
-	// size is CPU and memory of each instance. Default small.
+	// size selects the CPU and memory of each RabbitMQ instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi)
+	// or xlarge (8, 16Gi). Changing it restarts the queue. Defaults to small.
 	Size *stewardv1alpha1.Size `json:"size,omitempty"`
-	// highAvailability runs three instances. Default: true for tier critical.
+	// highAvailability runs three RabbitMQ instances instead of one. Turning it off does not remove instances from an
+	// existing queue. Defaults to true in the critical tier, and to false in the other tiers.
 	HighAvailability *bool `json:"highAvailability,omitempty"`
-	// deletionPolicy is as for the database.
+	// deletionPolicy determines whether the queue is kept or deleted when you remove this block or delete the
+	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+	// never turns Retain into Delete for an existing queue.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

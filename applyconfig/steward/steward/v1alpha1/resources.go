@@ -9,11 +9,11 @@ import (
 // ResourcesApplyConfiguration represents a declarative configuration of the Resources type for use
 // with apply.
 //
-// Resources are the requests and limits of a container.
+// Resources contains the resource requests and limits of a container.
 type ResourcesApplyConfiguration struct {
-	// requests are reserved for it.
+	// requests are the amounts of resources that are reserved for the container.
 	Requests *v1.ResourceList `json:"requests,omitempty"`
-	// limits are the most that it gets.
+	// limits are the maximum amounts of resources that the container may use.
 	Limits *v1.ResourceList `json:"limits,omitempty"`
 }
 

@@ -5,15 +5,17 @@ package v1alpha1
 // RestoreApplyConfiguration represents a declarative configuration of the Restore type for use
 // with apply.
 //
-// Restore names a state of a database in the backup store.
+// Restore selects the database backup to restore, and the point at which the restore ends.
 type RestoreApplyConfiguration struct {
-	// archive is a folder of the store, as status.database.archive names it, such as
-	// payments.shop-db-20261203t091200-17.
+	// archive is the folder in the backup store to restore from, as shown in status.database.archive of the original
+	// Application, such as payments.shop-db-20261203t091200-17.
 	Archive *string `json:"archive,omitempty"`
-	// time up to which changes are restored, such as "2026-12-20T10:00:00Z". Default: all that were archived.
+	// time is the point in time up to which changes are restored, such as "2026-12-20T10:00:00Z". By default, all
+	// archived changes are restored.
 	Time *string `json:"time,omitempty"`
-	// backup is the ID of a full backup, as kubectl terdut backup prints it, such as 20261220T100000. The restore ends
-	// where that has ended. Unlike a time, it needs no later transaction in the archive.
+	// backup is the ID of a full backup, such as 20261220T100000, as printed by kubectl terdut backup. The database is
+	// restored to its state at the end of that backup. Unlike a restore to a time, this works even if the archive
+	// contains no later transaction.
 	Backup *string `json:"backup,omitempty"`
 }
 

@@ -5,21 +5,24 @@ package v1alpha1
 // RevisionStatusApplyConfiguration represents a declarative configuration of the RevisionStatus type for use
 // with apply.
 //
-// RevisionStatus compares what runs with what is wanted. A revision is one version of the processes of an Application.
+// RevisionStatus compares the revision that the pods run with the revision that the spec describes. A revision is a
+// numbered version of the settings of an Application's processes.
 type RevisionStatusApplyConfiguration struct {
-	// wanted is the number of the revision that the spec describes.
+	// wanted is the number of the revision that the current spec describes.
 	Wanted *int64 `json:"wanted,omitempty"`
-	// id is a hash of the fields of the spec that make up the wanted revision.
+	// id is a hash of the spec fields that make up the wanted revision.
 	ID *string `json:"id,omitempty"`
-	// running is the number of the revision that the pods run. During a rollout, it is the old one until its pods are gone.
+	// running is the number of the revision that the pods run. During a rollout, it shows the old revision until all of
+	// its pods are gone.
 	Running *int64 `json:"running,omitempty"`
-	// image is that of the workload in the running revision.
+	// image is the workload's container image in the running revision.
 	Image *string `json:"image,omitempty"`
-	// newPods is the number of pods of the workload that have the wanted revision, ready or not.
+	// newPods is the number of workload pods that run the wanted revision, whether or not they are ready.
 	NewPods *int32 `json:"newPods,omitempty"`
-	// oldPods is the number of those that have another.
+	// oldPods is the number of workload pods that run a revision other than the wanted one.
 	OldPods *int32 `json:"oldPods,omitempty"`
-	// rollback is present while an earlier revision is asked for in place of the wanted one.
+	// rollback is present while a rollback to an earlier revision is requested, either by a user or by
+	// spec.rollout.onFailure.
 	Rollback *RollbackStatusApplyConfiguration `json:"rollback,omitempty"`
 }
 

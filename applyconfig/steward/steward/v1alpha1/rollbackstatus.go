@@ -5,11 +5,11 @@ package v1alpha1
 // RollbackStatusApplyConfiguration represents a declarative configuration of the RollbackStatus type for use
 // with apply.
 //
-// RollbackStatus describes a rollback that a person or the failure policy has asked for.
+// RollbackStatus describes a rollback that was requested by a user or by the rollout's failure policy.
 type RollbackStatusApplyConfiguration struct {
-	// to is the number of the revision.
+	// to is the number of the revision to roll back to.
 	To *int64 `json:"to,omitempty"`
-	// refusal is why it cannot run. The processes stay as they are then.
+	// refusal explains why the target revision cannot run. While it is set, the processes are left unchanged.
 	Refusal *string `json:"refusal,omitempty"`
 }
 

@@ -9,13 +9,15 @@ import (
 // RolloutApplyConfiguration represents a declarative configuration of the Rollout type for use
 // with apply.
 //
-// Rollout says when a new revision has failed, and what happens then.
+// Rollout defines when the rollout of a new revision counts as failed, and what the operator does in that case.
 type RolloutApplyConfiguration struct {
-	// timeout is the time without progress after which a rollout has failed. It starts after the migration, and after an old
-	// pod that has to end first. Default 10m.
+	// timeout is how long a rollout may make no progress before it counts as failed. The timer starts after the
+	// migration has finished. If an old pod must terminate before its replacement starts, the timer also waits for
+	// that. Defaults to 10m.
 	Timeout *stewardv1alpha1.Timeout `json:"timeout,omitempty"`
-	// onFailure is Wait or Rollback. Rollback returns to the revision that served last, if the new one never has. It does
-	// not suit a program that changes its data when it starts. Default Wait.
+	// onFailure determines what happens when a rollout fails. Wait leaves the old and new pods in place. Rollback
+	// returns to the last revision that served successfully, provided that the new revision has never served. Do not
+	// use Rollback for a program that changes its data when it starts. Defaults to Wait.
 	OnFailure *stewardv1alpha1.FailurePolicy `json:"onFailure,omitempty"`
 }
 

@@ -5,33 +5,37 @@ package v1alpha1
 // RouteApplyConfiguration represents a declarative configuration of the Route type for use
 // with apply.
 //
-// Route is an HTTPRoute or an Ingress to the first port of the workload. Without gateway, listener and
-// ingressClass, the operator's configuration chooses the kind of a new route.
+// Route configures an HTTPRoute or an Ingress that leads to the first port of the workload. If gateway, listener and
+// ingressClass are all unset, the operator's site settings decide which of the two kinds a new route is.
 type RouteApplyConfiguration struct {
-	// hostnames that are routed, such as shop.example.com or *.example.com.
+	// hostnames lists the hostnames to route to the Application, such as shop.example.com or *.example.com. The
+	// operator does not manage their DNS records.
 	Hostnames []string `json:"hostnames,omitempty"`
-	// path is the prefix of the requests that go to the workload, such as /api. It is not stripped. Applications with
-	// different paths can share a hostname. Default /.
+	// path is the URL prefix of the requests that are sent to the workload, such as /api. The prefix is not stripped
+	// from the request. Applications with different paths can share a hostname. Defaults to /.
 	Path *string `json:"path,omitempty"`
-	// filters of the Gateway's proxy that every request passes in this order, such as a login or a list of addresses.
-	// They need an HTTPRoute.
+	// filters lists objects of the Gateway's proxy that process every request in the given order, for example to
+	// require a login or to apply an IP allowlist. Filters can only be used if the route is an HTTPRoute.
 	Filters []RouteFilterApplyConfiguration `json:"filters,omitempty"`
-	// annotations of the Ingress, such as for a login or a list of addresses. The operator's configuration says which
-	// keys are permitted.
+	// annotations are added to the Ingress, for example to require a login or to apply an IP allowlist. They can only
+	// be used if the route is an Ingress. The operator's site settings define which keys are permitted.
 	Annotations map[string]string `json:"annotations,omitempty"`
-	// gateway that routes them. Default: the one that the operator is configured with.
+	// gateway is the Gateway that the HTTPRoute attaches to. Defaults to the Gateway in the operator's site settings.
 	Gateway *GatewayRefApplyConfiguration `json:"gateway,omitempty"`
-	// listener of the Gateway that the route joins, such as https. Default: the one that the
-	// operator is configured with for its Gateway, else all.
+	// listener is the name of the Gateway listener that the HTTPRoute attaches to, such as https. If the route uses the
+	// Gateway from the operator's site settings, it defaults to the listener configured there. Without a listener, the
+	// route attaches to all listeners.
 	Listener *string `json:"listener,omitempty"`
-	// ingressClass makes the route an Ingress of this class, such as traefik, in place of an HTTPRoute. Default: the
-	// one that the operator is configured with, if it has no Gateway.
+	// ingressClass makes the route an Ingress of the given class, such as traefik, instead of an HTTPRoute. A new route
+	// defaults to the class in the operator's site settings, provided that neither the route nor those settings specify
+	// a Gateway.
 	IngressClass *string `json:"ingressClass,omitempty"`
-	// certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, such as letsencrypt, or
-	// none. Default: the one that the operator is configured with. A Gateway has certificates of its own.
+	// certificateIssuer is the cert-manager ClusterIssuer that issues the certificate for an Ingress, such as
+	// letsencrypt. Set it to none if no certificate should be requested. Defaults to the issuer in the operator's site
+	// settings. It does not apply to an HTTPRoute, which uses the certificates of its Gateway.
 	CertificateIssuer *string `json:"certificateIssuer,omitempty"`
-	// timeout is the time within which a request through a Gateway must be answered, such as 10m or 1m30s,
-	// or 0s for no limit. Default: that of the Gateway. An Ingress has no such field.
+	// timeout is how long a Gateway waits for the response to a request, such as 10m or 1m30s. Use 0s for no limit.
+	// Defaults to the Gateway's own timeout. It has no effect on an Ingress.
 	Timeout *string `json:"timeout,omitempty"`
 }
 

@@ -5,13 +5,14 @@ package v1alpha1
 // RouteFilterApplyConfiguration represents a declarative configuration of the RouteFilter type for use
 // with apply.
 //
-// RouteFilter names an object of the Gateway's proxy, in the namespace of the Application.
+// RouteFilter refers to an object that configures the Gateway's proxy, for example a Traefik Middleware. The object
+// must be in the namespace of the Application.
 type RouteFilterApplyConfiguration struct {
-	// group of the object, such as traefik.io.
+	// group is the API group of the filter object, such as traefik.io.
 	Group *string `json:"group,omitempty"`
-	// kind of the object, such as Middleware.
+	// kind is the kind of the filter object, such as Middleware.
 	Kind *string `json:"kind,omitempty"`
-	// name of the object, such as office-only.
+	// name is the name of the filter object, such as office-only.
 	Name *string `json:"name,omitempty"`
 }
 

@@ -9,13 +9,14 @@ import (
 // RunningDrillApplyConfiguration represents a declarative configuration of the RunningDrill type for use
 // with apply.
 //
-// RunningDrill is a restore drill that has no result yet.
+// RunningDrill describes a restore drill that is in progress and has no result yet.
 type RunningDrillApplyConfiguration struct {
-	// startTime is when it began.
+	// startTime is when the drill started.
 	StartTime *v1.Time `json:"startTime,omitempty"`
-	// subject is a hash of the archive, the query and the annotation platform.steward.sh/drill.
+	// subject is a hash of the drill's inputs: the archive, the query and the platform.steward.sh/drill annotation.
 	Subject *string `json:"subject,omitempty"`
-	// wal is the file that the database had archived last, once that is known. The copy must reach it.
+	// wal is the last write-ahead log file that the original database had archived. The restore must reach this file
+	// for the drill to pass. It is empty until the operator has determined the file.
 	WAL *string `json:"wal,omitempty"`
 }
 

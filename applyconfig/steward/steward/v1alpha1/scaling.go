@@ -5,13 +5,14 @@ package v1alpha1
 // ScalingApplyConfiguration represents a declarative configuration of the Scaling type for use
 // with apply.
 //
-// Scaling sets the number of pods by load.
+// Scaling configures a HorizontalPodAutoscaler that adjusts the number of pods to the load.
 type ScalingApplyConfiguration struct {
-	// minReplicas is the least number of pods. Default 1.
+	// minReplicas is the minimum number of pods. Defaults to 1.
 	MinReplicas *int32 `json:"minReplicas,omitempty"`
-	// maxReplicas is the largest number of pods.
+	// maxReplicas is the maximum number of pods.
 	MaxReplicas *int32 `json:"maxReplicas,omitempty"`
-	// metrics that are kept at their target. Default: CPU at 70 %.
+	// metrics lists the resource utilization targets that the autoscaler maintains. Defaults to 70% of the requested
+	// CPU.
 	Metrics []ScalingMetricApplyConfiguration `json:"metrics,omitempty"`
 }
 

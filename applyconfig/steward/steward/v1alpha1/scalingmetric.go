@@ -5,11 +5,11 @@ package v1alpha1
 // ScalingMetricApplyConfiguration represents a declarative configuration of the ScalingMetric type for use
 // with apply.
 //
-// ScalingMetric is the use of a resource, as a percentage of its request.
+// ScalingMetric is a target for the utilization of a resource, as a percentage of the requested amount.
 type ScalingMetricApplyConfiguration struct {
-	// type is the resource.
+	// type is the resource that the autoscaler measures.
 	Type *string `json:"type,omitempty"`
-	// target in percent.
+	// target is the desired average utilization, as a percentage of the requested amount.
 	Target *int32 `json:"target,omitempty"`
 }
 

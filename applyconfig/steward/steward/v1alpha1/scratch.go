@@ -5,15 +5,17 @@ package v1alpha1
 // ScratchApplyConfiguration represents a declarative configuration of the Scratch type for use
 // with apply.
 //
-// Scratch is a directory that is empty in each new pod.
+// Scratch is a temporary directory that starts empty in each new pod.
 type ScratchApplyConfiguration struct {
-	// name of the directory, such as tmp.
+	// name identifies the scratch directory, such as tmp.
 	Name *string `json:"name,omitempty"`
-	// path at which all containers of the pod have it, such as /tmp.
+	// path is where the directory is mounted in all containers of the pod, such as /tmp.
 	Path *string `json:"path,omitempty"`
-	// memory keeps it in memory, where it counts for the limit of the container that writes. Default: on the disk of the node.
+	// memory stores the directory in memory, where its files count toward the memory limit of the container that writes
+	// them. By default, the directory is stored on the node's disk.
 	Memory *bool `json:"memory,omitempty"`
-	// size is its limit, such as 512Mi. A pod that exceeds it on a disk is evicted. Default: none.
+	// size limits the size of the directory, such as 512Mi. If a directory on disk exceeds the limit, the pod is
+	// evicted. By default, there is no limit.
 	Size *string `json:"size,omitempty"`
 }
 

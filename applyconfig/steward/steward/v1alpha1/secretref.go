@@ -5,9 +5,10 @@ package v1alpha1
 // SecretRefApplyConfiguration represents a declarative configuration of the SecretRef type for use
 // with apply.
 //
-// SecretRef names a Secret in the namespace of the Application.
+// SecretRef refers to a Secret in the namespace of the Application. OnCall also uses it to refer to a TerdutTeam.
 type SecretRefApplyConfiguration struct {
-	// name of the Secret.
+	// name is the name of the Secret, or of the TerdutTeam in the case of onCall.teamRef. The object must be in the
+	// namespace of the Application.
 	Name *string `json:"name,omitempty"`
 }
 

@@ -5,35 +5,41 @@ package v1alpha1
 // SidecarApplyConfiguration represents a declarative configuration of the Sidecar type for use
 // with apply.
 //
-// The schema has a sidecar four times, twice in a list of lists. Its types are therefore smaller than those of
-// Kubernetes, and the operator checks what a CEL rule could not afford.
-// Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
-// and scratch.
+// The Sidecar type appears four times in the CRD schema, and twice it is a list nested in another list. To keep the
+// schema small, sidecars use reduced versions of the Kubernetes types. Checks that would exceed the cost limit for CEL
+// rules are done by the operator instead.
+// Sidecar is an additional container that starts before the main container of its process, and stops after it. It
+// shares the pod's network, the Application's volume and the scratch directories.
 type SidecarApplyConfiguration struct {
-	// name of the container, such as proxy.
+	// name is the name of the sidecar container, such as proxy.
 	Name *string `json:"name,omitempty"`
-	// image of the container, such as nginx:1.29.
+	// image is the container image of the sidecar, such as nginx:1.29.
 	Image *string `json:"image,omitempty"`
 	// command replaces the entrypoint of the image.
 	Command []string `json:"command,omitempty"`
 	// args are the arguments of the command.
 	Args []string `json:"args,omitempty"`
-	// env are its variables. It inherits none, and gets a credential only if env, command or args name it, as in $(PGHOST).
+	// env lists the sidecar's environment variables. A sidecar does not inherit any variables from its process. It
+	// receives a credential only if env, command or args refer to it, as in $(PGHOST).
 	Env []VariableApplyConfiguration `json:"env,omitempty"`
-	// resources of the container. Default: requests of 25m CPU, and of the memory limit or 32Mi.
+	// resources sets the requests and limits of the sidecar. The CPU request defaults to 25m. The memory request
+	// defaults to the memory limit, or to 32Mi if there is no limit.
 	Resources *ResourcesApplyConfiguration `json:"resources,omitempty"`
-	// ports that it listens on. The Service has them after those of the process.
+	// ports lists the ports that the sidecar listens on. The Service lists them after the ports of the main container.
 	Ports []PortApplyConfiguration `json:"ports,omitempty"`
-	// healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
-	// first port accepts connections.
+	// healthCheck must pass before the next container in the pod starts. Without a health check, the next container
+	// does not wait, and the sidecar is ready when its first port accepts connections.
 	HealthCheck *HealthCheckApplyConfiguration `json:"healthCheck,omitempty"`
-	// files are mounted into it: a path, and the content. They are visible to everybody who can read ConfigMaps.
+	// files maps paths to the content of files that are mounted into the sidecar. Anyone who can read ConfigMaps can
+	// read these files.
 	Files map[string]string `json:"files,omitempty"`
-	// secretFiles mount Secrets as directories: a path, and the name of the Secret.
+	// secretFiles maps paths to the names of Secrets. Each Secret is mounted into the sidecar as a directory.
 	SecretFiles map[string]string `json:"secretFiles,omitempty"`
-	// runAsUser is the ID of the user. Default: runAsUser of the process, else that of the image.
+	// runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
+	// specified in the image.
 	RunAsUser *int64 `json:"runAsUser,omitempty"`
-	// readOnlyRootFilesystem replaces the value of the process.
+	// readOnlyRootFilesystem makes the root filesystem of the sidecar read-only. Defaults to the setting of its
+	// process.
 	ReadOnlyRootFilesystem *bool `json:"readOnlyRootFilesystem,omitempty"`
 }
 

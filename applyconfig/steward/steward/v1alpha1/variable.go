@@ -5,13 +5,13 @@ package v1alpha1
 // VariableApplyConfiguration represents a declarative configuration of the Variable type for use
 // with apply.
 //
-// Variable is an environment variable.
+// Variable is an environment variable of a sidecar.
 type VariableApplyConfiguration struct {
-	// name of the variable, such as LOG_LEVEL.
+	// name is the name of the variable, such as LOG_LEVEL.
 	Name *string `json:"name,omitempty"`
-	// value of the variable. $(NAME) stands for an earlier variable or a credential.
+	// value is the literal value of the variable. $(NAME) expands to an earlier variable or to a credential.
 	Value *string `json:"value,omitempty"`
-	// valueFrom is where the value is read.
+	// valueFrom reads the value from a Secret, a ConfigMap or a field of the pod.
 	ValueFrom *VariableSourceApplyConfiguration `json:"valueFrom,omitempty"`
 }
 

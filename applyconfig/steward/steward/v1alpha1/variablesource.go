@@ -5,13 +5,13 @@ package v1alpha1
 // VariableSourceApplyConfiguration represents a declarative configuration of the VariableSource type for use
 // with apply.
 //
-// VariableSource is where the value of a variable is read. It has one field.
+// VariableSource specifies where the value of a variable comes from. Exactly one field must be set.
 type VariableSourceApplyConfiguration struct {
-	// secretKeyRef is a key of a Secret.
+	// secretKeyRef selects a key of a Secret.
 	SecretKeyRef *KeyRefApplyConfiguration `json:"secretKeyRef,omitempty"`
-	// configMapKeyRef is a key of a ConfigMap.
+	// configMapKeyRef selects a key of a ConfigMap.
 	ConfigMapKeyRef *KeyRefApplyConfiguration `json:"configMapKeyRef,omitempty"`
-	// fieldRef is a field of the pod.
+	// fieldRef selects a field of the pod.
 	FieldRef *FieldRefApplyConfiguration `json:"fieldRef,omitempty"`
 }
 

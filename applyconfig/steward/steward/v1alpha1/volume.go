@@ -9,21 +9,28 @@ import (
 // VolumeApplyConfiguration represents a declarative configuration of the Volume type for use
 // with apply.
 //
-// Volume is a PersistentVolumeClaim that all pods of the Application mount. Unless it is shared, they run on one node.
+// Volume configures a PersistentVolumeClaim that the pods of all the Application's processes mount. Unless the volume
+// is shared, these pods all run on the same node.
 type VolumeApplyConfiguration struct {
-	// storage is its size. It can grow if the storage class permits that.
+	// storage is the size of the volume. It can be increased if the storage class allows volume expansion.
 	Storage *string `json:"storage,omitempty"`
-	// paths says where directories of the volume are mounted, such as {uploads: /app/uploads}. A path can change; the
-	// key names the data.
+	// paths maps directories on the volume to their mount paths, such as {uploads: /app/uploads}. You can change a
+	// mount path without losing files. The key is the name of the directory, so renaming a key mounts a different
+	// directory.
 	Paths map[string]stewardv1alpha1.MountPath `json:"paths,omitempty"`
-	// shared makes a new claim ReadWriteMany, so that the workload can have several pods, on any node.
-	// The storage class must offer that. An existing claim cannot become shared.
+	// shared creates the PersistentVolumeClaim with the access mode ReadWriteMany, so that the workload can run several
+	// pods on any nodes. The storage class must support this mode. An existing claim cannot become shared. Defaults to
+	// false.
 	Shared *bool `json:"shared,omitempty"`
-	// backup configures backups, for which the site sets a store and a password.
+	// backup configures the backups of the volume. They require a backup store and a backup password in the operator's
+	// site settings.
 	Backup *VolumeBackupApplyConfiguration `json:"backup,omitempty"`
-	// restore fills a new claim from a backup, before any pod starts. It changes nothing in one that has had files.
+	// restore fills a new volume from a backup before any pod starts. It does not change a volume that has already
+	// contained files.
 	Restore *VolumeRestoreApplyConfiguration `json:"restore,omitempty"`
-	// deletionPolicy is as for the database.
+	// deletionPolicy determines whether the volume is kept or deleted when you remove this block or delete the
+	// Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+	// never turns Retain into Delete for an existing volume.
 	DeletionPolicy *stewardv1alpha1.RetentionPolicy `json:"deletionPolicy,omitempty"`
 }
 

@@ -5,13 +5,15 @@ package v1alpha1
 // VolumeBackupApplyConfiguration represents a declarative configuration of the VolumeBackup type for use
 // with apply.
 //
-// VolumeBackup configures the snapshots of a volume, which restic writes into the backup store.
+// VolumeBackup configures the backups of a volume, which restic writes to the backup store as snapshots.
 type VolumeBackupApplyConfiguration struct {
-	// enabled turns backups on. Default: true with this block, and by tier without it.
+	// enabled turns volume backups on or off. Defaults to true if this backup block is present. Without the block,
+	// volumes are backed up in the critical and standard tiers, provided that the operator's site settings enable
+	// volume backups.
 	Enabled *bool `json:"enabled,omitempty"`
-	// schedule of the backups, in UTC. Default "0 2 * * *".
+	// schedule is the cron schedule of the volume backups, in UTC. Defaults to "0 2 * * *".
 	Schedule *string `json:"schedule,omitempty"`
-	// keep is the number of snapshots that are kept. Default 14.
+	// keep is the number of volume snapshots to keep in the backup store. Defaults to 14.
 	Keep *int32 `json:"keep,omitempty"`
 }
 

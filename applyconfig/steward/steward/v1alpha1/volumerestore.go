@@ -5,12 +5,13 @@ package v1alpha1
 // VolumeRestoreApplyConfiguration represents a declarative configuration of the VolumeRestore type for use
 // with apply.
 //
-// VolumeRestore names a snapshot of a volume in the backup store.
+// VolumeRestore selects the volume snapshot to restore from the backup store.
 type VolumeRestoreApplyConfiguration struct {
-	// repository is a folder of the store, as status.volume.repository names it, such as
-	// restic_payments.shop-data-20261203t091200-3fa9c1.
+	// repository is the folder in the backup store to restore from, as shown in status.volume.repository of the
+	// original Application, such as restic_payments.shop-data-20261203t091200-3fa9c1.
 	Repository *string `json:"repository,omitempty"`
-	// time chooses the last snapshot that was begun by then, such as "2026-12-20T10:00:00Z". Default: the latest.
+	// time selects the last snapshot that was started by the given time, such as "2026-12-20T10:00:00Z". By default,
+	// the latest snapshot is restored.
 	Time *string `json:"time,omitempty"`
 }
 

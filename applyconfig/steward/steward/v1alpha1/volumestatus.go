@@ -11,17 +11,19 @@ import (
 //
 // VolumeStatus describes the backups of a volume.
 type VolumeStatusApplyConfiguration struct {
-	// repository is the folder of the backup store that has the snapshots of the claim.
+	// repository is the folder in the backup store that contains the snapshots of the volume.
 	Repository *string `json:"repository,omitempty"`
-	// previousRepository is the last folder before repository that had a backup.
+	// previousRepository is the most recent folder that the volume used before the current repository and that
+	// contained a backup.
 	PreviousRepository *string `json:"previousRepository,omitempty"`
-	// snapshots is the number of snapshots that can be restored.
+	// snapshots is the number of volume snapshots that can be restored.
 	Snapshots *int32 `json:"snapshots,omitempty"`
-	// firstRecoverabilityPoint is the time of the oldest of them.
+	// firstRecoverabilityPoint is the time of the oldest snapshot that can be restored.
 	FirstRecoverabilityPoint *v1.Time `json:"firstRecoverabilityPoint,omitempty"`
-	// lastSuccessfulBackup is when the last backup ended.
+	// lastSuccessfulBackup is when the last successful backup of the volume ended.
 	LastSuccessfulBackup *v1.Time `json:"lastSuccessfulBackup,omitempty"`
-	// restored is spec.volume.restore once it was used. It is not used a second time.
+	// restored is a copy of spec.volume.restore, recorded after the operator has used it. The operator does not perform
+	// the same restore a second time.
 	Restored *VolumeRestoreApplyConfiguration `json:"restored,omitempty"`
 }
 

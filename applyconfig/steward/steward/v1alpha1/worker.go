@@ -10,23 +10,27 @@ import (
 // WorkerApplyConfiguration represents a declarative configuration of the Worker type for use
 // with apply.
 //
-// Worker is a Deployment beside the workload.
+// Worker is a long-running process that runs as its own Deployment, in addition to the workload.
 type WorkerApplyConfiguration struct {
-	// name of the worker, such as mail.
+	// name is the name of the worker, such as mail. Its Deployment is named <application>-<name>.
 	Name *stewardv1alpha1.ProcessName `json:"name,omitempty"`
-	// Process is what runs.
+	// Process contains the container settings that differ from the workload.
 	ProcessApplyConfiguration `json:""`
-	// replicas is the number of pods; with scaling, the first number. Default 1. A single pod stops before its replacement starts.
+	// replicas is the desired number of worker pods. If scaling is set, it is only the initial count. If the worker has
+	// one pod and no autoscaler, a rollout stops the old pod before it starts the new one. Defaults to 1.
 	Replicas *int32 `json:"replicas,omitempty"`
-	// scaling sets the number of pods by load.
+	// scaling adjusts the number of worker pods to the load, using a HorizontalPodAutoscaler.
 	Scaling *ScalingApplyConfiguration `json:"scaling,omitempty"`
-	// ports give the worker a Service.
+	// ports lists the ports that the worker listens on. A worker with ports gets its own Service.
 	Ports []PortApplyConfiguration `json:"ports,omitempty"`
-	// path is the prefix of the requests that the route sends to its first port, such as /stream.
+	// path is a URL prefix, such as /stream. The Application's route sends requests with this prefix to the first port
+	// of the worker.
 	Path *string `json:"path,omitempty"`
-	// healthCheck is as for the workload.
+	// healthCheck determines when a worker pod is ready. It is not inherited from the workload. By default, a pod is
+	// ready when its first port accepts connections, or as soon as it starts if it has no ports.
 	HealthCheck *HealthCheckApplyConfiguration `json:"healthCheck,omitempty"`
-	// terminationGracePeriodSeconds is the time to finish work after SIGTERM. Default: that of the workload.
+	// terminationGracePeriodSeconds is how long the worker has to finish its work after it receives SIGTERM. Defaults
+	// to the workload's value.
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
 }
 

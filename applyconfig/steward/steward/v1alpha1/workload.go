@@ -9,67 +9,85 @@ import (
 // WorkloadApplyConfiguration represents a declarative configuration of the Workload type for use
 // with apply.
 //
-// Workload is a container with its configuration and its sidecars.
+// Workload describes the main process of an Application: its container, its configuration and its sidecars.
 type WorkloadApplyConfiguration struct {
-	// image of the container.
+	// image is the container image of the workload. Changing it rolls out a new revision, after the migration has run
+	// if there is one.
 	Image *string `json:"image,omitempty"`
-	// replicas is the number of pods; with scaling, the first number. Default: by tier.
+	// replicas is the desired number of pods. If spec.scaling is set, it is only the initial count. Defaults to 3 in
+	// the critical tier, 2 in the standard tier and 1 in the development tier. A workload with a volume that is not
+	// shared runs at most one pod.
 	Replicas *int32 `json:"replicas,omitempty"`
-	// strategy is how pods are replaced. Recreate stops the old ones first, for a program that
-	// must not run twice. Default RollingUpdate; with a volume, Recreate.
+	// strategy determines how pods are replaced during a rollout. Recreate stops the old pods before it starts new
+	// ones, which suits a program that must not run twice. Defaults to Recreate if the Application has a volume that is
+	// not shared, and to RollingUpdate otherwise.
 	Strategy *string `json:"strategy,omitempty"`
-	// command replaces the entrypoint of the image, such as [bundle, exec, puma].
+	// command replaces the entrypoint of the image, such as [bundle, exec, puma]. It is not run in a shell.
 	Command []string `json:"command,omitempty"`
 	// args are the arguments of the command, such as [serve, --verbose].
 	Args []string `json:"args,omitempty"`
-	// env are environment variables. They win over injected credentials of the same name.
+	// env lists environment variables for the container. They override injected credentials with the same name.
 	Env []v1.EnvVar `json:"env,omitempty"`
-	// envFrom are Secrets and ConfigMaps whose values become environment variables.
+	// envFrom lists Secrets and ConfigMaps whose entries become environment variables. The pods restart when these
+	// entries change.
 	EnvFrom []v1.EnvFromSource `json:"envFrom,omitempty"`
-	// resources of the container. Default: requests of 100m CPU, and of the memory limit or 128Mi.
+	// resources sets the requests and limits of the container. The CPU request defaults to 100m. The memory request
+	// defaults to the memory limit, or to 128Mi if there is no limit.
 	Resources *v1.ResourceRequirements `json:"resources,omitempty"`
-	// imagePullSecrets are Secrets for a private registry.
+	// imagePullSecrets lists the Secrets that are used to pull images from a private registry. Defaults to the pull
+	// secrets of the namespace's default ServiceAccount.
 	ImagePullSecrets []v1.LocalObjectReference `json:"imagePullSecrets,omitempty"`
-	// ports that the container listens on. The Service has the same ports.
+	// ports lists the ports that the container listens on. The Application's Service exposes the same ports.
 	Ports []PortApplyConfiguration `json:"ports,omitempty"`
-	// healthCheck says when a pod is ready. Default: when its first port accepts connections.
+	// healthCheck determines when a pod is ready. By default, a pod is ready when its first port accepts connections,
+	// or as soon as it starts if it has no ports.
 	HealthCheck *HealthCheckApplyConfiguration `json:"healthCheck,omitempty"`
-	// sidecars are further containers in its pods. Workers, jobs and the migration do not inherit them.
+	// sidecars are additional containers in the workload's pods. Workers, jobs and the migration do not inherit them.
 	Sidecars []SidecarApplyConfiguration `json:"sidecars,omitempty"`
-	// scratch are directories that the containers of a pod share, and that end with it.
+	// scratch lists temporary directories that the containers of a pod share. They are deleted together with the pod.
 	Scratch []ScratchApplyConfiguration `json:"scratch,omitempty"`
-	// files are mounted into the container: a path, and the content. A change restarts the
-	// pods. Files are visible to everybody who can read ConfigMaps.
+	// files maps paths to the content of files that are mounted into the container. Changing a file restarts the pods.
+	// Anyone who can read ConfigMaps can read these files.
 	Files map[string]string `json:"files,omitempty"`
-	// injectCredentials sets DATABASE_URL, REDIS_URL, AMQP_URL and others. Default true.
+	// injectCredentials passes the connection details of the database, cache and queue to the pods, in DATABASE_URL,
+	// REDIS_URL, AMQP_URL and related environment variables. Defaults to true.
 	InjectCredentials *bool `json:"injectCredentials,omitempty"`
-	// securityProfile is the Pod Security Standard that the pods comply with. Baseline runs
-	// ordinary images, which start as root.
+	// securityProfile is the Pod Security Standard that the pods comply with. Defaults to Baseline, which can run
+	// ordinary images that start as root. In a namespace that enforces the restricted standard, new pods use Restricted
+	// regardless of this field.
 	SecurityProfile *string `json:"securityProfile,omitempty"`
-	// runAsUser is the ID of the user. Default: that of the image.
+	// runAsUser is the user ID that the container runs as. Defaults to the user specified in the image.
 	RunAsUser *int64 `json:"runAsUser,omitempty"`
-	// readOnlyRootFilesystem makes the files of the image read-only. Each such container gets its own empty /tmp, unless
-	// something is mounted there. The other processes, sidecars and the operator's own containers inherit it, and so
-	// does a new cache with one instance.
+	// readOnlyRootFilesystem makes the root filesystem of the container read-only. Each read-only container gets its
+	// own empty /tmp, unless something else is mounted there. The setting is inherited by the other processes, by
+	// sidecars and by the containers that the operator adds. It also applies to a newly created cache with a single
+	// instance.
 	ReadOnlyRootFilesystem *bool `json:"readOnlyRootFilesystem,omitempty"`
-	// terminationGracePeriodSeconds is the time between SIGTERM and SIGKILL. Default 30.
+	// terminationGracePeriodSeconds is how long the container has to shut down between SIGTERM and SIGKILL. Defaults to
+	// 30.
 	TerminationGracePeriodSeconds *int64 `json:"terminationGracePeriodSeconds,omitempty"`
-	// generate are variables with a random value, which is created once and never changed or deleted.
-	// A value of your own wins.
+	// generate lists environment variables for which the operator generates a random value. Each value is generated
+	// once and stored in a Secret, which the operator never changes or deletes. If you set the same variable yourself,
+	// your value takes precedence.
 	Generate []GeneratedKeyApplyConfiguration `json:"generate,omitempty"`
-	// secretFiles mount Secrets as directories: a path, and the name of the Secret. A change restarts the pods.
+	// secretFiles maps paths to the names of Secrets. Each Secret is mounted into the container as a directory. The
+	// pods restart when one of these Secrets changes.
 	SecretFiles map[string]string `json:"secretFiles,omitempty"`
-	// podLabels are added to the pods.
+	// podLabels are additional labels for the pods. Changing them restarts the pods.
 	PodLabels map[string]string `json:"podLabels,omitempty"`
-	// podAnnotations are added to the pods.
+	// podAnnotations are additional annotations for the pods. Changing them restarts the pods.
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
-	// nodeSelector is the labels that the nodes of the pods must have.
+	// nodeSelector lists the labels that a node must have to run the pods. It does not apply to the database, cache or
+	// queue.
 	NodeSelector map[string]string `json:"nodeSelector,omitempty"`
-	// tolerations of the pods.
+	// tolerations allow the pods to run on nodes with matching taints. They do not apply to the database, cache or
+	// queue.
 	Tolerations []v1.Toleration `json:"tolerations,omitempty"`
-	// priorityClassName of the pods, such as high-priority. Default: that of the cluster.
+	// priorityClassName is the PriorityClass of the pods, such as high-priority. Defaults to the cluster's default
+	// priority.
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
-	// serviceAccountAnnotations are added to the ServiceAccount, such as for a cloud identity.
+	// serviceAccountAnnotations are added to the Application's ServiceAccount, for example to assign a cloud identity.
+	// Changing them does not restart the pods.
 	ServiceAccountAnnotations map[string]string `json:"serviceAccountAnnotations,omitempty"`
 }
 

@@ -5,11 +5,11 @@ package v1alpha1
 // AnswersApplyConfiguration represents a declarative configuration of the Answers type for use
 // with apply.
 //
-// Answers are what an approver accepts, apart from the image.
+// Answers contains the purpose and the data scopes of an App, which a reviewer approves together with the image.
 type AnswersApplyConfiguration struct {
-	// purpose is what the App is for.
+	// purpose describes what the App is for.
 	Purpose *PurposeApplyConfiguration `json:"purpose,omitempty"`
-	// dataScopes are the data that the App works with.
+	// dataScopes lists the data sets that the App works with.
 	DataScopes []DataScopeApplyConfiguration `json:"dataScopes,omitempty"`
 }
 

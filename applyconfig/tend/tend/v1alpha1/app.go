@@ -14,14 +14,14 @@ import (
 // AppApplyConfiguration represents a declarative configuration of the App type for use
 // with apply.
 //
-// App is a sandbox for one idea: a namespace with a network perimeter, a quota and a budget,
-// and a reviewed way to production.
+// App is a sandbox for trying out an idea. It provides a namespace with network policies, a quota and a budget. The
+// service in the sandbox can be promoted to production through a reviewed pull request.
 type AppApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec is the desired state.
+	// spec is the desired state of the App.
 	Spec *AppSpecApplyConfiguration `json:"spec,omitempty"`
-	// status is the observed state.
+	// status is the state of the App as last observed by the operator.
 	Status *AppStatusApplyConfiguration `json:"status,omitempty"`
 }
 

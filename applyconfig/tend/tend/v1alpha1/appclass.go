@@ -14,11 +14,12 @@ import (
 // AppClassApplyConfiguration represents a declarative configuration of the AppClass type for use
 // with apply.
 //
-// AppClass has the rules of a platform team for Apps.
+// AppClass contains the platform team's rules for sandboxes, such as their network policies, limits and budget. Each
+// App refers to one AppClass.
 type AppClassApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec has the rules.
+	// spec contains the rules for the Apps of this class.
 	Spec *AppClassSpecApplyConfiguration `json:"spec,omitempty"`
 }
 

@@ -9,39 +9,45 @@ import (
 // AppClassSpecApplyConfiguration represents a declarative configuration of the AppClassSpec type for use
 // with apply.
 //
-// AppClassSpec has the rules of an AppClass.
+// AppClassSpec contains the rules for the Apps of an AppClass.
 type AppClassSpecApplyConfiguration struct {
-	// policies are the network perimeter of each sandbox.
+	// policies lists the network policies that the operator creates in each sandbox.
 	Policies []PolicyApplyConfiguration `json:"policies,omitempty"`
-	// caps are the limits of a sandbox, and the highest that an App may ask for.
+	// caps sets the default and maximum resource limits of a sandbox. An App can lower them in spec.resourceCaps, but
+	// cannot exceed them.
 	Caps *ClassCapsApplyConfiguration `json:"caps,omitempty"`
-	// extraCaps are further limits of each sandbox, by their names in a ResourceQuota, such as
+	// extraCaps sets additional limits for each sandbox. The keys are the resource names of a ResourceQuota, such as
 	// {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}.
 	ExtraCaps map[string]tendv1alpha1.Limit `json:"extraCaps,omitempty"`
-	// priorityClasses that pods may have, such as low-priority; with an empty list, none. If the cluster has a default
-	// class, list it. Default: all.
+	// priorityClasses lists the PriorityClasses that pods in a sandbox may use, such as low-priority. An empty list
+	// allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, all
+	// classes are allowed.
 	PriorityClasses *[]string `json:"priorityClasses,omitempty"`
-	// quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
-	// With Limits, a container that requests more than 500m or 512Mi must have a limit.
+	// quotaOn determines what the CPU and memory caps apply to. Limits applies them to both limits and requests, and
+	// Requests applies them to requests only. With Limits, a container that requests more than 500m CPU or 512Mi memory
+	// must set its own limit. Defaults to Limits.
 	QuotaOn *string `json:"quotaOn,omitempty"`
-	// domain under which sandboxes route, such as __APP__.apps.example.com, in which __APP__ stands for the name of the
-	// App. An admission policy of the chart refuses other host names. Default: any host name.
+	// domain is the DNS domain in which sandboxes may route hostnames, such as __APP__.apps.example.com. __APP__ is
+	// replaced with the name of the App. An admission policy in the Helm chart rejects hostnames outside this domain.
+	// By default, any hostname is allowed.
 	Domain *string `json:"domain,omitempty"`
-	// data is where the pods of a sandbox find their data.
+	// data configures the gateway through which the pods in a sandbox access their data sets. Its URL is published in
+	// the ConfigMap tend-sandbox-data in each sandbox.
 	Data *DataGatewayApplyConfiguration `json:"data,omitempty"`
-	// pullSecretRef is a Secret with which the pods of all sandboxes pull their images. Each
-	// sandbox gets a copy.
+	// pullSecretRef refers to an image pull Secret for the pods of all sandboxes. The operator copies it into each
+	// sandbox.
 	PullSecretRef *NamespacedRefApplyConfiguration `json:"pullSecretRef,omitempty"`
-	// build is where images are built.
+	// build selects the Tekton pipelines that build the images of Apps.
 	Build *BuildApplyConfiguration `json:"build,omitempty"`
-	// git is the repository of what runs in production. Without it, there are no promotions.
+	// git configures the repository that contains the production manifests. If it is not set, promotions are disabled.
 	Git *GitApplyConfiguration `json:"git,omitempty"`
-	// production has the rules for what is promoted.
+	// production sets which images may be promoted, and how a sandbox's Application is adapted for production.
 	Production *ProductionRulesApplyConfiguration `json:"production,omitempty"`
-	// argoCD is what deploys into sandboxes. Without it, the operator expects nothing else to
-	// start again what it stops.
+	// argoCD configures the Argo CD installation that deploys into sandboxes, so that the operator can block syncs
+	// during a suspension. If it is not set, the operator assumes that no other tool restarts the workloads that it
+	// stops.
 	ArgoCD *ArgoCDApplyConfiguration `json:"argoCD,omitempty"`
-	// cost is where costs are read, and what happens over budget.
+	// cost configures where the operator reads costs, and what happens when a sandbox exceeds its budget.
 	Cost *CostApplyConfiguration `json:"cost,omitempty"`
 }
 

@@ -11,26 +11,32 @@ import (
 //
 // AppSpec is the desired state of an App.
 type AppSpecApplyConfiguration struct {
-	// classRef names the AppClass with the rules of the platform team. Changing it keeps the namespace and its data.
-	// An admission policy of the chart allows that only with the verb administer.
+	// classRef names the AppClass that contains the platform team's rules for this sandbox. Changing it keeps the
+	// namespace and its data. An admission policy in the Helm chart only allows the change for users who have the RBAC
+	// verb administer.
 	ClassRef *RefApplyConfiguration `json:"classRef,omitempty"`
-	// requestedBy is who created the App. An admission policy of the chart sets it.
+	// requestedBy is the user who created the App. An admission policy in the Helm chart sets it.
 	RequestedBy *string `json:"requestedBy,omitempty"`
-	// owner may use the sandbox. Default: who created the App.
+	// owner is the user, and optionally the group, that may use the sandbox. Defaults to the user in requestedBy.
 	Owner *OwnerApplyConfiguration `json:"owner,omitempty"`
-	// expiry is when the sandbox is suspended: a time, or a date for its beginning in UTC. It can be changed at any time.
+	// expiry is the time at which the sandbox is suspended. A date without a time means the start of that day in UTC.
+	// You can change it at any time. By default, the sandbox does not expire.
 	Expiry *v1.Time `json:"expiry,omitempty"`
-	// purpose is what the App is for. A person must say it: there is no default.
+	// purpose describes what the App is for. It has no default, because a person must provide it. It is required for a
+	// promotion.
 	Purpose *PurposeApplyConfiguration `json:"purpose,omitempty"`
-	// dataScopes are the data that the App works with.
+	// dataScopes lists the data sets that the App works with. At least one is required for a promotion.
 	DataScopes []DataScopeApplyConfiguration `json:"dataScopes,omitempty"`
-	// resourceCaps are limits of the sandbox. Default: those of the AppClass.
+	// resourceCaps sets the resource limits and the budget of the sandbox. Each value defaults to the one in the
+	// AppClass, which is also the maximum.
 	ResourceCaps *CapsApplyConfiguration `json:"resourceCaps,omitempty"`
-	// suspended stops everything that runs in the sandbox.
+	// suspended stops everything that runs in the sandbox. Persistent volumes are kept. Defaults to false.
 	Suspended *bool `json:"suspended,omitempty"`
-	// promotion asks for a way to production. It needs owner, expiry, purpose and dataScopes.
+	// promotion requests a pull request that adds the sandbox's service to the production repository. It requires
+	// owner, expiry, purpose and dataScopes.
 	Promotion *PromotionRequestApplyConfiguration `json:"promotion,omitempty"`
-	// deletionPolicy is what happens to the namespace when the App is deleted.
+	// deletionPolicy determines what happens to the sandbox's namespace when the App is deleted. Retain keeps the
+	// namespace, and Delete removes it with all its data. Defaults to Retain.
 	DeletionPolicy *string `json:"deletionPolicy,omitempty"`
 }
 

@@ -12,30 +12,32 @@ import (
 //
 // AppStatus is the observed state of an App.
 type AppStatusApplyConfiguration struct {
-	// conditions are Ready, those of the parts of the sandbox, Running, Build, Promotion and
-	// CostKnown.
+	// conditions contains Ready, Running, Build, Promotion and CostKnown, and a condition for each part of the sandbox.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
-	// observedGeneration is the last generation that was applied; -1 before the first.
+	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+	// generation has been applied.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
-	// reconciled is the last value of the annotation tendtech.io/reconcile that was handled.
+	// reconciled is the last value of the tendtech.io/reconcile annotation that the operator has handled.
 	Reconciled *string `json:"reconciled,omitempty"`
-	// state is Sandbox, InReview, Promoted or Rejected.
+	// state shows how far the App has progressed toward production: Sandbox, InReview, Promoted or Rejected.
 	State *tendv1alpha1.State `json:"state,omitempty"`
-	// url is where the idea runs.
+	// url is the address of the service in the sandbox, taken from the first HTTPRoute or Ingress that has a hostname.
 	URL *string `json:"url,omitempty"`
-	// sandboxArtifact is the last successful build.
+	// sandboxArtifact describes the latest successful build of the App.
 	SandboxArtifact *ArtifactApplyConfiguration `json:"sandboxArtifact,omitempty"`
-	// attestationRefs are the attestations of the last build.
+	// attestationRefs lists the attestations of the latest build.
 	AttestationRefs []string `json:"attestationRefs,omitempty"`
-	// promotion is the last request that was accepted.
+	// promotion describes the last promotion request that the operator accepted, and its outcome.
 	Promotion *PromotionApplyConfiguration `json:"promotion,omitempty"`
-	// production is what the base branch had when it was last read. It is not read during a review.
+	// production describes the App's folder on the base branch of the production repository, as the operator last read
+	// it. It is not updated while a pull request is in review.
 	Production *ProductionApplyConfiguration `json:"production,omitempty"`
-	// costStatus is what the sandbox costs.
+	// costStatus describes the cost of the sandbox in relation to its budget.
 	CostStatus *CostStatusApplyConfiguration `json:"costStatus,omitempty"`
-	// suspension is why and since when nothing runs in the sandbox.
+	// suspension describes why and since when the sandbox has been suspended. It is only present during a suspension.
 	Suspension *SuspensionApplyConfiguration `json:"suspension,omitempty"`
-	// expiryWarning is the last warning, in days before the expiry.
+	// expiryWarning records the most recent warning about the upcoming expiry, as the number of days before the expiry
+	// at which that warning was due.
 	ExpiryWarning *int32 `json:"expiryWarning,omitempty"`
 }
 

@@ -5,12 +5,13 @@ package v1alpha1
 // ArgoCDApplyConfiguration represents a declarative configuration of the ArgoCD type for use
 // with apply.
 //
-// ArgoCD is what deploys into sandboxes.
+// ArgoCD describes the Argo CD installation that deploys into sandboxes.
 type ArgoCDApplyConfiguration struct {
-	// namespace of Argo CD. It gets an AppProject for each App, to which all Argo CD Applications
-	// that deploy into its sandbox must belong.
+	// namespace is the namespace of Argo CD. The operator creates an AppProject there for each App. Every Argo CD
+	// Application that deploys into the App's sandbox must belong to that project.
 	Namespace *string `json:"namespace,omitempty"`
-	// sourceRepos that may be deployed. Default: all.
+	// sourceRepos lists the repositories from which Argo CD may deploy into a sandbox. By default, all repositories are
+	// allowed.
 	SourceRepos []string `json:"sourceRepos,omitempty"`
 }
 

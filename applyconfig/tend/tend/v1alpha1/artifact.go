@@ -9,19 +9,19 @@ import (
 // ArtifactApplyConfiguration represents a declarative configuration of the Artifact type for use
 // with apply.
 //
-// Artifact is the result of a build.
+// Artifact describes the result of a build.
 type ArtifactApplyConfiguration struct {
-	// image with its digest.
+	// image is the container image, including its digest.
 	Image *string `json:"image,omitempty"`
-	// attestation is the digest of the attestation.
+	// attestation is the digest of the build's attestation.
 	Attestation *string `json:"attestation,omitempty"`
 	// promptHash is the hash of the prompt that the App was generated from.
 	PromptHash *string `json:"promptHash,omitempty"`
-	// model that generated the App.
+	// model is the name of the model that generated the App.
 	Model *string `json:"model,omitempty"`
-	// startedAt is when the build began. The build that began last is the latest.
+	// startedAt is when the build started. If there are several builds, the one that started last counts as the latest.
 	StartedAt *v1.Time `json:"startedAt,omitempty"`
-	// builtAt is when the build ended. A declared image has none.
+	// builtAt is when the build finished. It is not set for an image that was specified in spec.promotion.image.
 	BuiltAt *v1.Time `json:"builtAt,omitempty"`
 }
 

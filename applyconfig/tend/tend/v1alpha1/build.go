@@ -5,11 +5,12 @@ package v1alpha1
 // BuildApplyConfiguration represents a declarative configuration of the Build type for use
 // with apply.
 //
-// Build is where images are built.
+// Build selects the Tekton pipelines that build the images of Apps.
 type BuildApplyConfiguration struct {
-	// namespace of the PipelineRuns. Who may create one there may report a build.
+	// namespace is the namespace in which the operator looks for PipelineRuns. Anyone who can create a PipelineRun
+	// there can report a build.
 	Namespace *string `json:"namespace,omitempty"`
-	// pipelines whose results count.
+	// pipelines lists the Tekton pipelines whose results the operator accepts as builds.
 	Pipelines []string `json:"pipelines,omitempty"`
 }
 

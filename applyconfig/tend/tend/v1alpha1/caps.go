@@ -5,17 +5,17 @@ package v1alpha1
 // CapsApplyConfiguration represents a declarative configuration of the Caps type for use
 // with apply.
 //
-// Caps are limits of a sandbox.
+// Caps contains the resource limits and the budget of a sandbox.
 type CapsApplyConfiguration struct {
-	// cpu of all pods together.
+	// cpu limits the total CPU of all pods in the sandbox.
 	CPU *string `json:"cpu,omitempty"`
-	// memory of all pods together.
+	// memory limits the total memory of all pods in the sandbox.
 	Memory *string `json:"memory,omitempty"`
-	// storage of all volumes together.
+	// storage limits the total size of all persistent volumes in the sandbox.
 	Storage *string `json:"storage,omitempty"`
-	// pods is the number of pods.
+	// pods limits the number of pods in the sandbox.
 	Pods *int32 `json:"pods,omitempty"`
-	// monthlyCost is the budget for a calendar month, in the currency of OpenCost.
+	// monthlyCost is the budget for a calendar month, in the currency that OpenCost uses.
 	MonthlyCost *string `json:"monthlyCost,omitempty"`
 }
 

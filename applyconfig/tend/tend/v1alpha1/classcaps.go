@@ -5,7 +5,7 @@ package v1alpha1
 // ClassCapsApplyConfiguration represents a declarative configuration of the ClassCaps type for use
 // with apply.
 //
-// ClassCaps are the limits of a sandbox. All are required but the budget.
+// ClassCaps contains the default and maximum limits of a sandbox. All fields except monthlyCost are required.
 type ClassCapsApplyConfiguration struct {
 	CapsApplyConfiguration `json:""`
 }

@@ -5,11 +5,12 @@ package v1alpha1
 // CostApplyConfiguration represents a declarative configuration of the Cost type for use
 // with apply.
 //
-// Cost is where costs are read, and what happens over budget.
+// Cost configures where the operator reads costs, and what happens when a sandbox exceeds its budget.
 type CostApplyConfiguration struct {
-	// url of OpenCost, such as http://opencost.opencost:9003.
+	// url is the address of OpenCost, such as http://opencost.opencost:9003.
 	URL *string `json:"url,omitempty"`
-	// onExceeded is Notify, or Suspend to stop a sandbox that is over budget.
+	// onExceeded determines what happens when a sandbox exceeds its budget. Notify only warns the owner, and Suspend
+	// also stops the sandbox. Defaults to Notify.
 	OnExceeded *string `json:"onExceeded,omitempty"`
 }
 

@@ -10,23 +10,24 @@ import (
 // CostStatusApplyConfiguration represents a declarative configuration of the CostStatus type for use
 // with apply.
 //
-// CostStatus is what a sandbox costs.
+// CostStatus describes the cost of a sandbox in relation to its budget.
 type CostStatusApplyConfiguration struct {
-	// state is normal, warning-75, warning-90, exceeded, suspended or unknown.
+	// state shows how the month's cost compares to the budget: normal, warning-75, warning-90, exceeded, suspended or
+	// unknown.
 	State *tendv1alpha1.CostState `json:"state,omitempty"`
-	// month that the cost is for, such as 2026-12.
+	// month is the calendar month that the cost refers to, such as 2026-12.
 	Month *string `json:"month,omitempty"`
-	// spent in this month.
+	// spent is the amount that the sandbox has cost so far in this month.
 	Spent *string `json:"spent,omitempty"`
 	// limit is the budget for the month.
 	Limit *string `json:"limit,omitempty"`
-	// warning75At is when 75 % of the budget were spent.
+	// warning75At is when the month's cost reached 75% of the budget.
 	Warning75At *v1.Time `json:"warning75At,omitempty"`
-	// warning90At is when 90 % of the budget were spent.
+	// warning90At is when the month's cost reached 90% of the budget.
 	Warning90At *v1.Time `json:"warning90At,omitempty"`
-	// exceededAt is when the budget was spent for the first time.
+	// exceededAt is when the month's cost first reached the full budget.
 	ExceededAt *v1.Time `json:"exceededAt,omitempty"`
-	// days are the last days with their cost, the latest one first.
+	// days lists the cost of each recent day, with the most recent day first.
 	Days []DayApplyConfiguration `json:"days,omitempty"`
 }
 

@@ -5,9 +5,9 @@ package v1alpha1
 // DataGatewayApplyConfiguration represents a declarative configuration of the DataGateway type for use
 // with apply.
 //
-// DataGateway is where pods find their data.
+// DataGateway describes the service through which the pods in a sandbox access their data sets.
 type DataGatewayApplyConfiguration struct {
-	// url of the gateway.
+	// url is the address of the data gateway.
 	URL *string `json:"url,omitempty"`
 }
 

@@ -5,11 +5,11 @@ package v1alpha1
 // DataScopeApplyConfiguration represents a declarative configuration of the DataScope type for use
 // with apply.
 //
-// DataScope is a set of data, as the data gateway names it.
+// DataScope is a data set that an App accesses through the data gateway of its AppClass.
 type DataScopeApplyConfiguration struct {
-	// name of the data, such as invoices.
+	// name is the name of the data set at the data gateway, such as invoices.
 	Name *string `json:"name,omitempty"`
-	// access to the data.
+	// access is the level of access that the App needs to the data set. Defaults to ReadOnly.
 	Access *string `json:"access,omitempty"`
 }
 

@@ -5,15 +5,15 @@ package v1alpha1
 // DayApplyConfiguration represents a declarative configuration of the Day type for use
 // with apply.
 //
-// Day is what a sandbox cost on a day.
+// Day contains the cost of a sandbox on one day.
 type DayApplyConfiguration struct {
-	// date in UTC, such as 2026-12-17.
+	// date is the day in UTC, such as 2026-12-17.
 	Date *string `json:"date,omitempty"`
-	// amount in the currency of OpenCost.
+	// amount is the cost of the sandbox on that day, in the currency that OpenCost uses.
 	Amount *string `json:"amount,omitempty"`
-	// others is what all other namespaces cost on that day, once it is closed.
+	// others is the total cost of all other namespaces on that day. It is set once the day is closed.
 	Others *string `json:"others,omitempty"`
-	// closed is true if the amount was read after the end of the day.
+	// closed is true if the amount was read after the day had ended.
 	Closed *bool `json:"closed,omitempty"`
 }
 

@@ -5,25 +5,29 @@ package v1alpha1
 // GitApplyConfiguration represents a declarative configuration of the Git type for use
 // with apply.
 //
-// Git is a repository on a Git server.
+// Git describes the repository in which promotions open their pull requests.
 type GitApplyConfiguration struct {
-	// provider is Gitea (default), GitHub or GitLab.
+	// provider is the type of Git server: Gitea, GitHub or GitLab. Defaults to Gitea.
 	Provider *string `json:"provider,omitempty"`
-	// url of the server, such as https://github.com.
+	// url is the address of the Git server, such as https://github.com.
 	URL *string `json:"url,omitempty"`
-	// repository as owner/name, such as platform/apps, or group/subgroup/name on GitLab.
+	// repository is the production repository in the form owner/name, such as platform/apps. On GitLab, it may also
+	// have the form group/subgroup/name.
 	Repository *string `json:"repository,omitempty"`
-	// baseBranch that pull requests are for.
+	// baseBranch is the branch that promotion pull requests target. Defaults to main.
 	BaseBranch *string `json:"baseBranch,omitempty"`
-	// path of the folder for an App, in which __APP__ stands for its name.
+	// path is the folder in the repository that contains the files of an App. __APP__ is replaced with the name of the
+	// App. Defaults to apps/__APP__.
 	Path *string `json:"path,omitempty"`
-	// namespace in which the Application runs in production, in which __APP__ stands for the name of the App.
-	// Without __APP__, all Apps of the class share the namespace, and so its Secrets.
+	// namespace is the namespace in which a promoted Application runs in production. __APP__ is replaced with the name
+	// of the App. Without __APP__, all Apps of the class share one namespace, and can therefore use each other's
+	// Secrets. If it is not set, the choice of namespace is left to your GitOps tool.
 	Namespace *string `json:"namespace,omitempty"`
-	// tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
-	// the server has a private CA.
+	// tokenSecretRef refers to a Secret that contains a Git access token in the key token, and a CA certificate in
+	// ca.crt if the server uses a private CA. The token needs write access to the repository.
 	TokenSecretRef *NamespacedRefApplyConfiguration `json:"tokenSecretRef,omitempty"`
-	// approverGroup is the team that is asked for a review; on GitLab, the path of a group.
+	// approverGroup is the team from which the operator requests a review of each pull request. On GitLab, it is the
+	// path of a group.
 	ApproverGroup *string `json:"approverGroup,omitempty"`
 }
 

@@ -5,11 +5,11 @@ package v1alpha1
 // NamespacedRefApplyConfiguration represents a declarative configuration of the NamespacedRef type for use
 // with apply.
 //
-// NamespacedRef names an object in a namespace.
+// NamespacedRef refers to an object in a specific namespace.
 type NamespacedRefApplyConfiguration struct {
-	// namespace of the object.
+	// namespace is the namespace of the referenced object.
 	Namespace *string `json:"namespace,omitempty"`
-	// name of the object.
+	// name is the name of the referenced object.
 	Name *string `json:"name,omitempty"`
 }
 

@@ -5,11 +5,11 @@ package v1alpha1
 // OwnerApplyConfiguration represents a declarative configuration of the Owner type for use
 // with apply.
 //
-// Owner is a person, and perhaps a group.
+// Owner identifies the user, and optionally the group, that may use a sandbox.
 type OwnerApplyConfiguration struct {
-	// user as the API server knows them.
+	// user is the Kubernetes username of the owner.
 	User *string `json:"user,omitempty"`
-	// group as the API server knows it.
+	// group is a Kubernetes group whose members get the same access as the owner.
 	Group *string `json:"group,omitempty"`
 }
 

@@ -9,13 +9,13 @@ import (
 // PolicyApplyConfiguration represents a declarative configuration of the Policy type for use
 // with apply.
 //
-// Policy is a network policy of each sandbox.
+// Policy is the template for a network policy that the operator creates in each sandbox.
 type PolicyApplyConfiguration struct {
-	// kind is NetworkPolicy, or CiliumNetworkPolicy where Cilium is installed.
+	// kind is NetworkPolicy, or CiliumNetworkPolicy if Cilium is installed.
 	Kind *string `json:"kind,omitempty"`
-	// name of the policy.
+	// name is the name of the policy in each sandbox.
 	Name *string `json:"name,omitempty"`
-	// spec of the policy, in which __APP_NAMESPACE__ stands for the namespace of the sandbox.
+	// spec is the spec of the network policy, in which __APP_NAMESPACE__ is replaced with the namespace of the sandbox.
 	Spec *runtime.RawExtension `json:"spec,omitempty"`
 }
 

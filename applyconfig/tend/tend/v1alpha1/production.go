@@ -5,11 +5,13 @@ package v1alpha1
 // ProductionApplyConfiguration represents a declarative configuration of the Production type for use
 // with apply.
 //
-// Production is what the folder of an App has on the base branch.
+// Production describes the contents of an App's folder on the base branch of the production repository.
 type ProductionApplyConfiguration struct {
-	// image is that of the Application, or that of the evidence if there is no Application.
+	// image is the image in the folder's Application manifest. If the folder has no manifest, it is the image in the
+	// evidence file, which records the last promotion.
 	Image *string `json:"image,omitempty"`
-	// answersDigest identifies the purpose and the data scopes in the evidence.
+	// answersDigest is a hash of the purpose and the data scopes in the evidence file, which records the last
+	// promotion.
 	AnswersDigest *string `json:"answersDigest,omitempty"`
 }
 

@@ -5,12 +5,14 @@ package v1alpha1
 // ProductionRulesApplyConfiguration represents a declarative configuration of the ProductionRules type for use
 // with apply.
 //
-// ProductionRules are the rules for what is promoted.
+// ProductionRules sets which images may be promoted, and how a sandbox's Application is adapted for production.
 type ProductionRulesApplyConfiguration struct {
-	// registries from which an App may declare an image, each a host or a path below one, such as ghcr.io/org. __APP__
-	// stands for the name of the App. Default: only builds are promoted.
+	// registries lists the registries that an App may use in spec.promotion.image. Each entry is a host, optionally
+	// followed by a path, such as ghcr.io/org. __APP__ is replaced with the name of the App. By default, only images
+	// from the class's build pipelines can be promoted.
 	Registries []string `json:"registries,omitempty"`
-	// replacements turn the values of a sandbox's Application into those of production, in this order.
+	// replacements lists text substitutions that adapt the values in a sandbox's Application for production. They are
+	// applied in the listed order.
 	Replacements []ReplacementApplyConfiguration `json:"replacements,omitempty"`
 }
 

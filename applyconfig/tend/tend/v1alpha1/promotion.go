@@ -9,46 +9,47 @@ import (
 // PromotionApplyConfiguration represents a declarative configuration of the Promotion type for use
 // with apply.
 //
-// Promotion is a request that was accepted, and what became of it.
+// Promotion describes a promotion request that the operator accepted, and its outcome.
 type PromotionApplyConfiguration struct {
-	// request is that of the spec.
+	// request is the value of spec.promotion.request that the operator accepted.
 	Request *string `json:"request,omitempty"`
-	// requestedBy is who asked.
+	// requestedBy is the user who requested the promotion.
 	RequestedBy *string `json:"requestedBy,omitempty"`
-	// requestedAt is when the request was accepted.
+	// requestedAt is when the operator accepted the request.
 	RequestedAt *v1.Time `json:"requestedAt,omitempty"`
-	// snapshot is the build that is promoted. A later build does not change it.
+	// snapshot describes the build that is being promoted. Later builds do not change it.
 	Snapshot *ArtifactApplyConfiguration `json:"snapshot,omitempty"`
-	// declaredImage is spec.promotion.image of the request.
+	// declaredImage is the value that spec.promotion.image had when the request was accepted.
 	DeclaredImage *string `json:"declaredImage,omitempty"`
-	// snapshotRef is the commit with the evidence.
+	// snapshotRef is the Git commit that contains the proposed files, including the evidence file for reviewers.
 	SnapshotRef *string `json:"snapshotRef,omitempty"`
-	// branch of the commit.
+	// branch is the Git branch that contains the proposed commit.
 	Branch *string `json:"branch,omitempty"`
-	// answers are those of the spec when the request was accepted.
+	// answers contains the purpose and the data scopes that the spec had when the request was accepted.
 	Answers *AnswersApplyConfiguration `json:"answers,omitempty"`
-	// repository of the branch.
+	// repository is the Git repository that contains the promotion branch.
 	Repository *string `json:"repository,omitempty"`
-	// path is the folder that the commit changes.
+	// path is the folder in the repository that the promotion changes.
 	Path *string `json:"path,omitempty"`
-	// digest identifies the proposed files. Any commit with these files counts.
+	// digest is a hash of the proposed files. Any commit that contains the same files counts as the proposed change.
 	Digest *string `json:"digest,omitempty"`
-	// warning says what the pull request leaves out, which other files were merged with it, and what the operator
-	// did not do in Git.
+	// warning describes changes that the pull request does not include, other files that were merged with it, and any
+	// Git operations that the operator did not carry out.
 	Warning *string `json:"warning,omitempty"`
-	// number of the pull request.
+	// number is the number of the pull request.
 	Number *int64 `json:"number,omitempty"`
-	// url of the pull request.
+	// url is the address of the pull request.
 	URL *string `json:"url,omitempty"`
-	// approverGroup is the team that was asked for a review.
+	// approverGroup is the team from which the operator requested a review.
 	ApproverGroup *string `json:"approverGroup,omitempty"`
-	// approvedBy are the people who approved the proposed files.
+	// approvedBy lists the reviewers who approved the proposed files.
 	ApprovedBy []string `json:"approvedBy,omitempty"`
-	// decision is Merged, Closed or EvidenceChanged; empty during the review.
+	// decision is the outcome of the review: Merged, Closed, or EvidenceChanged if the pull request was merged with
+	// changes that the operator did not propose. It is empty during the review.
 	Decision *string `json:"decision,omitempty"`
-	// decidedBy is who merged.
+	// decidedBy is the user who merged the pull request.
 	DecidedBy *string `json:"decidedBy,omitempty"`
-	// decidedAt is when it was merged or closed.
+	// decidedAt is when the pull request was merged or closed.
 	DecidedAt *v1.Time `json:"decidedAt,omitempty"`
 }
 

@@ -5,14 +5,15 @@ package v1alpha1
 // PromotionRequestApplyConfiguration represents a declarative configuration of the PromotionRequest type for use
 // with apply.
 //
-// PromotionRequest asks for a way to production.
+// PromotionRequest requests a pull request that adds a sandbox's service to the production repository.
 type PromotionRequestApplyConfiguration struct {
-	// request is any text or integer. Another one is a new request, with the latest build.
+	// request identifies the promotion request with any string or integer. Changing it starts a new request, which uses
+	// the latest build.
 	Request *string `json:"request,omitempty"`
-	// image is promoted in place of the latest build: one from any CI, or an earlier one. The AppClass must
-	// list its registry. Another image is a new request.
+	// image is an image to promote instead of the latest build, for example one from another CI system or an earlier
+	// version. Its registry must be listed in production.registries of the AppClass. Changing it starts a new request.
 	Image *string `json:"image,omitempty"`
-	// requestedBy is who asked. An admission policy of the chart sets it.
+	// requestedBy is the user who requested the promotion. An admission policy in the Helm chart sets it.
 	RequestedBy *string `json:"requestedBy,omitempty"`
 }
 

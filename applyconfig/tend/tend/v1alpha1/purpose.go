@@ -5,11 +5,11 @@ package v1alpha1
 // PurposeApplyConfiguration represents a declarative configuration of the Purpose type for use
 // with apply.
 //
-// Purpose is what an App is for.
+// Purpose describes what an App is for.
 type PurposeApplyConfiguration struct {
-	// summary in a sentence.
+	// summary describes the purpose of the App in one sentence.
 	Summary *string `json:"summary,omitempty"`
-	// decisionsAboutPeople is true if the App takes part in decisions about people.
+	// decisionsAboutPeople is true if the App takes part in making decisions about people.
 	DecisionsAboutPeople *bool `json:"decisionsAboutPeople,omitempty"`
 }
 

@@ -5,9 +5,9 @@ package v1alpha1
 // RefApplyConfiguration represents a declarative configuration of the Ref type for use
 // with apply.
 //
-// Ref names a cluster-scoped object.
+// Ref refers to a cluster-scoped object.
 type RefApplyConfiguration struct {
-	// name of the object.
+	// name is the name of the referenced object.
 	Name *string `json:"name,omitempty"`
 }
 

@@ -5,13 +5,15 @@ package v1alpha1
 // ReplacementApplyConfiguration represents a declarative configuration of the Replacement type for use
 // with apply.
 //
-// Replacement replaces a text in the values of an Application. __APP__ stands for the name of the App.
+// Replacement substitutes text in the values of a promoted Application. In from and to, __APP__ is replaced with the
+// name of the App.
 type ReplacementApplyConfiguration struct {
-	// field limits it to a part of the spec, such as route.listener. Default: all values.
+	// field restricts the replacement to one part of the Application's spec, such as route.listener. By default, it
+	// applies to all values.
 	Field *string `json:"field,omitempty"`
-	// from is the text in the sandbox.
+	// from is the text to find in the sandbox's Application.
 	From *string `json:"from,omitempty"`
-	// to is the text in production.
+	// to is the text to use in production instead.
 	To *string `json:"to,omitempty"`
 }
 

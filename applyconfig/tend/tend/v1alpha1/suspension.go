@@ -9,11 +9,11 @@ import (
 // SuspensionApplyConfiguration represents a declarative configuration of the Suspension type for use
 // with apply.
 //
-// Suspension is why and since when nothing runs in a sandbox.
+// Suspension describes why and since when a sandbox has been suspended.
 type SuspensionApplyConfiguration struct {
-	// reason is Requested, Expired or BudgetExceeded.
+	// reason is the cause of the suspension: Requested, Expired or BudgetExceeded.
 	Reason *string `json:"reason,omitempty"`
-	// since is when it began.
+	// since is when the suspension began.
 	Since *v1.Time `json:"since,omitempty"`
 }
 

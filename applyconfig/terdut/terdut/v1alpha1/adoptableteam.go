@@ -5,11 +5,11 @@ package v1alpha1
 // AdoptableTeamApplyConfiguration represents a declarative configuration of the AdoptableTeam type for use
 // with apply.
 //
-// AdoptableTeam is a team on the server that no TerdutTeam has.
+// AdoptableTeam identifies a team on the server that no TerdutTeam manages.
 type AdoptableTeamApplyConfiguration struct {
-	// id is its server-side ID.
+	// id is the ID of the existing team on the server.
 	ID *int64 `json:"id,omitempty"`
-	// name is the displayName that found it.
+	// name is the displayName under which the operator found the team.
 	Name *string `json:"name,omitempty"`
 }
 

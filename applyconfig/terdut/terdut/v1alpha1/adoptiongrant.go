@@ -8,11 +8,12 @@ package v1alpha1
 // AdoptionLeave permits one namespace to adopt existing teams.
 //
 // Deprecated: use AdoptionGrant.
-// AdoptionGrant permits one namespace to take over existing teams.
+// AdoptionGrant permits one namespace to take over existing teams on the server.
 type AdoptionGrantApplyConfiguration struct {
-	// namespace of the TerdutTeams, such as payments.
+	// namespace is the namespace whose TerdutTeams may adopt teams, such as payments.
 	Namespace *string `json:"namespace,omitempty"`
-	// names of the teams. Empty: every team that no TerdutTeam has.
+	// names lists the teams that the namespace may adopt. If it is empty, the namespace may adopt any team that no
+	// TerdutTeam manages.
 	Names []string `json:"names,omitempty"`
 }
 

@@ -10,13 +10,14 @@ import (
 // AllowedNamespacesApplyConfiguration represents a declarative configuration of the AllowedNamespaces type for use
 // with apply.
 //
-// AllowedNamespaces selects namespaces.
+// AllowedNamespaces selects the namespaces that may use a TerdutServer.
 type AllowedNamespacesApplyConfiguration struct {
-	// from is None (default), Same (no other namespace either), All or Selector. With
-	// Selector, anyone who may label Namespaces decides; the label
-	// kubernetes.io/metadata.name cannot be changed.
+	// from determines which other namespaces are allowed. None, the default, and Same both allow only the server's own
+	// namespace. All allows every namespace, and Selector allows those that match selector. With Selector, anyone who
+	// can label a Namespace can grant it access, unless you select by the immutable label kubernetes.io/metadata.name.
 	From *terdutv1alpha1.FromNamespaces `json:"from,omitempty"`
-	// selector for the labels of Namespaces.
+	// selector selects the allowed Namespaces by their labels. It is required if from is Selector, and must not be set
+	// otherwise.
 	Selector *v1.LabelSelectorApplyConfiguration `json:"selector,omitempty"`
 }
 

@@ -5,12 +5,12 @@ package v1alpha1
 // AllowedTeamsApplyConfiguration represents a declarative configuration of the AllowedTeams type for use
 // with apply.
 //
-// AllowedTeams says which other namespaces may have TerdutTeams on this server.
+// AllowedTeams defines which other namespaces may create TerdutTeams on a server.
 type AllowedTeamsApplyConfiguration struct {
-	// namespaces whose TerdutTeams may refer to this server.
+	// namespaces selects the other namespaces whose TerdutTeams may refer to this server.
 	Namespaces *AllowedNamespacesApplyConfiguration `json:"namespaces,omitempty"`
-	// adopt permits namespaces to take over existing teams of the server that no
-	// TerdutTeam has, with everything on them. The server's own namespace needs no entry.
+	// adopt permits namespaces to take over existing teams on the server that no TerdutTeam manages. The namespace then
+	// controls everything in those teams. The server's own namespace does not need an entry.
 	Adopt []AdoptionGrantApplyConfiguration `json:"adopt,omitempty"`
 }
 

@@ -9,15 +9,15 @@ import (
 // AppliedSwitchApplyConfiguration represents a declarative configuration of the AppliedSwitch type for use
 // with apply.
 //
-// AppliedSwitch is the spec that a switch was created from.
+// AppliedSwitch contains the values that a dead man's switch was created with.
 type AppliedSwitchApplyConfiguration struct {
-	// name of the switch.
+	// name is the name that the switch was created with.
 	Name *string `json:"name,omitempty"`
-	// matcher of the alert that must keep arriving.
+	// matcher is the alert matcher that the switch was created with.
 	Matcher *string `json:"matcher,omitempty"`
-	// timeout of the switch.
+	// timeout is the timeout that the switch was created with.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`
-	// severity of the incident that it opens.
+	// severity is the incident severity that the switch was created with.
 	Severity *string `json:"severity,omitempty"`
 }
 

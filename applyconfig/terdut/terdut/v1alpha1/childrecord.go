@@ -9,18 +9,19 @@ import (
 // ChildRecordApplyConfiguration represents a declarative configuration of the ChildRecord type for use
 // with apply.
 //
-// ChildRecord is an object that was created for a TerdutServer.
+// ChildRecord identifies a Kubernetes object that the operator created for a TerdutServer.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type ChildRecordApplyConfiguration struct {
-	// kind of the object.
+	// kind is the kind of the Kubernetes object.
 	Kind *string `json:"kind,omitempty"`
-	// name of the object.
+	// name is the name of the Kubernetes object.
 	Name *string `json:"name,omitempty"`
-	// uid of the object; empty between the record and the creation.
+	// uid is the UID of the Kubernetes object. It is empty if the entry has been written but the object has not been
+	// created yet.
 	UID *types.UID `json:"uid,omitempty"`
-	// intent is a hash of what was last applied to it. It tells drift from a
-	// change of the spec, across restarts.
+	// intent is a hash of the configuration that was last applied to the object. It lets the operator distinguish drift
+	// from a change to the spec, even after a restart.
 	Intent *string `json:"intent,omitempty"`
 }
 

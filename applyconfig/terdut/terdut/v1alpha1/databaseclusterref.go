@@ -5,15 +5,16 @@ package v1alpha1
 // DatabaseClusterRefApplyConfiguration represents a declarative configuration of the DatabaseClusterRef type for use
 // with apply.
 //
-// DatabaseClusterRef names a database in a cluster of CloudNativePG or of the Zalando
+// DatabaseClusterRef refers to a database in a cluster that is managed by CloudNativePG or by the Zalando
 // postgres-operator.
 type DatabaseClusterRefApplyConfiguration struct {
-	// name of the Cluster or postgresql object, such as terdut-db.
+	// name is the name of the CloudNativePG Cluster or Zalando postgresql object, such as terdut-db.
 	Name *string `json:"name,omitempty"`
-	// database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
-	// it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
+	// database is the name of the database. With CloudNativePG, it defaults to the database in the Cluster's
+	// spec.bootstrap. With Zalando, it defaults to the database that the server already uses on that cluster, or else
+	// to the only database that the cluster declares.
 	Database *string `json:"database,omitempty"`
-	// user of the database; its owner when empty.
+	// user is the database user that the server connects as. Defaults to the owner of the database.
 	User *string `json:"user,omitempty"`
 }
 

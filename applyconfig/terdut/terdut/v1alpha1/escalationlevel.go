@@ -9,12 +9,11 @@ import (
 // EscalationLevelApplyConfiguration represents a declarative configuration of the EscalationLevel type for use
 // with apply.
 //
-// EscalationLevel is one step of a policy.
+// EscalationLevel is one step of an escalation policy.
 type EscalationLevelApplyConfiguration struct {
-	// timeout is the time after which an incident that nobody has acknowledged goes to the
-	// next level.
+	// timeout is how long an incident may remain unacknowledged before it escalates to the next level.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`
-	// targets are paged together, in this order.
+	// targets lists the people who are paged together at this level, in the listed order.
 	Targets []EscalationTargetApplyConfiguration `json:"targets,omitempty"`
 }
 

@@ -11,9 +11,10 @@ import (
 //
 // EscalationTarget is a person to page.
 type EscalationTargetApplyConfiguration struct {
-	// kind is oncall or user.
+	// kind selects whether to page the person who is on call or a specific user.
 	Kind *terdutv1alpha1.TargetKind `json:"kind,omitempty"`
-	// username of a user of the server.
+	// username is the name of the terdut-server user to page. It is required if kind is user, and must not be set
+	// otherwise.
 	Username *string `json:"username,omitempty"`
 }
 

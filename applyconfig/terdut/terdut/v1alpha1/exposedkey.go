@@ -5,13 +5,13 @@ package v1alpha1
 // ExposedKeyApplyConfiguration represents a declarative configuration of the ExposedKey type for use
 // with apply.
 //
-// ExposedKey is a valid key of the operator of which a namespace had a copy.
+// ExposedKey identifies an API key of the operator that is still valid and that was once copied into a namespace.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type ExposedKeyApplyConfiguration struct {
-	// namespace that had a copy.
+	// namespace is the namespace that had a copy of the key.
 	Namespace *string `json:"namespace,omitempty"`
-	// keyID is the server-side ID of the key; 0 where it is not known.
+	// keyID is the ID of the key on the server, or 0 if the ID is not known.
 	KeyID *int64 `json:"keyID,omitempty"`
 }
 

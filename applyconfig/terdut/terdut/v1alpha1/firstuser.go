@@ -5,11 +5,11 @@ package v1alpha1
 // FirstUserApplyConfiguration represents a declarative configuration of the FirstUser type for use
 // with apply.
 //
-// FirstUser is a person.
+// FirstUser describes the first user account to create on a new terdut-server.
 type FirstUserApplyConfiguration struct {
-	// username to sign in with.
+	// username is the name that the user signs in with.
 	Username *string `json:"username,omitempty"`
-	// email of the person.
+	// email is the user's email address.
 	Email *string `json:"email,omitempty"`
 }
 

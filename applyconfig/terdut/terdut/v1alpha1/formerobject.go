@@ -10,22 +10,23 @@ import (
 // FormerObjectApplyConfiguration represents a declarative configuration of the FormerObject type for use
 // with apply.
 //
-// FormerObject is an object in a team that the resource no longer refers to.
+// FormerObject identifies an object on terdut-server in a team that the resource no longer refers to.
 type FormerObjectApplyConfiguration struct {
-	// server is the TerdutServer, as <namespace>/<name>.
+	// server identifies the TerdutServer, as <namespace>/<name>.
 	Server *string `json:"server,omitempty"`
-	// teamID is the server-side ID of the team.
+	// teamID is the ID of the previous team on the server.
 	TeamID *int64 `json:"teamID,omitempty"`
-	// id is the server-side ID of the object.
+	// id is the ID of the object on the server.
 	ID *int64 `json:"id,omitempty"`
 	// createdAt is when the server created the object.
 	CreatedAt *v1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
+	// name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+	// contains the name of its TerdutTeam instead.
 	Name *string `json:"name,omitempty"`
-	// ownerUID is the UID of the resource that wrote this record. A record with
-	// another UID was copied or restored, and is ignored.
+	// ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+	// from another resource, and is ignored.
 	OwnerUID *types.UID `json:"ownerUID,omitempty"`
-	// deleteAfter is when it is deleted. It is set once the object in the new team works.
+	// deleteAfter is when the operator will delete the object. It is set once the object in the new team works.
 	DeleteAfter *v1.Time `json:"deleteAfter,omitempty"`
 }
 

@@ -5,9 +5,9 @@ package v1alpha1
 // LocalRefApplyConfiguration represents a declarative configuration of the LocalRef type for use
 // with apply.
 //
-// LocalRef names an object in the namespace of the resource.
+// LocalRef refers to an object in the same namespace as the resource.
 type LocalRefApplyConfiguration struct {
-	// name of the object, such as payments.
+	// name is the name of the referenced object, such as payments.
 	Name *string `json:"name,omitempty"`
 }
 

@@ -9,21 +9,21 @@ import (
 // PendingCreateApplyConfiguration represents a declarative configuration of the PendingCreate type for use
 // with apply.
 //
-// PendingCreate is a create call whose result was not recorded yet.
+// PendingCreate describes a create request to terdut-server whose result has not been recorded yet.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type PendingCreateApplyConfiguration struct {
-	// ownerUID is the UID of the resource that wrote this intent. One under
-	// another UID was copied or restored and counts for nothing.
+	// ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+	// from another resource, and is ignored.
 	OwnerUID *types.UID `json:"ownerUID,omitempty"`
-	// name that the create call carries. It is never computed again.
+	// name is the name that is sent in the create request. Once stored, it is never recomputed.
 	Name *string `json:"name,omitempty"`
-	// id of the object once the server has answered.
+	// id is the ID of the created object. It is set once the server has responded.
 	ID *int64 `json:"id,omitempty"`
-	// replaces is the ID of the object that the new one takes the place of.
+	// replaces is the ID of the object that the new object replaces.
 	Replaces *int64 `json:"replaces,omitempty"`
-	// rotate is the value of the annotation terdut.ryuvia.com/rotate that the
-	// creation answers; only alert sources have it.
+	// rotate is the value of the terdut.ryuvia.com/rotate annotation that triggered the create request. It is only set
+	// for alert sources.
 	Rotate *string `json:"rotate,omitempty"`
 }
 

@@ -10,21 +10,23 @@ import (
 // RemoteIdentityApplyConfiguration represents a declarative configuration of the RemoteIdentity type for use
 // with apply.
 //
-// RemoteIdentity identifies one object on one server.
+// RemoteIdentity identifies an object on a specific terdut-server.
 type RemoteIdentityApplyConfiguration struct {
-	// server is the TerdutServer, as <namespace>/<name>. Records of version 0.1 lack it.
+	// server identifies the TerdutServer, as <namespace>/<name>. It is missing from entries that operator version 0.1
+	// wrote.
 	Server *string `json:"server,omitempty"`
-	// teamID is the server-side ID of the team that the object belongs to.
+	// teamID is the ID on the server of the team that the object belongs to.
 	TeamID *int64 `json:"teamID,omitempty"`
-	// id is the server-side ID of the object. An escalation policy has that of its team.
+	// id is the ID of the object on the server. For an escalation policy, it is the ID of the team.
 	ID *int64 `json:"id,omitempty"`
-	// createdAt is when the server created the object. Together with the ID it
-	// identifies the object: a server that was restored from a backup reuses IDs.
+	// createdAt is when the server created the object. The ID alone does not identify the object, because a server that
+	// was restored from a backup reuses IDs, so the operator compares both.
 	CreatedAt *v1.Time `json:"createdAt,omitempty"`
-	// name is the object's name as the server last returned it. An escalation policy has none, and records its TerdutTeam.
+	// name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+	// contains the name of its TerdutTeam instead.
 	Name *string `json:"name,omitempty"`
-	// ownerUID is the UID of the resource that wrote this record. A record with
-	// another UID was copied or restored, and is ignored.
+	// ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+	// from another resource, and is ignored.
 	OwnerUID *types.UID `json:"ownerUID,omitempty"`
 	// serverNamespace is the namespace of the TerdutServer.
 	//
@@ -36,15 +38,15 @@ type RemoteIdentityApplyConfiguration struct {
 	ServerName *string `json:"serverName,omitempty"`
 	// serverUID is the UID of the TerdutServer.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	ServerUID *types.UID `json:"serverUID,omitempty"`
-	// askedName is the name in the spec, if the server spells it differently.
+	// askedName is the name from the spec. It is set if the server returned the name with a different spelling.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	AskedName *string `json:"askedName,omitempty"`
-	// adopted is true if the object existed before this resource.
+	// adopted is true if the object already existed on the server before this resource was created.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	Adopted *bool `json:"adopted,omitempty"`
 }
 

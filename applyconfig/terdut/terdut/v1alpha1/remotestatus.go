@@ -9,27 +9,27 @@ import (
 // RemoteStatusApplyConfiguration represents a declarative configuration of the RemoteStatus type for use
 // with apply.
 //
-// RemoteStatus is the status that all kinds on a server share.
+// RemoteStatus contains the status fields that are common to all kinds that manage an object on terdut-server.
 type RemoteStatusApplyConfiguration struct {
-	// conditions are Ready, ReferencesResolved and Synced; CredentialsReady on a
-	// TerdutTeam with a key of its own; Reconciling, Stalled, Paused and Degraded only
-	// while they are True. CannotPage is True if an alert for the team would page nobody.
+	// conditions contains Ready, ReferencesResolved and Synced. A TerdutTeam with its own API key also has
+	// CredentialsReady. Reconciling, Stalled, Paused and Degraded are present only while they are True. CannotPage is
+	// True if an alert for the team would not page anyone.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
-	// observedGeneration is the last generation that was applied to the server; -1
-	// before the first.
+	// observedGeneration is the last generation of the spec that the operator applied to the server. It is -1 until the
+	// first generation has been applied.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
-	// reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-	// was handled.
+	// reconciled is the last value of the terdut.ryuvia.com/reconcile annotation that the operator has handled.
 	Reconciled *string `json:"reconciled,omitempty"`
-	// remote is the object on the server that belongs to this resource.
+	// remote identifies the object on terdut-server that this resource manages.
 	Remote *RemoteIdentityApplyConfiguration `json:"remote,omitempty"`
-	// former are the objects that a change of teamRef has left in other teams. They are
-	// deleted once the object in the new team works. A TerdutTeam keeps the record of a lost
-	// team here, until its replacement has its name.
+	// former lists the objects that remain in previous teams after spec.teamRef was changed. The operator deletes them
+	// once the object in the new team works. A TerdutTeam uses this list differently: if its team disappears from the
+	// server, the operator creates a replacement, and lists the lost team here until the replacement has received its
+	// final name.
 	Former []FormerObjectApplyConfiguration `json:"former,omitempty"`
-	// pendingCreate is a create call whose result was not recorded yet.
+	// pendingCreate describes a create request to the server whose result has not been recorded yet.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	PendingCreate *PendingCreateApplyConfiguration `json:"pendingCreate,omitempty"`
 }
 

@@ -9,16 +9,15 @@ import (
 // RetiringIntegrationApplyConfiguration represents a declarative configuration of the RetiringIntegration type for use
 // with apply.
 //
-// RetiringIntegration is an integration that is deleted later.
+// RetiringIntegration is an integration that a key rotation has replaced, and that is deleted after the grace period.
 type RetiringIntegrationApplyConfiguration struct {
-	// id is its server-side ID.
+	// id is the ID of the replaced integration on the server.
 	ID *int64 `json:"id,omitempty"`
-	// createdAt is when the server created it.
+	// createdAt is when the server created the integration.
 	CreatedAt *v1.Time `json:"createdAt,omitempty"`
-	// deleteAfter is when it is deleted.
+	// deleteAfter is when the operator will delete the integration.
 	DeleteAfter *v1.Time `json:"deleteAfter,omitempty"`
-	// earlier is an integration that was replaced before this one, and is still to be
-	// deleted too.
+	// earlier is an integration that was replaced before this one, and that also still has to be deleted.
 	Earlier *RetiringIntegrationApplyConfiguration `json:"earlier,omitempty"`
 }
 

@@ -9,16 +9,15 @@ import (
 // RetiringKeyApplyConfiguration represents a declarative configuration of the RetiringKey type for use
 // with apply.
 //
-// RetiringKey is an API key that waits to be revoked.
+// RetiringKey is an API key that has been replaced and is waiting to be revoked.
 type RetiringKeyApplyConfiguration struct {
-	// keyID is its server-side ID.
+	// keyID is the ID of the key on the server.
 	KeyID *int64 `json:"keyID,omitempty"`
-	// userID is the server-side ID of the user or service account that it
-	// belongs to.
+	// userID is the ID on the server of the user or service account that owns the key.
 	UserID *int64 `json:"userID,omitempty"`
-	// serviceAccount is true when userID is that of a service account.
+	// serviceAccount is true if userID refers to a service account rather than a user.
 	ServiceAccount *bool `json:"serviceAccount,omitempty"`
-	// revokeAfter is when it is revoked.
+	// revokeAfter is when the operator will revoke the key.
 	RevokeAfter *v1.Time `json:"revokeAfter,omitempty"`
 }
 

@@ -9,16 +9,16 @@ import (
 // RetiringObjectApplyConfiguration represents a declarative configuration of the RetiringObject type for use
 // with apply.
 //
-// RetiringObject is a replaced object on the server that is still to be deleted.
+// RetiringObject is an object on terdut-server that has been replaced and still has to be deleted.
 //
-// Deprecated: only version 0.1 wrote it.
+// Deprecated: only operator version 0.1 wrote it.
 type RetiringObjectApplyConfiguration struct {
-	// id is its server-side ID.
+	// id is the ID of the replaced object on the server.
 	ID *int64 `json:"id,omitempty"`
-	// createdAt is its created_at as the server gave it (RFC 3339).
+	// createdAt is the creation time of the object as the server reported it, in RFC 3339 format.
 	CreatedAt *string `json:"createdAt,omitempty"`
-	// deleteAfter is the time from which on it may be deleted; absent means at
-	// once.
+	// deleteAfter is the earliest time at which the object may be deleted. If it is not set, the object may be deleted
+	// immediately.
 	DeleteAfter *v1.Time `json:"deleteAfter,omitempty"`
 }
 

@@ -5,11 +5,12 @@ package v1alpha1
 // SecretKeyRefApplyConfiguration represents a declarative configuration of the SecretKeyRef type for use
 // with apply.
 //
-// SecretKeyRef names one key of a Secret in the namespace of the resource.
+// SecretKeyRef selects one key of a Secret in the same namespace as the resource.
 type SecretKeyRefApplyConfiguration struct {
-	// name of the Secret, such as terdut-credentials. Empty: the reference is not set.
+	// name is the name of the Secret, such as terdut-credentials. If it is empty, the reference counts as not set.
 	Name *string `json:"name,omitempty"`
-	// key inside the Secret, such as password. The field that has the reference documents the default.
+	// key is the key to read from the Secret, such as password. The default is given in the description of the
+	// enclosing field.
 	Key *string `json:"key,omitempty"`
 }
 

@@ -5,14 +5,14 @@ package v1alpha1
 // ServerBootstrapApplyConfiguration represents a declarative configuration of the ServerBootstrap type for use
 // with apply.
 //
-// ServerBootstrap is for the first start of the server.
+// ServerBootstrap configures the initial setup of a terdut-server.
 type ServerBootstrapApplyConfiguration struct {
-	// adminKeySecretRef is an API key of an administrator, for a server that has users
-	// already, such as one with an existing database. Its key is "key" when empty.
+	// adminKeySecretRef selects the Secret that contains an administrator's API key. Set it if the server already has
+	// users, for example because it uses an existing database. The key within the Secret defaults to "key".
 	AdminKeySecretRef *SecretKeyRefApplyConfiguration `json:"adminKeySecretRef,omitempty"`
-	// firstUser is created after each bootstrap of an empty server, so that somebody can sign in. Name and
-	// password are in the Secret <server>-first-user. A server that has other users
-	// already is left alone.
+	// firstUser is a user that the operator creates whenever it has bootstrapped an empty server, so that someone can
+	// sign in. The username and password are stored in the Secret <server>-first-user. The user is not created if the
+	// server already has other users.
 	FirstUser *FirstUserApplyConfiguration `json:"firstUser,omitempty"`
 }
 

@@ -9,13 +9,14 @@ import (
 // ServerCapabilityApplyConfiguration represents a declarative configuration of the ServerCapability type for use
 // with apply.
 //
-// ServerCapability is an optional part of a terdut-server's API.
+// ServerCapability describes an optional feature of the terdut-server API.
 type ServerCapabilityApplyConfiguration struct {
-	// name of the part.
+	// name is the name of the API feature.
 	Name *string `json:"name,omitempty"`
-	// state is Present, Absent or Unknown.
+	// state shows whether the server supports the feature: Present, Absent or Unknown.
 	State *terdutv1alpha1.CapabilityState `json:"state,omitempty"`
-	// source is how it was found: version (the server said so) or probe.
+	// source shows how the state was determined. It is version if the server listed its capabilities in its version
+	// information, or probe if the operator tested the feature with a request.
 	Source *string `json:"source,omitempty"`
 }
 

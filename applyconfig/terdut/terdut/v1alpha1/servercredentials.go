@@ -9,19 +9,19 @@ import (
 // ServerCredentialsApplyConfiguration represents a declarative configuration of the ServerCredentials type for use
 // with apply.
 //
-// ServerCredentials configures API keys.
+// ServerCredentials configures the operator's API key and the API keys that teams receive.
 type ServerCredentialsApplyConfiguration struct {
-	// mode says which API keys the namespaces of teams get for their own tools; the
-	// operator does not need them. Scoped: a key for each TerdutTeam that reaches only
-	// that team, if the server has service accounts. Mirrored: a copy of the operator's
-	// key, which is an administrator of the whole server. OperatorOnly: none. Auto
-	// (default): Scoped if the server can, else none.
+	// mode determines which API keys teams receive in their namespaces for use in their own tools. The operator does
+	// not need these keys. Scoped gives each TerdutTeam a key that is limited to that team, and requires a server that
+	// supports service accounts. Mirrored gives teams a copy of the operator's key, which can administer the whole
+	// server. OperatorOnly gives teams no key. Auto, the default, uses Scoped if the server supports it, and
+	// OperatorOnly otherwise.
 	Mode *terdutv1alpha1.CredentialsMode `json:"mode,omitempty"`
-	// rotateAfter is the age at which the operator replaces its key. Not set: only when
-	// the annotation terdut.ryuvia.com/rotate changes.
+	// rotateAfter is the age at which the operator replaces its own API key. By default, the key is only rotated when
+	// the terdut.ryuvia.com/rotate annotation changes.
 	RotateAfter *terdutv1alpha1.Duration `json:"rotateAfter,omitempty"`
-	// gracePeriod is how long the previous key stays valid after a rotation. Not set or
-	// 0s: it is revoked at once.
+	// gracePeriod is how long the operator's previous API key remains valid after a rotation. If it is not set or is
+	// 0s, the previous key is revoked immediately.
 	GracePeriod *terdutv1alpha1.Grace `json:"gracePeriod,omitempty"`
 }
 

@@ -9,22 +9,22 @@ import (
 // ServerCredentialsStatusApplyConfiguration represents a declarative configuration of the ServerCredentialsStatus type for use
 // with apply.
 //
-// ServerCredentialsStatus describes the operator's key and its copies, without the key.
+// ServerCredentialsStatus describes the operator's API key and its copies. It never contains the key itself.
 type ServerCredentialsStatusApplyConfiguration struct {
-	// rotated is the last value of the annotation terdut.ryuvia.com/rotate that was handled.
+	// rotated is the last value of the terdut.ryuvia.com/rotate annotation that the operator has handled.
 	Rotated *string `json:"rotated,omitempty"`
-	// retiring is the previous key, which is not revoked yet.
+	// retiring describes the operator's previous API key while it is waiting to be revoked.
 	Retiring *RetiringKeyApplyConfiguration `json:"retiring,omitempty"`
-	// mode is what the namespaces of teams get: Scoped, Mirrored or
-	// OperatorOnly. Empty until the capabilities of the server are known.
+	// mode is the credentials mode that is in effect for teams: Scoped, Mirrored or OperatorOnly. It is empty until the
+	// operator has determined the server's capabilities.
 	Mode *terdutv1alpha1.CredentialsMode `json:"mode,omitempty"`
-	// mirrors counts the namespaces that hold a copy of the operator's key.
+	// mirrors is the number of namespaces that contain a copy of the operator's API key.
 	Mirrors *int32 `json:"mirrors,omitempty"`
-	// mirrorNamespaces are the first 50 of them.
+	// mirrorNamespaces lists the first 50 namespaces that contain a copy of the operator's API key.
 	MirrorNamespaces []string `json:"mirrorNamespaces,omitempty"`
-	// exposed are the namespaces that had a copy of a key that is still valid.
+	// exposed lists the namespaces that once had a copy of an operator key that is still valid.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	Exposed []ExposedKeyApplyConfiguration `json:"exposed,omitempty"`
 }
 

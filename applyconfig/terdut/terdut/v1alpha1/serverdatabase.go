@@ -5,33 +5,32 @@ package v1alpha1
 // ServerDatabaseApplyConfiguration represents a declarative configuration of the ServerDatabase type for use
 // with apply.
 //
-// ServerDatabase names an existing PostgreSQL database.
+// ServerDatabase refers to the existing PostgreSQL database that a terdut-server uses.
 //
-// The rules of the DSN stand here and not on the field: the API server repeats the
-// value of a field that its own rule refuses, and it may have a password in it.
+// The validation rules for the DSN are declared on this type rather than on the field. When a rule on a field fails,
+// the API server includes the field's value in the error, and a rejected DSN may contain a password.
 type ServerDatabaseApplyConfiguration struct {
-	// dsn of the database, without password, such as
-	// postgres://terdut@db:5432/terdut?sslmode=require. Several hosts are separated by
-	// commas.
+	// dsn is the connection URL of the database, such as postgres://terdut@db:5432/terdut?sslmode=require. It must not
+	// contain the password. Separate multiple hosts with commas.
 	DSN *string `json:"dsn,omitempty"`
-	// passwordSecretRef is the password of the DSN's user. Its key is "password" when
-	// empty.
+	// passwordSecretRef selects the Secret that contains the password for the user in dsn. The key defaults to
+	// "password".
 	PasswordSecretRef *SecretKeyRefApplyConfiguration `json:"passwordSecretRef,omitempty"`
-	// postgresClusterRef names a postgresql.acid.zalan.do object in the server's
-	// namespace. Host, user, database and password are read from it.
+	// postgresClusterRef refers to a Zalando cluster (postgresql.acid.zalan.do) in the server's namespace. The operator
+	// derives the host, user, database and password from that cluster.
 	PostgresClusterRef *DatabaseClusterRefApplyConfiguration `json:"postgresClusterRef,omitempty"`
-	// cnpgClusterRef names a Cluster of CloudNativePG in the server's namespace. Host,
-	// user, database and password are read from it.
+	// cnpgClusterRef refers to a CloudNativePG Cluster in the server's namespace. The operator derives the host, user,
+	// database and password from that Cluster.
 	CNPGClusterRef *DatabaseClusterRefApplyConfiguration `json:"cnpgClusterRef,omitempty"`
-	// sslMode of the connection to cnpgClusterRef or postgresClusterRef; require when
-	// not set. A dsn has it in its query.
+	// sslMode is the SSL mode for a connection through cnpgClusterRef or postgresClusterRef. Defaults to require. If
+	// you use dsn, set sslmode in its query string instead.
 	SSLMode *string `json:"sslMode,omitempty"`
-	// caSecretRef is the certificate authority of the database's certificate. Its key is
-	// "ca.crt" when empty. With cnpgClusterRef and sslMode verify-ca or verify-full, the
-	// default is the authority of that Cluster.
+	// caSecretRef selects the Secret that contains the CA certificate for verifying the database's certificate. The key
+	// defaults to "ca.crt". If cnpgClusterRef is set and sslMode is verify-ca or verify-full, it defaults to the CA of
+	// that Cluster.
 	CASecretRef *SecretKeyRefApplyConfiguration `json:"caSecretRef,omitempty"`
-	// restartOnRotation restarts the pods when the database's password changes; true when
-	// not set. With false, the change is a Warning Event and you restart them.
+	// restartOnRotation restarts the server's pods when the database password changes. If it is false, the operator
+	// only records a Warning Event, and you must restart the pods yourself. Defaults to true.
 	RestartOnRotation *bool `json:"restartOnRotation,omitempty"`
 }
 

@@ -5,14 +5,14 @@ package v1alpha1
 // ServerDatabaseStatusApplyConfiguration represents a declarative configuration of the ServerDatabaseStatus type for use
 // with apply.
 //
-// ServerDatabaseStatus describes the database's password, without its value.
+// ServerDatabaseStatus describes the database password of a terdut-server. It never contains the password itself.
 type ServerDatabaseStatusApplyConfiguration struct {
-	// passwordSecretRef is where the pods read the password from.
+	// passwordSecretRef is the Secret key from which the server's pods read the database password.
 	PasswordSecretRef *SecretKeyRefApplyConfiguration `json:"passwordSecretRef,omitempty"`
-	// passwordHMAC is a salted hash that changes with the password.
+	// passwordHMAC is a salted hash of the password, which the operator uses to detect a change.
 	PasswordHMAC *string `json:"passwordHMAC,omitempty"`
-	// outdatedPods started before the last change of the password and need a restart, as
-	// <pod>/<restarts>. Only with restartOnRotation: false.
+	// outdatedPods lists the pods that started before the last password change and need to be restarted. Each entry has
+	// the form <pod>/<restart count>. The list is only used if restartOnRotation is false.
 	OutdatedPods []string `json:"outdatedPods,omitempty"`
 }
 

@@ -9,14 +9,15 @@ import (
 // ServerDeadmanApplyConfiguration represents a declarative configuration of the ServerDeadman type for use
 // with apply.
 //
-// ServerDeadman is the server's own dead man's switch.
+// ServerDeadman configures the server's own dead man's switch, which opens an incident when an expected alert stops
+// arriving.
 type ServerDeadmanApplyConfiguration struct {
-	// matchers of the alert that must keep arriving: label=value pairs separated by
-	// commas, such as alertname=Watchdog.
+	// matchers selects the alert that is expected to keep arriving. It consists of comma-separated label=value pairs,
+	// such as alertname=Watchdog.
 	Matchers *string `json:"matchers,omitempty"`
-	// timeout is the time without a matching alert after which an incident opens.
+	// timeout is how long the server waits for a matching alert before it opens an incident.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`
-	// severity of that incident, such as critical.
+	// severity is the severity of the incident that the dead man's switch opens, such as critical.
 	Severity *string `json:"severity,omitempty"`
 }
 

@@ -9,13 +9,13 @@ import (
 // ServerEnvVarApplyConfiguration represents a declarative configuration of the ServerEnvVar type for use
 // with apply.
 //
-// ServerEnvVar is one more variable of the container's environment.
+// ServerEnvVar is an additional environment variable for the terdut-server container.
 type ServerEnvVarApplyConfiguration struct {
-	// name of the variable, such as HTTPS_PROXY.
+	// name is the name of the variable, such as HTTPS_PROXY.
 	Name *string `json:"name,omitempty"`
-	// value of the variable; $(NAME) is replaced by the variable of that name.
+	// value is the literal value of the variable. $(NAME) expands to the value of the variable NAME.
 	Value *string `json:"value,omitempty"`
-	// valueFrom says where the value is read from.
+	// valueFrom reads the value from another source, for example a Secret or a ConfigMap.
 	ValueFrom *v1.EnvVarSource `json:"valueFrom,omitempty"`
 }
 

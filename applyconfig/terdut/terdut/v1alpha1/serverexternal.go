@@ -5,16 +5,18 @@ package v1alpha1
 // ServerExternalApplyConfiguration represents a declarative configuration of the ServerExternal type for use
 // with apply.
 //
-// ServerExternal is a terdut-server that the operator does not deploy. The operator never
-// bootstraps it: anyone who knows the URL of a new server could become its administrator.
+// ServerExternal describes a terdut-server that the operator does not deploy. The operator never bootstraps an external
+// server. The first caller of a new server becomes its administrator, so anyone who knew the URL could take control of
+// it.
 type ServerExternalApplyConfiguration struct {
-	// url of the server: https, or http to a Service of this cluster by its name
+	// url is the base URL of the server, which must use https unless the host is a Service in this cluster, named as
 	// <service>.<namespace>.svc.
 	URL *string `json:"url,omitempty"`
-	// caSecretRef is the certificate authority of the server's certificate; the
-	// system's when not set. Its key is "ca.crt" when empty.
+	// caSecretRef selects the Secret that contains the CA certificate for verifying the server's certificate. The key
+	// defaults to "ca.crt". If the field is not set, the system's CA certificates are used.
 	CASecretRef *SecretKeyRefApplyConfiguration `json:"caSecretRef,omitempty"`
-	// adminKeySecretRef is an API key of an administrator. Its key is "key" when empty.
+	// adminKeySecretRef selects the Secret that contains an administrator's API key for the server. The key within the
+	// Secret defaults to "key".
 	AdminKeySecretRef *SecretKeyRefApplyConfiguration `json:"adminKeySecretRef,omitempty"`
 }
 

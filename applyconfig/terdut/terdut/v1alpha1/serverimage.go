@@ -9,18 +9,18 @@ import (
 // ServerImageApplyConfiguration represents a declarative configuration of the ServerImage type for use
 // with apply.
 //
-// ServerImage is the image of terdut-server.
+// ServerImage selects the container image of terdut-server.
 type ServerImageApplyConfiguration struct {
-	// repository of the image, without tag, such as registry.example.com/terdut-server;
-	// git.ryuvia.com/niklas/terdut-server when empty.
+	// repository is the image repository without a tag, such as registry.example.com/terdut-server. Defaults to
+	// git.ryuvia.com/niklas/terdut-server.
 	Repository *string `json:"repository,omitempty"`
-	// tag of the image, such as v0.10.2; v0.10.2 when empty.
+	// tag is the image tag, such as v0.10.2. Defaults to v0.10.2.
 	Tag *string `json:"tag,omitempty"`
-	// digest of the image: sha256: and 64 hexadecimal digits, such as
-	// sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef. It takes precedence over the tag.
+	// digest pins the image to a digest, and takes precedence over the tag. It consists of sha256: followed by 64
+	// hexadecimal digits, such as sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef.
 	Digest *string `json:"digest,omitempty"`
-	// pullPolicy is Always, IfNotPresent or Never. When not set, Kubernetes decides:
-	// Always for the tag latest, otherwise IfNotPresent.
+	// pullPolicy is the image pull policy: Always, IfNotPresent or Never. If it is not set, Kubernetes uses Always for
+	// the tag latest, and IfNotPresent otherwise.
 	PullPolicy *terdutv1alpha1.PullPolicy `json:"pullPolicy,omitempty"`
 }
 

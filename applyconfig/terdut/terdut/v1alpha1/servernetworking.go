@@ -5,18 +5,17 @@ package v1alpha1
 // ServerNetworkingApplyConfiguration represents a declarative configuration of the ServerNetworking type for use
 // with apply.
 //
-// ServerNetworking says how the server is reached.
+// ServerNetworking configures the hostname, port and route through which a terdut-server is reached.
 type ServerNetworkingApplyConfiguration struct {
-	// hostname under which people reach the server. The server uses it in links. Empty:
-	// reachable in the cluster only.
+	// hostname is the public hostname of the server, which the server also uses in links. If it is empty, the server is
+	// only reachable from inside the cluster.
 	Hostname *string `json:"hostname,omitempty"`
-	// servicePort is the port of the Service and of the container. Default 8080.
+	// servicePort is the port of both the Service and the container. Defaults to 8080.
 	ServicePort *int32 `json:"servicePort,omitempty"`
-	// gatewayListener is the listener that routes hostname to the server: the name of a
-	// listener of the operator's default Gateway, such as https, or <namespace>/<gateway>,
-	// or <namespace>/<gateway>/<listener>. The HTTPRoute is created after the server is
-	// bootstrapped, because an empty server makes its first caller administrator. Empty:
-	// no HTTPRoute.
+	// gatewayListener is the Gateway listener that routes hostname to the server. Use the name of a listener on the
+	// operator's default Gateway, such as https, or the form <namespace>/<gateway> or <namespace>/<gateway>/<listener>.
+	// If it is empty, no HTTPRoute is created. The operator creates the HTTPRoute only after it has bootstrapped the
+	// server, because the first caller of an empty server becomes its administrator.
 	GatewayListener *string `json:"gatewayListener,omitempty"`
 }
 

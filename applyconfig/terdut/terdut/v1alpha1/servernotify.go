@@ -9,17 +9,20 @@ import (
 // ServerNotifyApplyConfiguration represents a declarative configuration of the ServerNotify type for use
 // with apply.
 //
-// ServerNotify says where pages are sent. The rules of ntfyURL stand here for the same
-// reason as those of the DSN.
+// ServerNotify configures the ntfy server through which terdut-server sends pages.
+//
+// The validation rules for ntfyURL are declared on this type rather than on the field. When a rule on a field fails,
+// the API server includes the field's value in the error, and a rejected URL may contain a password.
 type ServerNotifyApplyConfiguration struct {
-	// ntfyURL is the base URL of the ntfy server.
+	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, nobody is paged.
 	NtfyURL *string `json:"ntfyURL,omitempty"`
-	// fallbackTopic is the ntfy topic, such as oncall-fallback, that is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as oncall-fallback.
 	FallbackTopic *string `json:"fallbackTopic,omitempty"`
-	// repeatEvery is the time between two pages for one open incident.
+	// repeatEvery is the interval between repeated pages for an open incident. If it is not set, the server's own
+	// default applies.
 	RepeatEvery *terdutv1alpha1.Duration `json:"repeatEvery,omitempty"`
-	// tokenSecretRef is the access token for the ntfy server. Its key is "token" when
-	// empty.
+	// tokenSecretRef selects the Secret that contains the access token for the ntfy server. The key defaults to
+	// "token".
 	TokenSecretRef *SecretKeyRefApplyConfiguration `json:"tokenSecretRef,omitempty"`
 }
 

@@ -9,25 +9,26 @@ import (
 // ServerOIDCApplyConfiguration represents a declarative configuration of the ServerOIDC type for use
 // with apply.
 //
-// ServerOIDC is single sign-on.
+// ServerOIDC configures single sign-on with OpenID Connect.
 type ServerOIDCApplyConfiguration struct {
-	// enabled turns single sign-on on. Default false.
+	// enabled turns on single sign-on. It requires issuer, clientID and clientSecretRef. Defaults to false.
 	Enabled *bool `json:"enabled,omitempty"`
-	// issuer is the URL of the identity provider.
+	// issuer is the issuer URL of the identity provider.
 	Issuer *string `json:"issuer,omitempty"`
-	// clientID of the server at the identity provider.
+	// clientID is the server's client ID at the identity provider.
 	ClientID *string `json:"clientID,omitempty"`
-	// clientSecretRef is the client's secret. Its key is "client-secret" when empty.
+	// clientSecretRef selects the Secret that contains the OIDC client secret. The key defaults to "client-secret".
 	ClientSecretRef *SecretKeyRefApplyConfiguration `json:"clientSecretRef,omitempty"`
-	// name on the sign-in button. Default SSO.
+	// name is the name that is shown on the sign-in button. Defaults to SSO.
 	Name *string `json:"name,omitempty"`
-	// scopes to request, separated by spaces. Default "openid profile email".
+	// scopes lists the OIDC scopes to request, separated by spaces. Defaults to "openid profile email".
 	Scopes *string `json:"scopes,omitempty"`
-	// allowedGroups may sign in, such as engineering. Empty: everybody may.
+	// allowedGroups lists the groups whose members may sign in, such as engineering. If it is empty, everyone may sign
+	// in.
 	AllowedGroups []string `json:"allowedGroups,omitempty"`
-	// adminGroup is the group of the administrators of the server.
+	// adminGroup is the identity provider group whose members are administrators of the server.
 	AdminGroup *string `json:"adminGroup,omitempty"`
-	// sessionMaxAge is how long a session lasts. Default 12h.
+	// sessionMaxAge is how long a session lasts. Defaults to 12h.
 	SessionMaxAge *terdutv1alpha1.Duration `json:"sessionMaxAge,omitempty"`
 }
 

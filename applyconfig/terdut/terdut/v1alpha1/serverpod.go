@@ -10,44 +10,44 @@ import (
 // ServerPodApplyConfiguration represents a declarative configuration of the ServerPod type for use
 // with apply.
 //
-// ServerPod configures the server's pod. Other fields can be added to the Deployment
-// by another field manager: the operator leaves alone what it does not set.
+// ServerPod configures the pod of a terdut-server. To set other fields, add them to the Deployment with a different
+// field manager. The operator does not change fields that it does not set.
 type ServerPodApplyConfiguration struct {
-	// resources of the container, in place of the default: requests of 50m CPU
-	// and 64Mi memory, no limits. An empty object means none at all.
+	// resources sets the requests and limits of the container, and completely replaces the default. The default
+	// requests 50m CPU and 64Mi memory, and has no limits. An empty object removes all requests and limits.
 	Resources *ServerResourcesApplyConfiguration `json:"resources,omitempty"`
-	// imagePullSecrets in the server's namespace.
+	// imagePullSecrets lists the Secrets in the server's namespace that are used to pull the image.
 	ImagePullSecrets []LocalRefApplyConfiguration `json:"imagePullSecrets,omitempty"`
-	// nodeSelector is the labels that the pod's node must have.
+	// nodeSelector lists the labels that a node must have to run the server's pod.
 	NodeSelector map[string]terdutv1alpha1.LabelValue `json:"nodeSelector,omitempty"`
-	// tolerations of the pod.
+	// tolerations allow the server's pod to run on nodes with matching taints.
 	Tolerations []v1.Toleration `json:"tolerations,omitempty"`
-	// affinity of the pod.
+	// affinity sets the scheduling affinity of the server's pod.
 	Affinity *v1.Affinity `json:"affinity,omitempty"`
-	// topologySpreadConstraints of the pod. One without a labelSelector counts
-	// no pods.
+	// topologySpreadConstraints controls how the server's pods are spread across the cluster. A constraint without a
+	// labelSelector does not match any pods.
 	TopologySpreadConstraints []v1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
-	// priorityClassName of the pod, such as high-priority; the cluster's default when empty.
+	// priorityClassName is the PriorityClass of the server's pod, such as high-priority. Defaults to the cluster's
+	// default priority.
 	PriorityClassName *string `json:"priorityClassName,omitempty"`
-	// podLabels are added to the pod.
+	// podLabels are additional labels for the server's pod.
 	PodLabels map[string]terdutv1alpha1.LabelValue `json:"podLabels,omitempty"`
-	// podAnnotations are added to the pod.
+	// podAnnotations are additional annotations for the server's pod.
 	PodAnnotations map[string]terdutv1alpha1.AnnotationValue `json:"podAnnotations,omitempty"`
-	// args of the container, in place of those of the image; $(NAME) is replaced by the
-	// environment variable of that name.
+	// args replaces the default arguments of the image. $(NAME) expands to the value of the environment variable NAME.
 	Args []string `json:"args,omitempty"`
-	// extraEnv are more environment variables of the container. They follow those that
-	// the operator sets, and replace those of the same name.
+	// extraEnv lists additional environment variables for the container. They are added after the variables that the
+	// operator sets, and replace any of those with the same name.
 	ExtraEnv []ServerEnvVarApplyConfiguration `json:"extraEnv,omitempty"`
-	// extraVolumes of the pod.
+	// extraVolumes lists additional volumes for the server's pod. Use extraVolumeMounts to mount them.
 	ExtraVolumes []ServerVolumeApplyConfiguration `json:"extraVolumes,omitempty"`
-	// extraVolumeMounts mount extraVolumes into the container.
+	// extraVolumeMounts mounts volumes from extraVolumes into the container.
 	ExtraVolumeMounts []ServerVolumeMountApplyConfiguration `json:"extraVolumeMounts,omitempty"`
-	// podSecurityContext replaces the pod's security context. The default complies
-	// with the Pod Security Standard restricted and runs as user 65532.
+	// podSecurityContext replaces the pod's default security context. The default complies with the restricted Pod
+	// Security Standard and runs as user 65532.
 	PodSecurityContext *v1.PodSecurityContext `json:"podSecurityContext,omitempty"`
-	// containerSecurityContext replaces the container's security context. The default
-	// complies with the Pod Security Standard restricted and has a read-only root.
+	// containerSecurityContext replaces the container's default security context. The default complies with the
+	// restricted Pod Security Standard and makes the root filesystem read-only.
 	ContainerSecurityContext *v1.SecurityContext `json:"containerSecurityContext,omitempty"`
 }
 

@@ -5,12 +5,12 @@ package v1alpha1
 // ServerRefApplyConfiguration represents a declarative configuration of the ServerRef type for use
 // with apply.
 //
-// ServerRef names a TerdutServer.
+// ServerRef refers to a TerdutServer.
 type ServerRefApplyConfiguration struct {
-	// name of the TerdutServer, such as terdut.
+	// name is the name of the TerdutServer, such as terdut.
 	Name *string `json:"name,omitempty"`
-	// namespace of the TerdutServer, such as oncall; the team's own when empty. Another one must be
-	// permitted by allowedTeams of that server.
+	// namespace is the namespace of the TerdutServer, such as oncall. Defaults to the namespace of the TerdutTeam. A
+	// server in another namespace must permit the team's namespace in its allowedTeams field.
 	Namespace *string `json:"namespace,omitempty"`
 }
 

@@ -9,12 +9,12 @@ import (
 // ServerResourcesApplyConfiguration represents a declarative configuration of the ServerResources type for use
 // with apply.
 //
-// ServerResources are compute resources.
+// ServerResources contains the resource requests and limits of the terdut-server container.
 type ServerResourcesApplyConfiguration struct {
-	// limits that the container may not exceed.
+	// limits are the maximum amounts of resources that the container may use.
 	Limits *v1.ResourceList `json:"limits,omitempty"`
-	// requests are reserved for the container; equal to the limits where only these
-	// are set.
+	// requests are the amounts of resources that are reserved for the container. If a resource has a limit but no
+	// request, the request defaults to the limit.
 	Requests *v1.ResourceList `json:"requests,omitempty"`
 }
 

@@ -9,13 +9,13 @@ import (
 // ServerSweeperApplyConfiguration represents a declarative configuration of the ServerSweeper type for use
 // with apply.
 //
-// ServerSweeper resolves and archives old alerts.
+// ServerSweeper configures when terdut-server resolves stale alerts and archives old ones.
 type ServerSweeperApplyConfiguration struct {
-	// staleAfter is the time after which an alert that was not repeated is resolved. The
-	// server's default when not set.
+	// staleAfter is how long the server waits for an alert to be sent again before it considers the alert resolved. If
+	// it is not set, the server's own default applies.
 	StaleAfter *terdutv1alpha1.Duration `json:"staleAfter,omitempty"`
-	// archiveAfter is the time after which a resolved alert is archived. The server's
-	// default when not set.
+	// archiveAfter is how long the server waits before it archives a resolved alert. If it is not set, the server's own
+	// default applies.
 	ArchiveAfter *terdutv1alpha1.Duration `json:"archiveAfter,omitempty"`
 }
 

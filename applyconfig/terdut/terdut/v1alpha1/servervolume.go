@@ -9,21 +9,21 @@ import (
 // ServerVolumeApplyConfiguration represents a declarative configuration of the ServerVolume type for use
 // with apply.
 //
-// ServerVolume is one more volume of the pod.
+// ServerVolume is an additional volume for the terdut-server pod.
 type ServerVolumeApplyConfiguration struct {
-	// name of the volume, such as certificates.
+	// name is the name of the volume, such as certificates.
 	Name *string `json:"name,omitempty"`
-	// configMap in the server's namespace.
+	// configMap populates the volume from a ConfigMap in the server's namespace.
 	ConfigMap *v1.ConfigMapVolumeSource `json:"configMap,omitempty"`
-	// secret in the server's namespace.
+	// secret populates the volume from a Secret in the server's namespace.
 	Secret *v1.SecretVolumeSource `json:"secret,omitempty"`
-	// emptyDir lives as long as the pod.
+	// emptyDir is a temporary directory that is deleted together with the pod.
 	EmptyDir *v1.EmptyDirVolumeSource `json:"emptyDir,omitempty"`
-	// persistentVolumeClaim in the server's namespace.
+	// persistentVolumeClaim uses a PersistentVolumeClaim in the server's namespace.
 	PersistentVolumeClaim *v1.PersistentVolumeClaimVolumeSource `json:"persistentVolumeClaim,omitempty"`
-	// projected puts several sources into one directory.
+	// projected combines several volume sources in one directory.
 	Projected *v1.ProjectedVolumeSource `json:"projected,omitempty"`
-	// csi is an ephemeral volume of a storage driver.
+	// csi is an ephemeral volume that a CSI driver provides.
 	CSI *v1.CSIVolumeSource `json:"csi,omitempty"`
 }
 

@@ -5,18 +5,18 @@ package v1alpha1
 // ServerVolumeMountApplyConfiguration represents a declarative configuration of the ServerVolumeMount type for use
 // with apply.
 //
-// ServerVolumeMount mounts one of extraVolumes into the container.
+// ServerVolumeMount mounts a volume from extraVolumes into the terdut-server container.
 type ServerVolumeMountApplyConfiguration struct {
-	// name of the volume, such as certificates.
+	// name is the name of a volume in extraVolumes, such as certificates.
 	Name *string `json:"name,omitempty"`
-	// mountPath in the container, such as /etc/certificates. /tmp is writable already.
+	// mountPath is where the volume is mounted in the container, such as /etc/certificates. It cannot be /tmp, which is
+	// already a writable volume.
 	MountPath *string `json:"mountPath,omitempty"`
-	// subPath inside of the volume.
+	// subPath is the path within the volume to mount. Defaults to the root of the volume.
 	SubPath *string `json:"subPath,omitempty"`
-	// subPathExpr is a subPath in which $(NAME) is replaced by a variable of
-	// the container.
+	// subPathExpr is like subPath, but $(NAME) expands to the value of the container's environment variable NAME.
 	SubPathExpr *string `json:"subPathExpr,omitempty"`
-	// readOnly forbids writing. Default false.
+	// readOnly mounts the volume read-only. Defaults to false.
 	ReadOnly *bool `json:"readOnly,omitempty"`
 }
 

@@ -5,15 +5,15 @@ package v1alpha1
 // TeamCredentialsApplyConfiguration represents a declarative configuration of the TeamCredentials type for use
 // with apply.
 //
-// TeamCredentials describes the API key of a team, without its value.
+// TeamCredentials describes the API key of a team. It never contains the key itself.
 type TeamCredentialsApplyConfiguration struct {
-	// secretName is the Secret with the key, in the namespace of the TerdutTeam.
+	// secretName is the name of the Secret that contains the key, in the namespace of the TerdutTeam.
 	SecretName *string `json:"secretName,omitempty"`
 	// account is the name of the service account that the key belongs to.
 	Account *string `json:"account,omitempty"`
-	// accountID is its server-side ID.
+	// accountID is the ID of the team's service account on the server.
 	AccountID *int64 `json:"accountID,omitempty"`
-	// keyID is the server-side ID of the key.
+	// keyID is the ID of the key on the server.
 	KeyID *int64 `json:"keyID,omitempty"`
 }
 

@@ -5,11 +5,11 @@ package v1alpha1
 // TeamOIDCApplyConfiguration represents a declarative configuration of the TeamOIDC type for use
 // with apply.
 //
-// TeamOIDC maps groups of the identity provider to a team.
+// TeamOIDC maps groups of the identity provider to the members and owners of a team.
 type TeamOIDCApplyConfiguration struct {
-	// memberGroup is the group of the team's members.
+	// memberGroup is the identity provider group whose users are members of the team.
 	MemberGroup *string `json:"memberGroup,omitempty"`
-	// ownerGroup is the group of the team's owners.
+	// ownerGroup is the identity provider group whose users are owners of the team.
 	OwnerGroup *string `json:"ownerGroup,omitempty"`
 }
 

@@ -14,19 +14,19 @@ import (
 // TerdutAlertSourceApplyConfiguration represents a declarative configuration of the TerdutAlertSource type for use
 // with apply.
 //
-// TerdutAlertSource is an integration of a team: a webhook that alerts are sent to. The
-// server shows its URL and key only once; the operator keeps them in the Secret
-// <name>-terdut-webhook, or in webhookSecretName.
+// TerdutAlertSource is a webhook through which a team receives alerts. terdut-server calls it an integration. The
+// server reveals the webhook's URL and key only once, so the operator stores them in the Secret <name>-terdut-webhook,
+// or in the Secret named by webhookSecretName.
 //
-// The annotation terdut.ryuvia.com/rotate creates a new integration with a new key, and
-// so does the loss of that Secret. The old key works for rotationGrace: until then,
-// whatever sends alerts must have read the Secret again.
+// If you change the terdut.ryuvia.com/rotate annotation, or if that Secret is lost, the operator creates a new
+// integration with a new key. The old key remains valid for rotationGrace. Every sender of alerts must reload the
+// Secret within that time.
 type TerdutAlertSourceApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec is the desired state.
+	// spec is the desired state of the alert source.
 	Spec *TerdutAlertSourceSpecApplyConfiguration `json:"spec,omitempty"`
-	// status is the observed state.
+	// status is the state of the alert source as last observed by the operator.
 	Status *TerdutAlertSourceStatusApplyConfiguration `json:"status,omitempty"`
 }
 

@@ -11,25 +11,28 @@ import (
 //
 // TerdutAlertSourceSpec is the desired state of a TerdutAlertSource.
 type TerdutAlertSourceSpecApplyConfiguration struct {
-	// teamRef names the TerdutTeam that is paged. Another team gets an integration with a
-	// new key, and the old key works for rotationGrace after that.
+	// teamRef names the TerdutTeam that receives the alerts. Changing it creates an integration with a new key in the
+	// new team. The old key then remains valid for rotationGrace.
 	TeamRef *LocalRefApplyConfiguration `json:"teamRef,omitempty"`
-	// kind of software that sends the alerts. A change creates a new key.
+	// kind is the type of software that sends the alerts. Changing it creates a new key.
 	Kind *terdutv1alpha1.AlertSourceKind `json:"kind,omitempty"`
-	// name of the integration, such as alertmanager, unique in its team. A change keeps the key.
+	// name is the name of the integration on the server, such as alertmanager. It must be unique within the team.
+	// Changing it renames the integration and keeps the key.
 	Name *string `json:"name,omitempty"`
-	// deletionPolicy is what happens to the integration and its Secret when this
-	// TerdutAlertSource is deleted: Delete (default) deletes both, Orphan keeps both.
+	// deletionPolicy determines what happens to the integration and its Secret when this TerdutAlertSource is deleted.
+	// Delete removes both, and Orphan keeps both. Defaults to Delete.
 	DeletionPolicy *terdutv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
-	// existingKeySecretRef is a Secret with url and key of an existing integration of this
-	// name. The server shows a key only once, so an existing integration cannot be adopted
-	// without it. A key that the server rejects is not adopted. It may be removed after the adoption.
+	// existingKeySecretRef adopts an existing integration that has the same name. It refers to a Secret that contains
+	// the integration's url and key. The server reveals a key only once, so the operator cannot adopt an integration
+	// without this Secret. The integration is not adopted if the server rejects the key. You can remove the field after
+	// the adoption.
 	ExistingKeySecretRef *LocalRefApplyConfiguration `json:"existingKeySecretRef,omitempty"`
-	// webhookSecretName is the Secret that url, key and internalURL are written to, such as alert-webhook;
-	// <name>-terdut-webhook when empty. A change moves them there and keeps the key.
+	// webhookSecretName is the name of the Secret to which the operator writes url, key and internalURL, such as
+	// alert-webhook. Changing it moves these values to the new Secret and keeps the key. Defaults to
+	// <name>-terdut-webhook, where <name> is the name of this resource.
 	WebhookSecretName *string `json:"webhookSecretName,omitempty"`
-	// rotationGrace is how long the previous key works after a rotation; 1h when not set.
-	// 0s revokes it at once, as after a leak. A change applies to the next rotation.
+	// rotationGrace is how long the previous key remains valid after a rotation. Set it to 0s to revoke the previous
+	// key immediately, for example after a leak. A change applies from the next rotation. Defaults to 1h.
 	RotationGrace *terdutv1alpha1.Grace `json:"rotationGrace,omitempty"`
 }
 

@@ -12,16 +12,16 @@ import (
 // TerdutAlertSourceStatus is the observed state of a TerdutAlertSource.
 type TerdutAlertSourceStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
-	// integrationID is the server-side ID of the integration.
+	// integrationID is the ID of the integration on the server.
 	IntegrationID *int64 `json:"integrationID,omitempty"`
-	// webhookURLSecretRef is the Secret with url, key and internalURL.
+	// webhookURLSecretRef refers to the Secret that contains the webhook's url, key and internalURL.
 	WebhookURLSecretRef *LocalRefApplyConfiguration `json:"webhookURLSecretRef,omitempty"`
-	// rotated is the last value of the annotation terdut.ryuvia.com/rotate that was handled.
+	// rotated is the last value of the terdut.ryuvia.com/rotate annotation that the operator has handled.
 	Rotated *string `json:"rotated,omitempty"`
-	// retiring is the previous integration, whose key still works: an object with id,
-	// createdAt and deleteAfter. It has no schema, because version 0.1 stored a list here.
+	// retiring describes the previous integration, whose key is still valid after a rotation. It is an object with the
+	// fields id, createdAt and deleteAfter. It has no schema, because operator version 0.1 stored a list in this field.
 	Retiring *RetiringIntegrationApplyConfiguration `json:"retiring,omitempty"`
-	// testAlert is what the server says about the last test alert of the Application that has this source.
+	// testAlert shows how the server handled the last test alert of the Application that owns this alert source.
 	TestAlert *TestAlertStatusApplyConfiguration `json:"testAlert,omitempty"`
 }
 

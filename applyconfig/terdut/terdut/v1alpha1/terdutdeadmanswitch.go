@@ -14,17 +14,17 @@ import (
 // TerdutDeadmanSwitchApplyConfiguration represents a declarative configuration of the TerdutDeadmanSwitch type for use
 // with apply.
 //
-// TerdutDeadmanSwitch is a dead man's switch of a team: it opens an incident when no
-// matching alert arrives for longer than its timeout.
+// TerdutDeadmanSwitch is a dead man's switch for a team. It opens an incident when no matching alert has arrived for
+// longer than its timeout.
 //
-// The server can not change a switch, only create and delete it: after a change of the
-// spec the switch is created anew, and its timer starts again.
+// terdut-server can create and delete switches, but cannot update them. When you change the spec, the operator
+// therefore recreates the switch, which restarts its timer.
 type TerdutDeadmanSwitchApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec is the desired state.
+	// spec is the desired state of the dead man's switch.
 	Spec *TerdutDeadmanSwitchSpecApplyConfiguration `json:"spec,omitempty"`
-	// status is the observed state.
+	// status is the state of the dead man's switch as last observed by the operator.
 	Status *TerdutDeadmanSwitchStatusApplyConfiguration `json:"status,omitempty"`
 }
 

@@ -11,20 +11,21 @@ import (
 //
 // TerdutDeadmanSwitchSpec is the desired state of a TerdutDeadmanSwitch.
 type TerdutDeadmanSwitchSpecApplyConfiguration struct {
-	// teamRef names the TerdutTeam that is paged.
-	// A change creates the switch in the new team, and then deletes the old one.
+	// teamRef names the TerdutTeam that is paged. Changing it creates the switch in the new team, and then deletes the
+	// switch in the old team.
 	TeamRef *LocalRefApplyConfiguration `json:"teamRef,omitempty"`
-	// name of the switch, such as prod-watchdog, unique in its team.
+	// name is the name of the switch on the server, such as prod-watchdog. It must be unique within the team.
 	Name *string `json:"name,omitempty"`
-	// matcher of the alert that must keep arriving: label=value pairs separated by commas,
-	// such as alertname=Watchdog,cluster=prod. Quotes that a value does not need are not sent to the server.
+	// matcher selects the alert that is expected to keep arriving, using comma-separated label=value pairs, such as
+	// alertname=Watchdog,cluster=prod. Unnecessary quotes around a value are removed before the matcher is sent to the
+	// server.
 	Matcher *string `json:"matcher,omitempty"`
-	// timeout is the time without a matching alert after which an incident opens.
+	// timeout is how long the server waits for a matching alert before it opens an incident.
 	Timeout *terdutv1alpha1.Duration `json:"timeout,omitempty"`
-	// severity of that incident, such as critical.
+	// severity is the severity of the incident that the switch opens, such as critical.
 	Severity *string `json:"severity,omitempty"`
-	// deletionPolicy is what happens to the switch on the server when this
-	// TerdutDeadmanSwitch is deleted: Delete (default) deletes it, Orphan keeps it.
+	// deletionPolicy determines what happens to the switch on the server when this TerdutDeadmanSwitch is deleted.
+	// Delete removes the switch, and Orphan keeps it. Defaults to Delete.
 	DeletionPolicy *terdutv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 

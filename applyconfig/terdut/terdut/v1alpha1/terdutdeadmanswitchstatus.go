@@ -12,14 +12,14 @@ import (
 // TerdutDeadmanSwitchStatus is the observed state of a TerdutDeadmanSwitch.
 type TerdutDeadmanSwitchStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
-	// switchID is the server-side ID of the switch.
+	// switchID is the ID of the switch on the server.
 	SwitchID *int64 `json:"switchID,omitempty"`
-	// applied is what was sent to the server to create the switch. Another spelling of
-	// its values replaces no switch.
+	// applied contains the values that the operator sent to the server when it created the switch. The operator uses
+	// them to avoid recreating the switch when the server returns the same values in a different format.
 	Applied *AppliedSwitchApplyConfiguration `json:"applied,omitempty"`
-	// retiring are replaced objects on the server that are still to be deleted.
+	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	Retiring []RetiringObjectApplyConfiguration `json:"retiring,omitempty"`
 }
 

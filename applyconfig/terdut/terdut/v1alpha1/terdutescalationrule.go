@@ -14,15 +14,14 @@ import (
 // TerdutEscalationRuleApplyConfiguration represents a declarative configuration of the TerdutEscalationRule type for use
 // with apply.
 //
-// TerdutEscalationRule is the escalation policy of a team: who is paged, in
-// which order, how often. A team has one policy; a second rule for the same
-// team waits until the first is deleted.
+// TerdutEscalationRule is the escalation policy of a team. It defines who is paged, in which order, and how often. A
+// team can have only one policy, so a second rule for the same team waits until the first rule is deleted.
 type TerdutEscalationRuleApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec is the desired state.
+	// spec is the desired state of the escalation policy.
 	Spec *TerdutEscalationRuleSpecApplyConfiguration `json:"spec,omitempty"`
-	// status is the observed state.
+	// status is the state of the escalation policy as last observed by the operator.
 	Status *TerdutEscalationRuleStatusApplyConfiguration `json:"status,omitempty"`
 }
 

@@ -11,18 +11,18 @@ import (
 //
 // TerdutEscalationRuleSpec is the desired state of a TerdutEscalationRule.
 type TerdutEscalationRuleSpecApplyConfiguration struct {
-	// teamRef names the TerdutTeam whose policy this is. A change sets the policy of the
-	// new team, and then clears that of the old one.
+	// teamRef names the TerdutTeam that the policy applies to. Changing it sets the policy of the new team, and then
+	// clears the policy of the old team.
 	TeamRef *LocalRefApplyConfiguration `json:"teamRef,omitempty"`
-	// repeatCount is how often the levels are repeated after the last one. Default 0.
+	// repeatCount is how many times the levels are repeated after the last level has been paged. Defaults to 0.
 	RepeatCount *int32 `json:"repeatCount,omitempty"`
-	// fallbackTopic is the ntfy topic, such as payments-fallback, that is paged when nobody else can be reached.
+	// fallbackTopic is the ntfy topic that is paged when nobody else can be reached, such as payments-fallback.
 	FallbackTopic *string `json:"fallbackTopic,omitempty"`
-	// levels are paged in this order.
+	// levels lists the escalation steps in the order in which they are paged.
 	Levels []EscalationLevelApplyConfiguration `json:"levels,omitempty"`
-	// deletionPolicy is what happens to the policy on the server when this
-	// TerdutEscalationRule is deleted: Delete (default) clears it, or applies the next rule
-	// that waits for the team; Orphan keeps it.
+	// deletionPolicy determines what happens to the policy on the server when this TerdutEscalationRule is deleted.
+	// Delete clears the policy, or replaces it if another rule is waiting for the same team. Orphan keeps the policy.
+	// Defaults to Delete.
 	DeletionPolicy *terdutv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 

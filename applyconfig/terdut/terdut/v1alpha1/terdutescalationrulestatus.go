@@ -12,9 +12,9 @@ import (
 // TerdutEscalationRuleStatus is the observed state of a TerdutEscalationRule.
 type TerdutEscalationRuleStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
-	// retiring are replaced objects on the server that are still to be deleted.
+	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	Retiring []RetiringObjectApplyConfiguration `json:"retiring,omitempty"`
 }
 

@@ -14,14 +14,14 @@ import (
 // TerdutServerApplyConfiguration represents a declarative configuration of the TerdutServer type for use
 // with apply.
 //
-// TerdutServer is one installation of terdut-server: Deployment, Service, database
-// connection, the operator's API key, and which namespaces may have teams on it.
+// TerdutServer is an installation of terdut-server, the on-call server. It covers the Deployment, the Service, the
+// database connection and the operator's API key, and defines which namespaces may create teams on the server.
 type TerdutServerApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec is the desired state.
+	// spec is the desired state of the server.
 	Spec *TerdutServerSpecApplyConfiguration `json:"spec,omitempty"`
-	// status is the observed state.
+	// status is the state of the server as last observed by the operator.
 	Status *TerdutServerStatusApplyConfiguration `json:"status,omitempty"`
 }
 

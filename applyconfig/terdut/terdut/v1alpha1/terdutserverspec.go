@@ -12,39 +12,41 @@ import (
 //
 // TerdutServerSpec is the desired state of a TerdutServer.
 type TerdutServerSpecApplyConfiguration struct {
-	// external is a terdut-server that is installed elsewhere. Teams and everything on
-	// them work as on any other server.
+	// external connects the operator to a terdut-server that is installed elsewhere, instead of deploying one. Teams,
+	// escalation rules, dead man's switches and alert sources work the same way as on any other server.
 	External *ServerExternalApplyConfiguration `json:"external,omitempty"`
-	// image of terdut-server.
+	// image selects the container image of terdut-server.
 	Image *ServerImageApplyConfiguration `json:"image,omitempty"`
-	// replicas of the Deployment; 1 when not set, 0 stops the server. terdut-server is
-	// not tested with more than one.
+	// replicas is the desired number of server pods. Setting it to 0 stops the server. terdut-server has not been
+	// tested with more than one pod. Defaults to 1.
 	Replicas                    *int32 `json:"replicas,omitempty"`
 	ServerPodApplyConfiguration `json:""`
-	// takeOver set to Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
-	// have the name of this TerdutServer. When not set, such objects are a NameConflict.
-	// It may be removed after the adoption.
+	// takeOver, when set to Helm, adopts the Deployment, Service and HTTPRoute of an existing Helm release if they have
+	// the same name as this TerdutServer. If it is not set, the operator reports a NameConflict for such objects. You
+	// can remove the field after the adoption.
 	TakeOver *terdutv1alpha1.TakeOver `json:"takeOver,omitempty"`
-	// networking says how the server is reached.
+	// networking configures the hostname, port and route through which the server is reached.
 	Networking *ServerNetworkingApplyConfiguration `json:"networking,omitempty"`
-	// database is an existing PostgreSQL database. Required unless external is set.
+	// database is the existing PostgreSQL database that the server uses. It is required unless external is set.
 	Database *ServerDatabaseApplyConfiguration `json:"database,omitempty"`
-	// sweeper resolves and archives old alerts.
+	// sweeper configures when the server resolves stale alerts and archives old ones.
 	Sweeper *ServerSweeperApplyConfiguration `json:"sweeper,omitempty"`
-	// deadman is the server's own dead man's switch.
+	// deadman configures the server's own dead man's switch, which opens an incident when an expected alert stops
+	// arriving.
 	Deadman *ServerDeadmanApplyConfiguration `json:"deadman,omitempty"`
-	// notify says where pages are sent.
+	// notify configures the ntfy server through which pages are sent.
 	Notify *ServerNotifyApplyConfiguration `json:"notify,omitempty"`
-	// oidc is single sign-on.
+	// oidc configures single sign-on with OpenID Connect.
 	OIDC *ServerOIDCApplyConfiguration `json:"oidc,omitempty"`
-	// passwordLogin allows people to sign in with a password. Default true.
+	// passwordLogin allows users to sign in with a password. Defaults to true.
 	PasswordLogin *bool `json:"passwordLogin,omitempty"`
-	// bootstrap is for the first start of the server.
+	// bootstrap configures the initial setup of the server: how the operator gets its first API key, and which user is
+	// created first.
 	Bootstrap *ServerBootstrapApplyConfiguration `json:"bootstrap,omitempty"`
-	// credentials configures API keys: the operator's, and those of teams.
+	// credentials configures the rotation of the operator's API key, and which API keys teams receive.
 	Credentials *ServerCredentialsApplyConfiguration `json:"credentials,omitempty"`
-	// allowedTeams says which other namespaces may have TerdutTeams on this server.
-	// The server's own namespace always may.
+	// allowedTeams defines which other namespaces may create TerdutTeams on this server. The server's own namespace is
+	// always allowed. By default, no other namespace is.
 	AllowedTeams *AllowedTeamsApplyConfiguration `json:"allowedTeams,omitempty"`
 }
 

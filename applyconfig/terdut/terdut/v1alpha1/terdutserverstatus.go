@@ -11,33 +11,33 @@ import (
 //
 // TerdutServerStatus is the observed state of a TerdutServer.
 type TerdutServerStatusApplyConfiguration struct {
-	// conditions are Ready, DatabaseReady, Available and Bootstrapped; RouteReady with a
-	// gatewayListener; Reconciling, Stalled, Paused and Degraded only while they are True.
+	// conditions contains Ready, DatabaseReady, Available and Bootstrapped. RouteReady is present if gatewayListener is
+	// set. Reconciling, Stalled, Paused and Degraded are present only while they are True.
 	Conditions []v1.ConditionApplyConfiguration `json:"conditions,omitempty"`
-	// observedGeneration is the last generation that was applied; -1 before the first.
+	// observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+	// generation has been applied.
 	ObservedGeneration *int64 `json:"observedGeneration,omitempty"`
-	// reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-	// was handled.
+	// reconciled is the last value of the terdut.ryuvia.com/reconcile annotation that the operator has handled.
 	Reconciled *string `json:"reconciled,omitempty"`
-	// serviceName is the Service of the server.
+	// serviceName is the name of the server's Service. It is empty for an external server.
 	ServiceName *string `json:"serviceName,omitempty"`
-	// operatorCredentialsSecretRef is the Secret with the operator's API key.
+	// operatorCredentialsSecretRef refers to the Secret that contains the operator's API key for this server.
 	OperatorCredentialsSecretRef *LocalRefApplyConfiguration `json:"operatorCredentialsSecretRef,omitempty"`
-	// url is the address of the server for people.
+	// url is the address at which users reach the server.
 	URL *string `json:"url,omitempty"`
-	// image that the server's pods run.
+	// image is the container image in the server's Deployment. It is empty for an external server.
 	Image *string `json:"image,omitempty"`
 	// attachedTeams is the number of TerdutTeams that have a team on this server.
 	AttachedTeams *int32 `json:"attachedTeams,omitempty"`
-	// database describes the password of the database.
+	// database describes where the database password is stored, and which pods still use an old password.
 	Database *ServerDatabaseStatusApplyConfiguration `json:"database,omitempty"`
-	// credentials describes the operator's key and its copies.
+	// credentials describes the operator's API key and its copies in the namespaces of teams.
 	Credentials *ServerCredentialsStatusApplyConfiguration `json:"credentials,omitempty"`
-	// capabilities are the optional parts of the server's API that the operator has tried.
+	// capabilities lists the optional API features that the operator has checked, and whether the server supports them.
 	Capabilities []ServerCapabilityApplyConfiguration `json:"capabilities,omitempty"`
-	// children are the objects that were created for this server.
+	// children lists the Kubernetes objects that the operator created for this server.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	Children []ChildRecordApplyConfiguration `json:"children,omitempty"`
 }
 

@@ -14,14 +14,14 @@ import (
 // TerdutTeamApplyConfiguration represents a declarative configuration of the TerdutTeam type for use
 // with apply.
 //
-// TerdutTeam is one team on a TerdutServer. The server may be in another namespace if
-// its allowedTeams permit that.
+// TerdutTeam is a team on a TerdutServer. The TerdutServer may be in another namespace, provided that its allowedTeams
+// field permits the namespace of the TerdutTeam.
 type TerdutTeamApplyConfiguration struct {
 	v1.TypeMetaApplyConfiguration    `json:""`
 	*v1.ObjectMetaApplyConfiguration `json:"metadata,omitempty"`
-	// spec is the desired state.
+	// spec is the desired state of the team.
 	Spec *TerdutTeamSpecApplyConfiguration `json:"spec,omitempty"`
-	// status is the observed state.
+	// status is the state of the team as last observed by the operator.
 	Status *TerdutTeamStatusApplyConfiguration `json:"status,omitempty"`
 }
 

@@ -11,21 +11,22 @@ import (
 //
 // TerdutTeamSpec is the desired state of a TerdutTeam.
 type TerdutTeamSpecApplyConfiguration struct {
-	// serverRef names the TerdutServer of the team. It can be corrected until the team is on a server.
+	// serverRef names the TerdutServer of the team. It cannot be changed once the team exists on a server.
 	ServerRef *ServerRefApplyConfiguration `json:"serverRef,omitempty"`
-	// displayName is the team's name on the server, such as Payments, unique there. A change renames it.
+	// displayName is the team's name on the server, such as Payments. It must be unique on that server. Changing it
+	// renames the team.
 	DisplayName *string `json:"displayName,omitempty"`
-	// oidc maps groups of the identity provider to the team. A group that is not set here
-	// is removed from the team on the server.
+	// oidc maps groups of the identity provider to the team's members and owners. If a group is not set here, the
+	// operator removes it from the team on the server.
 	OIDC *TeamOIDCApplyConfiguration `json:"oidc,omitempty"`
-	// adoptionPolicy says whether an existing team of this name that no TerdutTeam has is
-	// adopted. Auto (default): in the server's own namespace, and elsewhere if its
-	// allowedTeams.adopt permits it. Never: such a team is a NameConflict.
+	// adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
+	// managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, or if the
+	// server's allowedTeams.adopt permits it. Never reports a NameConflict instead. Defaults to Auto.
 	AdoptionPolicy *terdutv1alpha1.AdoptionPolicy `json:"adoptionPolicy,omitempty"`
-	// deletionPolicy is what happens to the team on the server when this TerdutTeam is
-	// deleted: Delete (default) deletes it with everything on it, Orphan keeps it. The team's
-	// own API key is revoked in both cases. A TerdutTeam of this namespace that waits for the
-	// same displayName takes the team over instead.
+	// deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Delete removes
+	// the team and everything in it, and Orphan keeps the team. The team's own API key is revoked in both cases. If
+	// another TerdutTeam in this namespace is waiting for the same displayName, it takes over the team instead.
+	// Defaults to Delete.
 	DeletionPolicy *terdutv1alpha1.DeletionPolicy `json:"deletionPolicy,omitempty"`
 }
 

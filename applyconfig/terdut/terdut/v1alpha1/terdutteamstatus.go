@@ -12,16 +12,16 @@ import (
 // TerdutTeamStatus is the observed state of a TerdutTeam.
 type TerdutTeamStatusApplyConfiguration struct {
 	RemoteStatusApplyConfiguration `json:""`
-	// teamID is the server-side ID of the team.
+	// teamID is the ID of the team on the server.
 	TeamID *int64 `json:"teamID,omitempty"`
-	// adoptable is the existing team of this name that is adopted as soon as
-	// allowedTeams.adopt of the TerdutServer permits it.
+	// adoptable identifies an existing team on the server with the same displayName. The operator adopts that team as
+	// soon as the TerdutServer's allowedTeams.adopt permits it.
 	Adoptable *AdoptableTeamApplyConfiguration `json:"adoptable,omitempty"`
 	// credentials describes the team's own API key.
 	Credentials *TeamCredentialsApplyConfiguration `json:"credentials,omitempty"`
-	// retiring are replaced objects on the server that are still to be deleted.
+	// retiring lists objects on the server that have been replaced and still have to be deleted.
 	//
-	// Deprecated: only version 0.1 wrote it.
+	// Deprecated: only operator version 0.1 wrote it.
 	Retiring []RetiringObjectApplyConfiguration `json:"retiring,omitempty"`
 }
 

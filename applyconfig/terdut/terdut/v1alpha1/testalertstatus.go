@@ -9,17 +9,20 @@ import (
 // TestAlertStatusApplyConfiguration represents a declarative configuration of the TestAlertStatus type for use
 // with apply.
 //
-// TestAlertStatus is what the server says about a test alert.
+// TestAlertStatus describes how terdut-server handled a test alert.
 type TestAlertStatusApplyConfiguration struct {
-	// requested is the time in the annotation terdut.ryuvia.com/test-alert.
+	// requested is the start time of the test, taken from the terdut.ryuvia.com/test-alert annotation.
 	Requested *v1.Time `json:"requested,omitempty"`
-	// incidentID is the server-side ID of the incident, once it was seen.
+	// incidentID is the ID of the incident that the test alert opened. It is set once the operator has found the
+	// incident on the server.
 	IncidentID *int64 `json:"incidentID,omitempty"`
-	// notified are the users to whom the server has sent a notification. An empty name is a notification without a user.
+	// notified lists the users to whom the server has sent a notification. An empty name represents a notification that
+	// was not addressed to a user.
 	Notified []string `json:"notified,omitempty"`
-	// notifyFailed are the users for whom that has failed. The timeline of the incident has the cause.
+	// notifyFailed lists the users whom the server failed to notify. The incident's timeline on the server shows the
+	// cause.
 	NotifyFailed []string `json:"notifyFailed,omitempty"`
-	// error is why the last look at the server has failed.
+	// error explains why the operator's last attempt to read the incident from the server failed.
 	Error *string `json:"error,omitempty"`
 }
 

@@ -60,9 +60,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          Application is a service with its database, cache and queue, credentials, scaling and
-          alerts.
+        description: Application describes a service together with its database, cache,
+          queue, credentials, scaling and alerts.
         properties:
           apiVersion:
             description: |-
@@ -82,37 +81,46 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the desired state.
+            description: spec is the desired state of the Application.
             properties:
               cache:
-                description: cache is a Valkey, or a cache of your own.
+                description: |-
+                  cache gives the Application a Redis-compatible cache. The operator runs Valkey, unless secretRef refers to an
+                  existing cache.
                 properties:
                   deletionPolicy:
-                    description: deletionPolicy is for the storage, as for the database.
+                    description: |-
+                      deletionPolicy determines whether the cache's storage is kept or deleted when you remove this block or delete the
+                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+                      never turns Retain into Delete for existing storage.
                     enum:
                     - Retain
                     - Delete
                     type: string
                   evictionPolicy:
                     description: |-
-                      evictionPolicy says which keys a full cache drops: any (allkeys-lru, the default), those
-                      that expire (volatile-lru), or none (noeviction), which job queues need and which is the
-                      default with storage.
+                      evictionPolicy determines which keys are evicted when the cache is full: any key (allkeys-lru), only keys with an
+                      expiry (volatile-lru), or none (noeviction). Job queues need noeviction. Defaults to noeviction if storage is
+                      set, and to allkeys-lru otherwise.
                     enum:
                     - allkeys-lru
                     - volatile-lru
                     - noeviction
                     type: string
                   highAvailability:
-                    description: highAvailability runs three instances and three Sentinels
-                      as a RedisFailover. No tier turns it on.
+                    description: |-
+                      highAvailability runs three cache instances and three Sentinels as a RedisFailover, which requires the Redis
+                      operator. Changing it starts an empty cache. Defaults to false in every tier.
                     type: boolean
                   secretRef:
-                    description: 'secretRef is a cache of your own: a Secret with
-                      the keys uri, host, port and password.'
+                    description: |-
+                      secretRef selects an existing cache that the operator does not manage for this Application. It refers to a Secret
+                      with the keys uri, host, port and password, of which only uri is required.
                     properties:
                       name:
-                        description: name of the Secret.
+                        description: |-
+                          name is the name of the Secret, or of the TerdutTeam in the case of onCall.teamRef. The object must be in the
+                          namespace of the Application.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -120,7 +128,9 @@ spec:
                     - name
                     type: object
                   size:
-                    description: size is CPU and memory. Default small.
+                    description: |-
+                      size selects the CPU and memory of each cache instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi) or
+                      xlarge (8, 16Gi). Defaults to small.
                     enum:
                     - small
                     - medium
@@ -128,8 +138,9 @@ spec:
                     - xlarge
                     type: string
                   storage:
-                    description: storage is the size of a volume on which the keys
-                      survive a restart.
+                    description: |-
+                      storage is the size of a persistent volume that preserves the keys across restarts. By default, the keys are only
+                      kept in memory. Adding storage to an existing cache empties the cache.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -137,7 +148,8 @@ spec:
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                   type:
                     default: redis
-                    description: type is the protocol.
+                    description: type is the protocol of the cache. Only redis is
+                      supported.
                     enum:
                     - redis
                     type: string
@@ -155,17 +167,19 @@ spec:
                     && has(self.storage) == has(oldSelf.storage) : !has(oldSelf.highAvailability)
                     || !oldSelf.highAvailability)'
               database:
-                description: database is a PostgreSQL of CloudNativePG, or one of
-                  your own.
+                description: |-
+                  database gives the Application a PostgreSQL database. The operator creates it with CloudNativePG, unless
+                  secretRef refers to an existing database.
                 properties:
                   additionalDatabases:
                     description: |-
-                      additionalDatabases are created beside the database app, with the same owner and extensions,
-                      before a migration starts. Removing one from the list drops nothing.
+                      additionalDatabases lists databases to create in addition to the default database, which is named app. They have
+                      the same owner and extensions, and are created before a migration starts. Removing a name from the list does not
+                      drop the database.
                     items:
                       description: |-
-                        LogicalDatabaseName is the name of a database within PostgreSQL, such as job_queue: lower-case letters, digits
-                        and underscores.
+                        LogicalDatabaseName is the name of a database within PostgreSQL, such as job_queue. It consists of lower-case
+                        letters, digits and underscores.
                       maxLength: 40
                       pattern: ^[a-z]([a-z0-9_]*[a-z0-9])?$
                       type: string
@@ -178,31 +192,32 @@ spec:
                     x-kubernetes-list-type: set
                   antiAffinity:
                     description: |-
-                      antiAffinity says whether the instances of a highly available database must be on different
-                      nodes. A change restarts them in turn. Default: Required if the cluster has three nodes when the
-                      database first gets standbys, else Preferred. That choice stays.
+                      antiAffinity determines whether the instances of a highly available database must run on different nodes.
+                      Changing it restarts the instances one at a time. The default is chosen once, when the database first gets
+                      standbys: Required if the cluster has at least three nodes, and Preferred otherwise.
                     enum:
                     - Required
                     - Preferred
                     type: string
                   backup:
-                    description: backup configures backups, for which the site sets
-                      a store.
+                    description: backup configures the backups of the database. They
+                      require a backup store in the operator's site settings.
                     properties:
                       drill:
-                        description: drill proves on a schedule that the backups can
-                          be restored. It needs room for one more instance.
+                        description: |-
+                          drill tests the backups on a schedule, by restoring them into a temporary database. The namespace needs capacity
+                          for one more database instance.
                         properties:
                           query:
                             description: |-
-                              query runs in the copy as the user app, and must return one row with the value true.
-                              Default: "select true".
+                              query is an SQL query that checks the restored database. It runs as the user app, and must return one row with
+                              the value true. Defaults to "select true".
                             maxLength: 8192
                             type: string
                           schedule:
-                            description: schedule of the drills, in UTC. The first
-                              one starts as soon as there is a backup. Default "0
-                              5 * * 0".
+                            description: |-
+                              schedule is the cron schedule of the restore drills, in UTC. The first drill starts as soon as a backup exists.
+                              Defaults to "0 5 * * 0".
                             maxLength: 64
                             type: string
                             x-kubernetes-validations:
@@ -217,8 +232,8 @@ spec:
                                 +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
                                 || oldSelf.hasValue() && oldSelf.value() == self
                           timeout:
-                            description: timeout is the time after which a drill has
-                              failed. Default 2h.
+                            description: timeout is how long a drill may take before
+                              it counts as failed. Defaults to 2h.
                             maxLength: 20
                             type: string
                             x-kubernetes-validations:
@@ -227,10 +242,13 @@ spec:
                                 > duration('0s')
                         type: object
                       enabled:
-                        description: 'enabled turns backups on. Default: by tier.'
+                        description: |-
+                          enabled turns database backups on or off. Defaults to true in the critical and standard tiers. In the development
+                          tier, it defaults to true only if schedule is set. Turning backups on or off restarts the database.
                         type: boolean
                       schedule:
-                        description: schedule of the backups. Default "0 3 * * *".
+                        description: schedule is the cron schedule of the full backups.
+                          Defaults to "0 3 * * *".
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
@@ -247,18 +265,21 @@ spec:
                     type: object
                   deletionPolicy:
                     description: |-
-                      deletionPolicy is what happens to the data when this block or the Application goes.
-                      Default: Delete for tier development, else Retain.
+                      deletionPolicy determines whether the database is kept or deleted when you remove this block or delete the
+                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+                      never turns Retain into Delete for an existing database.
                     enum:
                     - Retain
                     - Delete
                     type: string
                   extensions:
-                    description: extensions are installed before a migration starts.
-                      Removing one from the list drops nothing.
+                    description: |-
+                      extensions lists the PostgreSQL extensions to install. They are installed before a migration starts. Removing an
+                      extension from the list does not drop it.
                     items:
-                      description: Extension is an extension of PostgreSQL. The list
-                        is fixed, because a superuser installs them.
+                      description: |-
+                        Extension is the name of a PostgreSQL extension. Only a fixed set is allowed, because extensions are installed with
+                        superuser privileges.
                       enum:
                       - btree_gin
                       - btree_gist
@@ -282,13 +303,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   highAvailability:
-                    description: 'highAvailability runs three instances. Default:
-                      true for tier critical.'
+                    description: |-
+                      highAvailability runs three database instances instead of one. Defaults to true in the critical tier, where it
+                      cannot be turned off, and to false in the other tiers.
                     type: boolean
                   locale:
                     description: |-
-                      locale decides how text is sorted and which letters have a case. It applies only when an empty
-                      database is created, and the image must have it. Default C.UTF-8.
+                      locale determines how text is sorted, and which letters have an upper and a lower case. It only applies when an
+                      empty database is created, and must be available in the PostgreSQL image. Defaults to C.UTF-8.
                     maxLength: 64
                     type: string
                     x-kubernetes-validations:
@@ -296,33 +318,36 @@ spec:
                         as en_US.UTF-8
                       rule: self.matches('^(C|POSIX|[A-Za-z]+(_[A-Z]+)?[.](UTF-8|utf8)(@[a-z]+)?)$')
                   maxConnections:
-                    description: maxConnections is how many connections each instance
-                      accepts. A change restarts the database. Default 100.
+                    description: |-
+                      maxConnections is the number of connections that each database instance accepts. Changing it restarts the
+                      database. Defaults to 100.
                     format: int32
                     maximum: 5000
                     minimum: 100
                     type: integer
                   restore:
-                    description: restore fills a new database from a backup. It changes
-                      nothing in one that exists.
+                    description: restore initializes a new database from a backup.
+                      It does not change a database that already exists.
                     properties:
                       archive:
                         description: |-
-                          archive is a folder of the store, as status.database.archive names it, such as
-                          payments.shop-db-20261203t091200-17.
+                          archive is the folder in the backup store to restore from, as shown in status.database.archive of the original
+                          Application, such as payments.shop-db-20261203t091200-17.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
                       backup:
                         description: |-
-                          backup is the ID of a full backup, as kubectl terdut backup prints it, such as 20261220T100000. The restore ends
-                          where that has ended. Unlike a time, it needs no later transaction in the archive.
+                          backup is the ID of a full backup, such as 20261220T100000, as printed by kubectl terdut backup. The database is
+                          restored to its state at the end of that backup. Unlike a restore to a time, this works even if the archive
+                          contains no later transaction.
                         maxLength: 15
                         pattern: ^[0-9]{8}T[0-9]{6}$
                         type: string
                       time:
-                        description: 'time up to which changes are restored, such
-                          as "2026-12-20T10:00:00Z". Default: all that were archived.'
+                        description: |-
+                          time is the point in time up to which changes are restored, such as "2026-12-20T10:00:00Z". By default, all
+                          archived changes are restored.
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
@@ -338,12 +363,15 @@ spec:
                       rule: '!has(self.backup) || !has(self.time)'
                   secretRef:
                     description: |-
-                      secretRef is a database of your own: a Secret with the keys uri, host, port, username,
-                      password and dbname. A change to or from a database of the operator stops all pods before
-                      the new ones start, and retains that database.
+                      secretRef selects an existing database that the operator does not manage for this Application. It refers to a
+                      Secret with the keys uri, host, port, username, password and dbname, of which only uri is required. When you
+                      change from a managed database to secretRef or back, all pods stop before the new pods start. The managed
+                      database is retained.
                     properties:
                       name:
-                        description: name of the Secret.
+                        description: |-
+                          name is the name of the Secret, or of the TerdutTeam in the case of onCall.teamRef. The object must be in the
+                          namespace of the Application.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -351,8 +379,9 @@ spec:
                     - name
                     type: object
                   size:
-                    description: size is CPU and memory of each instance. Default
-                      small.
+                    description: |-
+                      size selects the CPU and memory of each database instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi)
+                      or xlarge (8, 16Gi). Changing it restarts the database. Defaults to small.
                     enum:
                     - small
                     - medium
@@ -360,7 +389,8 @@ spec:
                     - xlarge
                     type: string
                   storage:
-                    description: storage of each instance. It can grow. Default 10Gi.
+                    description: storage is the disk size of each database instance.
+                      It can be increased, but not decreased. Defaults to 10Gi.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -368,14 +398,15 @@ spec:
                       rule: isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))
                   type:
                     default: postgres
-                    description: type is the engine.
+                    description: type is the database engine. Only postgres is supported.
                     enum:
                     - postgres
                     type: string
                   version:
                     description: |-
-                      version is the major version. Default: that of the existing database, else the default
-                      of CloudNativePG. Raising it stops the database until the upgrade has ended.
+                      version is the PostgreSQL major version. Defaults to the version of the existing database, or to CloudNativePG's
+                      default for a new database. Raising it starts a major upgrade, and the database is stopped until the upgrade has
+                      finished.
                     maxLength: 8
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -397,13 +428,16 @@ spec:
                     ? self.storage : ''10Gi'').compareTo(quantity(has(oldSelf.storage)
                     ? oldSelf.storage : ''10Gi'')) >= 0'
               jobs:
-                description: jobs run on a schedule.
+                description: |-
+                  jobs are commands that run on a schedule, each as its own CronJob. A job inherits the workload's container and
+                  pod settings, except for args, ports, healthCheck and sidecars.
                 items:
-                  description: Job is a command that runs on a schedule, never twice
-                    at the same time.
+                  description: Job is a command that runs on a schedule. Scheduled
+                    runs never overlap.
                   properties:
                     args:
-                      description: args are the arguments of the command.
+                      description: args are the arguments of the command. They are
+                        not inherited from the workload.
                       items:
                         maxLength: 32768
                         type: string
@@ -411,7 +445,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     command:
-                      description: command replaces the entrypoint of the image.
+                      description: |-
+                        command replaces the entrypoint of the image. Defaults to the workload's command, unless this process sets its
+                        own image.
                       items:
                         maxLength: 32768
                         type: string
@@ -419,8 +455,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     env:
-                      description: env adds to the variables of the workload, and
-                        replaces those of the same name.
+                      description: |-
+                        env lists environment variables in addition to those inherited from the workload. A variable with the same name
+                        overrides the inherited one.
                       items:
                         description: EnvVar represents an environment variable present
                           in a Container.
@@ -584,13 +621,15 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     image:
-                      description: image replaces the image of the workload, and with
-                        it the command. It is a name such as ghcr.io/org/app:v1.0.0.
+                      description: |-
+                        image is the container image of this process, such as ghcr.io/org/app:v1.0.0. Defaults to the workload's image.
+                        If you set it, the process does not inherit the workload's command.
                       maxLength: 512
                       pattern: ^\S+$
                       type: string
                     name:
-                      description: name of the job, such as clean-up.
+                      description: name is the name of the job, such as clean-up.
+                        Its CronJob is named <application>-<name>.
                       maxLength: 22
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
@@ -603,14 +642,17 @@ spec:
                     nodeSelector:
                       additionalProperties:
                         type: string
-                      description: nodeSelector replaces that of the workload.
+                      description: |-
+                        nodeSelector lists the labels that a node must have to run this process. If it is set, it completely replaces the
+                        workload's nodeSelector.
                       maxProperties: 32
                       type: object
                     podAnnotations:
                       additionalProperties:
                         type: string
-                      description: podAnnotations add to those of the workload, and
-                        replace those of the same name.
+                      description: |-
+                        podAnnotations are added to the pod annotations inherited from the workload. An annotation with the same key
+                        overrides the inherited one.
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
@@ -621,8 +663,9 @@ spec:
                     podLabels:
                       additionalProperties:
                         type: string
-                      description: podLabels add to those of the workload, and replace
-                        those of the same name.
+                      description: |-
+                        podLabels are added to the pod labels inherited from the workload. A label with the same key overrides the
+                        inherited one.
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
@@ -633,17 +676,20 @@ spec:
                           in self || ''platform.steward.sh/process-of'' in self ||
                           ''platform.steward.sh/volume'' in self)'
                     priorityClassName:
-                      description: priorityClassName replaces that of the workload
-                        with a class such as low-priority.
+                      description: |-
+                        priorityClassName is the PriorityClass of this process's pods, such as low-priority. Defaults to the workload's
+                        class.
                       maxLength: 253
                       pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                       type: string
                     readOnlyRootFilesystem:
-                      description: readOnlyRootFilesystem replaces the workload's
-                        value.
+                      description: readOnlyRootFilesystem makes the root filesystem
+                        of this process read-only. Defaults to the workload's setting.
                       type: boolean
                     resources:
-                      description: resources replace those of the workload.
+                      description: |-
+                        resources sets the requests and limits of this process. If it is set, it completely replaces the workload's
+                        resources.
                       properties:
                         claims:
                           description: |-
@@ -709,14 +755,15 @@ spec:
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                           n == 0.0 || n >= 1e6)'
                     runAsUser:
-                      description: runAsUser replaces that of the workload.
+                      description: runAsUser is the user ID that this process runs
+                        as. Defaults to the workload's runAsUser.
                       format: int64
                       maximum: 2147483647
                       minimum: 1
                       type: integer
                     schedule:
-                      description: schedule in cron format with five fields, or one
-                        such as @daily.
+                      description: schedule determines when the job runs, as a cron
+                        expression with five fields or a macro such as @daily.
                       maxLength: 64
                       type: string
                       x-kubernetes-validations:
@@ -731,11 +778,12 @@ spec:
                           +(([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,)*([*?]|(0?[0-7]|sun|mon|tue|wed|thu|fri|sat)(-(0?[0-7]|sun|mon|tue|wed|thu|fri|sat))?)(/0*[1-9][0-9]*)?,?|@(hourly|daily|midnight|weekly|monthly|yearly|annually))$')
                           || oldSelf.hasValue() && oldSelf.value() == self
                     sidecars:
-                      description: sidecars are further containers in its pods.
+                      description: sidecars are additional containers in the pods
+                        of this process. The workload's sidecars are not inherited.
                       items:
                         description: |-
-                          Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
-                          and scratch.
+                          Sidecar is an additional container that starts before the main container of its process, and stops after it. It
+                          shares the pod's network, the Application's volume and the scratch directories.
                         properties:
                           args:
                             description: args are the arguments of the command.
@@ -754,53 +802,63 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           env:
-                            description: env are its variables. It inherits none,
-                              and gets a credential only if env, command or args name
-                              it, as in $(PGHOST).
+                            description: |-
+                              env lists the sidecar's environment variables. A sidecar does not inherit any variables from its process. It
+                              receives a credential only if env, command or args refer to it, as in $(PGHOST).
                             items:
-                              description: Variable is an environment variable.
+                              description: Variable is an environment variable of
+                                a sidecar.
                               properties:
                                 name:
-                                  description: name of the variable, such as LOG_LEVEL.
+                                  description: name is the name of the variable, such
+                                    as LOG_LEVEL.
                                   maxLength: 253
                                   pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                   type: string
                                 value:
-                                  description: value of the variable. $(NAME) stands
-                                    for an earlier variable or a credential.
+                                  description: value is the literal value of the variable.
+                                    $(NAME) expands to an earlier variable or to a
+                                    credential.
                                   maxLength: 32768
                                   type: string
                                 valueFrom:
-                                  description: valueFrom is where the value is read.
+                                  description: valueFrom reads the value from a Secret,
+                                    a ConfigMap or a field of the pod.
                                   maxProperties: 1
                                   minProperties: 1
                                   properties:
                                     configMapKeyRef:
-                                      description: configMapKeyRef is a key of a ConfigMap.
+                                      description: configMapKeyRef selects a key of
+                                        a ConfigMap.
                                       properties:
                                         key:
-                                          description: key in it.
+                                          description: key is the key to read from
+                                            the Secret or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         name:
-                                          description: name of the object.
+                                          description: name is the name of the Secret
+                                            or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         optional:
-                                          description: optional lets the pods start
-                                            without it.
+                                          description: optional allows the pods to
+                                            start even if the object or the key does
+                                            not exist.
                                           type: boolean
                                       required:
                                       - key
                                       - name
                                       type: object
                                     fieldRef:
-                                      description: fieldRef is a field of the pod.
+                                      description: fieldRef selects a field of the
+                                        pod.
                                       properties:
                                         fieldPath:
-                                          description: fieldPath is such as status.podIP.
+                                          description: fieldPath is the path of the
+                                            pod field to read, such as status.podIP.
                                           maxLength: 512
                                           minLength: 1
                                           type: string
@@ -808,21 +866,25 @@ spec:
                                       - fieldPath
                                       type: object
                                     secretKeyRef:
-                                      description: secretKeyRef is a key of a Secret.
+                                      description: secretKeyRef selects a key of a
+                                        Secret.
                                       properties:
                                         key:
-                                          description: key in it.
+                                          description: key is the key to read from
+                                            the Secret or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         name:
-                                          description: name of the object.
+                                          description: name is the name of the Secret
+                                            or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         optional:
-                                          description: optional lets the pods start
-                                            without it.
+                                          description: optional allows the pods to
+                                            start even if the object or the key does
+                                            not exist.
                                           type: boolean
                                       required:
                                       - key
@@ -844,19 +906,20 @@ spec:
                           files:
                             additionalProperties:
                               type: string
-                            description: 'files are mounted into it: a path, and the
-                              content. They are visible to everybody who can read
-                              ConfigMaps.'
+                            description: |-
+                              files maps paths to the content of files that are mounted into the sidecar. Anyone who can read ConfigMaps can
+                              read these files.
                             maxProperties: 32
                             type: object
                           healthCheck:
                             description: |-
-                              healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
-                              first port accepts connections.
+                              healthCheck must pass before the next container in the pod starts. Without a health check, the next container
+                              does not wait, and the sidecar is ready when its first port accepts connections.
                             properties:
                               command:
-                                description: command runs in the container, without
-                                  a shell, and ends with 0.
+                                description: |-
+                                  command checks the container by running a command in it, without a shell. The check passes if the command exits
+                                  with 0.
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -865,63 +928,67 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               failureThreshold:
-                                description: failureThreshold is how many requests
-                                  in a row must fail. Default 3.
+                                description: |-
+                                  failureThreshold is the number of consecutive failed checks after which the container counts as unhealthy.
+                                  Defaults to 3.
                                 format: int32
                                 maximum: 1000
                                 minimum: 1
                                 type: integer
                               grpc:
-                                description: grpc calls the standard health service
-                                  of gRPC, without TLS.
+                                description: grpc checks the container by calling
+                                  the standard gRPC health service, without TLS.
                                 type: boolean
                               host:
                                 description: |-
-                                  host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
-                                  address of the pod.
+                                  host sets the Host header of an HTTP check, such as shop.example.com. Use it if the server only responds to its
+                                  own hostnames. Defaults to the address of the pod.
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 type: string
                               initialDelaySeconds:
-                                description: initialDelaySeconds is the time before
-                                  the first request.
+                                description: initialDelaySeconds is the delay before
+                                  the first check. Defaults to 0.
                                 format: int32
                                 maximum: 3600
                                 minimum: 0
                                 type: integer
                               liveness:
-                                description: liveness also restarts a container that
-                                  fails the check. It gets ten minutes to start.
+                                description: |-
+                                  liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
+                                  container has ten minutes to pass the check. Defaults to false.
                                 type: boolean
                               livenessPath:
                                 description: |-
-                                  livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
-                                  and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                                  livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
+                                  and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                  path depends on a database.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
                               path:
-                                description: path of an HTTP request, such as /healthz.
+                                description: path checks the container with an HTTP
+                                  GET request to the given path, such as /healthz.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
                               periodSeconds:
-                                description: periodSeconds is the time between two
-                                  requests. Default 5; for a command, 15.
+                                description: periodSeconds is the interval between
+                                  checks. Defaults to 5, or to 15 for a command.
                                 format: int32
                                 maximum: 3600
                                 minimum: 1
                                 type: integer
                               port:
-                                description: 'port of the request. Default: the first
-                                  port.'
+                                description: port is the port number for an HTTP or
+                                  gRPC check. Defaults to the first port.
                                 format: int32
                                 maximum: 65535
                                 minimum: 1
                                 type: integer
                               timeoutSeconds:
-                                description: timeoutSeconds is how long an answer
-                                  may take. Default 1; for a command, 10.
+                                description: timeoutSeconds is how long a single check
+                                  may take. Defaults to 1, or to 10 for a command.
                                 format: int32
                                 maximum: 600
                                 minimum: 1
@@ -937,38 +1004,42 @@ spec:
                                 path too, or use liveness'
                               rule: '!has(self.livenessPath) || has(self.path)'
                           image:
-                            description: image of the container, such as nginx:1.29.
+                            description: image is the container image of the sidecar,
+                              such as nginx:1.29.
                             maxLength: 512
                             pattern: ^\S+$
                             type: string
                           name:
-                            description: name of the container, such as proxy.
+                            description: name is the name of the sidecar container,
+                              such as proxy.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
                           ports:
-                            description: ports that it listens on. The Service has
-                              them after those of the process.
+                            description: ports lists the ports that the sidecar listens
+                              on. The Service lists them after the ports of the main
+                              container.
                             items:
-                              description: Port is a port of the container and of
-                                the Service.
+                              description: Port is a port that a container listens
+                                on and that its Service exposes.
                               properties:
                                 appProtocol:
-                                  description: appProtocol tells proxies what the
-                                    port speaks, such as kubernetes.io/h2c for gRPC
-                                    without TLS.
+                                  description: |-
+                                    appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
+                                    TLS.
                                   maxLength: 127
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                   type: string
                                 containerPort:
-                                  description: containerPort is its number, such as
-                                    8080.
+                                  description: containerPort is the port number, such
+                                    as 8080.
                                   format: int32
                                   maximum: 65535
                                   minimum: 1
                                   type: integer
                                 name:
-                                  description: name of the port, such as http.
+                                  description: name is the name of the port, such
+                                    as http.
                                   maxLength: 15
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
@@ -979,7 +1050,8 @@ spec:
                                     rule: self.matches('[a-z]') && !self.contains('--')
                                       || oldSelf.hasValue()
                                 protocol:
-                                  description: protocol is always TCP.
+                                  description: protocol is the transport protocol.
+                                    Only TCP is supported.
                                   enum:
                                   - TCP
                                   type: string
@@ -993,12 +1065,14 @@ spec:
                             - name
                             x-kubernetes-list-type: map
                           readOnlyRootFilesystem:
-                            description: readOnlyRootFilesystem replaces the value
-                              of the process.
+                            description: |-
+                              readOnlyRootFilesystem makes the root filesystem of the sidecar read-only. Defaults to the setting of its
+                              process.
                             type: boolean
                           resources:
-                            description: 'resources of the container. Default: requests
-                              of 25m CPU, and of the memory limit or 32Mi.'
+                            description: |-
+                              resources sets the requests and limits of the sidecar. The CPU request defaults to 25m. The memory request
+                              defaults to the memory limit, or to 32Mi if there is no limit.
                             properties:
                               limits:
                                 additionalProperties:
@@ -1007,7 +1081,8 @@ spec:
                                   - type: string
                                   pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                   x-kubernetes-int-or-string: true
-                                description: limits are the most that it gets.
+                                description: limits are the maximum amounts of resources
+                                  that the container may use.
                                 maxProperties: 8
                                 type: object
                               requests:
@@ -1017,13 +1092,15 @@ spec:
                                   - type: string
                                   pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                   x-kubernetes-int-or-string: true
-                                description: requests are reserved for it.
+                                description: requests are the amounts of resources
+                                  that are reserved for the container.
                                 maxProperties: 8
                                 type: object
                             type: object
                           runAsUser:
-                            description: 'runAsUser is the ID of the user. Default:
-                              runAsUser of the process, else that of the image.'
+                            description: |-
+                              runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
+                              specified in the image.
                             format: int64
                             maximum: 2147483647
                             minimum: 1
@@ -1031,8 +1108,8 @@ spec:
                           secretFiles:
                             additionalProperties:
                               type: string
-                            description: 'secretFiles mount Secrets as directories:
-                              a path, and the name of the Secret.'
+                            description: secretFiles maps paths to the names of Secrets.
+                              Each Secret is mounted into the sidecar as a directory.
                             maxProperties: 16
                             type: object
                         required:
@@ -1045,19 +1122,19 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     suspend:
-                      description: suspend starts no further runs, and lets a run
-                        that has begun finish. It applies at once to the revision
-                        that runs.
+                      description: |-
+                        suspend prevents further runs of the job. A run that has already started is allowed to finish. Changing it takes
+                        effect immediately, even while an earlier revision is still running. Defaults to false.
                       type: boolean
                     timeZone:
-                      description: timeZone of the schedule, such as Europe/Stockholm.
-                        Default UTC.
+                      description: timeZone is the time zone of the schedule, such
+                        as Europe/Stockholm. Defaults to UTC.
                       maxLength: 64
                       pattern: ^[A-Z][-+A-Za-z0-9_/]*$
                       type: string
                     timeout:
-                      description: timeout after which a run is stopped and has failed.
-                        Default 1h.
+                      description: timeout is how long a run may take before it is
+                        stopped and counts as failed. Defaults to 1h.
                       maxLength: 20
                       type: string
                       x-kubernetes-validations:
@@ -1065,7 +1142,9 @@ spec:
                         rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                           > duration('0s')
                     tolerations:
-                      description: tolerations replace those of the workload.
+                      description: |-
+                        tolerations are the tolerations of this process's pods. If any are set, they completely replace the workload's
+                        tolerations.
                       items:
                         description: |-
                           The pod this Toleration is attached to tolerates any taint that matches
@@ -1116,11 +1195,13 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               migration:
-                description: migration runs once for each image, before any pod gets
-                  that image.
+                description: |-
+                  migration is a command that prepares the database for a new image. It runs once for each image, before any other
+                  pod is updated to that image. It also runs when you change this block or replace the database.
                 properties:
                   args:
-                    description: args are the arguments of the command.
+                    description: args are the arguments of the command. They are not
+                      inherited from the workload.
                     items:
                       maxLength: 32768
                       type: string
@@ -1128,7 +1209,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   command:
-                    description: command replaces the entrypoint of the image.
+                    description: |-
+                      command replaces the entrypoint of the image. Defaults to the workload's command, unless this process sets its
+                      own image.
                     items:
                       maxLength: 32768
                       type: string
@@ -1136,8 +1219,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   env:
-                    description: env adds to the variables of the workload, and replaces
-                      those of the same name.
+                    description: |-
+                      env lists environment variables in addition to those inherited from the workload. A variable with the same name
+                      overrides the inherited one.
                     items:
                       description: EnvVar represents an environment variable present
                         in a Container.
@@ -1301,22 +1385,26 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   image:
-                    description: image replaces the image of the workload, and with
-                      it the command. It is a name such as ghcr.io/org/app:v1.0.0.
+                    description: |-
+                      image is the container image of this process, such as ghcr.io/org/app:v1.0.0. Defaults to the workload's image.
+                      If you set it, the process does not inherit the workload's command.
                     maxLength: 512
                     pattern: ^\S+$
                     type: string
                   nodeSelector:
                     additionalProperties:
                       type: string
-                    description: nodeSelector replaces that of the workload.
+                    description: |-
+                      nodeSelector lists the labels that a node must have to run this process. If it is set, it completely replaces the
+                      workload's nodeSelector.
                     maxProperties: 32
                     type: object
                   podAnnotations:
                     additionalProperties:
                       type: string
-                    description: podAnnotations add to those of the workload, and
-                      replace those of the same name.
+                    description: |-
+                      podAnnotations are added to the pod annotations inherited from the workload. An annotation with the same key
+                      overrides the inherited one.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
@@ -1327,8 +1415,9 @@ spec:
                   podLabels:
                     additionalProperties:
                       type: string
-                    description: podLabels add to those of the workload, and replace
-                      those of the same name.
+                    description: |-
+                      podLabels are added to the pod labels inherited from the workload. A label with the same key overrides the
+                      inherited one.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
@@ -1339,16 +1428,20 @@ spec:
                         in self || ''platform.steward.sh/process-of'' in self || ''platform.steward.sh/volume''
                         in self)'
                   priorityClassName:
-                    description: priorityClassName replaces that of the workload with
-                      a class such as low-priority.
+                    description: |-
+                      priorityClassName is the PriorityClass of this process's pods, such as low-priority. Defaults to the workload's
+                      class.
                     maxLength: 253
                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                     type: string
                   readOnlyRootFilesystem:
-                    description: readOnlyRootFilesystem replaces the workload's value.
+                    description: readOnlyRootFilesystem makes the root filesystem
+                      of this process read-only. Defaults to the workload's setting.
                     type: boolean
                   resources:
-                    description: resources replace those of the workload.
+                    description: |-
+                      resources sets the requests and limits of this process. If it is set, it completely replaces the workload's
+                      resources.
                     properties:
                       claims:
                         description: |-
@@ -1414,17 +1507,19 @@ spec:
                         : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                         n == 0.0 || n >= 1e6)'
                   runAsUser:
-                    description: runAsUser replaces that of the workload.
+                    description: runAsUser is the user ID that this process runs as.
+                      Defaults to the workload's runAsUser.
                     format: int64
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   sidecars:
-                    description: sidecars are further containers in its pods.
+                    description: sidecars are additional containers in the pods of
+                      this process. The workload's sidecars are not inherited.
                     items:
                       description: |-
-                        Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
-                        and scratch.
+                        Sidecar is an additional container that starts before the main container of its process, and stops after it. It
+                        shares the pod's network, the Application's volume and the scratch directories.
                       properties:
                         args:
                           description: args are the arguments of the command.
@@ -1443,53 +1538,60 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         env:
-                          description: env are its variables. It inherits none, and
-                            gets a credential only if env, command or args name it,
-                            as in $(PGHOST).
+                          description: |-
+                            env lists the sidecar's environment variables. A sidecar does not inherit any variables from its process. It
+                            receives a credential only if env, command or args refer to it, as in $(PGHOST).
                           items:
-                            description: Variable is an environment variable.
+                            description: Variable is an environment variable of a
+                              sidecar.
                             properties:
                               name:
-                                description: name of the variable, such as LOG_LEVEL.
+                                description: name is the name of the variable, such
+                                  as LOG_LEVEL.
                                 maxLength: 253
                                 pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                 type: string
                               value:
-                                description: value of the variable. $(NAME) stands
-                                  for an earlier variable or a credential.
+                                description: value is the literal value of the variable.
+                                  $(NAME) expands to an earlier variable or to a credential.
                                 maxLength: 32768
                                 type: string
                               valueFrom:
-                                description: valueFrom is where the value is read.
+                                description: valueFrom reads the value from a Secret,
+                                  a ConfigMap or a field of the pod.
                                 maxProperties: 1
                                 minProperties: 1
                                 properties:
                                   configMapKeyRef:
-                                    description: configMapKeyRef is a key of a ConfigMap.
+                                    description: configMapKeyRef selects a key of
+                                      a ConfigMap.
                                     properties:
                                       key:
-                                        description: key in it.
+                                        description: key is the key to read from the
+                                          Secret or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       name:
-                                        description: name of the object.
+                                        description: name is the name of the Secret
+                                          or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       optional:
-                                        description: optional lets the pods start
-                                          without it.
+                                        description: optional allows the pods to start
+                                          even if the object or the key does not exist.
                                         type: boolean
                                     required:
                                     - key
                                     - name
                                     type: object
                                   fieldRef:
-                                    description: fieldRef is a field of the pod.
+                                    description: fieldRef selects a field of the pod.
                                     properties:
                                       fieldPath:
-                                        description: fieldPath is such as status.podIP.
+                                        description: fieldPath is the path of the
+                                          pod field to read, such as status.podIP.
                                         maxLength: 512
                                         minLength: 1
                                         type: string
@@ -1497,21 +1599,23 @@ spec:
                                     - fieldPath
                                     type: object
                                   secretKeyRef:
-                                    description: secretKeyRef is a key of a Secret.
+                                    description: secretKeyRef selects a key of a Secret.
                                     properties:
                                       key:
-                                        description: key in it.
+                                        description: key is the key to read from the
+                                          Secret or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       name:
-                                        description: name of the object.
+                                        description: name is the name of the Secret
+                                          or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       optional:
-                                        description: optional lets the pods start
-                                          without it.
+                                        description: optional allows the pods to start
+                                          even if the object or the key does not exist.
                                         type: boolean
                                     required:
                                     - key
@@ -1533,18 +1637,20 @@ spec:
                         files:
                           additionalProperties:
                             type: string
-                          description: 'files are mounted into it: a path, and the
-                            content. They are visible to everybody who can read ConfigMaps.'
+                          description: |-
+                            files maps paths to the content of files that are mounted into the sidecar. Anyone who can read ConfigMaps can
+                            read these files.
                           maxProperties: 32
                           type: object
                         healthCheck:
                           description: |-
-                            healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
-                            first port accepts connections.
+                            healthCheck must pass before the next container in the pod starts. Without a health check, the next container
+                            does not wait, and the sidecar is ready when its first port accepts connections.
                           properties:
                             command:
-                              description: command runs in the container, without
-                                a shell, and ends with 0.
+                              description: |-
+                                command checks the container by running a command in it, without a shell. The check passes if the command exits
+                                with 0.
                               items:
                                 maxLength: 4096
                                 type: string
@@ -1553,63 +1659,67 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             failureThreshold:
-                              description: failureThreshold is how many requests in
-                                a row must fail. Default 3.
+                              description: |-
+                                failureThreshold is the number of consecutive failed checks after which the container counts as unhealthy.
+                                Defaults to 3.
                               format: int32
                               maximum: 1000
                               minimum: 1
                               type: integer
                             grpc:
-                              description: grpc calls the standard health service
-                                of gRPC, without TLS.
+                              description: grpc checks the container by calling the
+                                standard gRPC health service, without TLS.
                               type: boolean
                             host:
                               description: |-
-                                host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
-                                address of the pod.
+                                host sets the Host header of an HTTP check, such as shop.example.com. Use it if the server only responds to its
+                                own hostnames. Defaults to the address of the pod.
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               type: string
                             initialDelaySeconds:
-                              description: initialDelaySeconds is the time before
-                                the first request.
+                              description: initialDelaySeconds is the delay before
+                                the first check. Defaults to 0.
                               format: int32
                               maximum: 3600
                               minimum: 0
                               type: integer
                             liveness:
-                              description: liveness also restarts a container that
-                                fails the check. It gets ten minutes to start.
+                              description: |-
+                                liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
+                                container has ten minutes to pass the check. Defaults to false.
                               type: boolean
                             livenessPath:
                               description: |-
-                                livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
-                                and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                                livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
+                                and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                path depends on a database.
                               maxLength: 1024
                               pattern: ^/
                               type: string
                             path:
-                              description: path of an HTTP request, such as /healthz.
+                              description: path checks the container with an HTTP
+                                GET request to the given path, such as /healthz.
                               maxLength: 1024
                               pattern: ^/
                               type: string
                             periodSeconds:
-                              description: periodSeconds is the time between two requests.
-                                Default 5; for a command, 15.
+                              description: periodSeconds is the interval between checks.
+                                Defaults to 5, or to 15 for a command.
                               format: int32
                               maximum: 3600
                               minimum: 1
                               type: integer
                             port:
-                              description: 'port of the request. Default: the first
-                                port.'
+                              description: port is the port number for an HTTP or
+                                gRPC check. Defaults to the first port.
                               format: int32
                               maximum: 65535
                               minimum: 1
                               type: integer
                             timeoutSeconds:
-                              description: timeoutSeconds is how long an answer may
-                                take. Default 1; for a command, 10.
+                              description: timeoutSeconds is how long a single check
+                                may take. Defaults to 1, or to 10 for a command.
                               format: int32
                               maximum: 600
                               minimum: 1
@@ -1623,38 +1733,42 @@ spec:
                               too, or use liveness'
                             rule: '!has(self.livenessPath) || has(self.path)'
                         image:
-                          description: image of the container, such as nginx:1.29.
+                          description: image is the container image of the sidecar,
+                            such as nginx:1.29.
                           maxLength: 512
                           pattern: ^\S+$
                           type: string
                         name:
-                          description: name of the container, such as proxy.
+                          description: name is the name of the sidecar container,
+                            such as proxy.
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         ports:
-                          description: ports that it listens on. The Service has them
-                            after those of the process.
+                          description: ports lists the ports that the sidecar listens
+                            on. The Service lists them after the ports of the main
+                            container.
                           items:
-                            description: Port is a port of the container and of the
-                              Service.
+                            description: Port is a port that a container listens on
+                              and that its Service exposes.
                             properties:
                               appProtocol:
-                                description: appProtocol tells proxies what the port
-                                  speaks, such as kubernetes.io/h2c for gRPC without
+                                description: |-
+                                  appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
                                   TLS.
                                 maxLength: 127
                                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                 type: string
                               containerPort:
-                                description: containerPort is its number, such as
-                                  8080.
+                                description: containerPort is the port number, such
+                                  as 8080.
                                 format: int32
                                 maximum: 65535
                                 minimum: 1
                                 type: integer
                               name:
-                                description: name of the port, such as http.
+                                description: name is the name of the port, such as
+                                  http.
                                 maxLength: 15
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                 type: string
@@ -1665,7 +1779,8 @@ spec:
                                   rule: self.matches('[a-z]') && !self.contains('--')
                                     || oldSelf.hasValue()
                               protocol:
-                                description: protocol is always TCP.
+                                description: protocol is the transport protocol. Only
+                                  TCP is supported.
                                 enum:
                                 - TCP
                                 type: string
@@ -1679,12 +1794,14 @@ spec:
                           - name
                           x-kubernetes-list-type: map
                         readOnlyRootFilesystem:
-                          description: readOnlyRootFilesystem replaces the value of
-                            the process.
+                          description: |-
+                            readOnlyRootFilesystem makes the root filesystem of the sidecar read-only. Defaults to the setting of its
+                            process.
                           type: boolean
                         resources:
-                          description: 'resources of the container. Default: requests
-                            of 25m CPU, and of the memory limit or 32Mi.'
+                          description: |-
+                            resources sets the requests and limits of the sidecar. The CPU request defaults to 25m. The memory request
+                            defaults to the memory limit, or to 32Mi if there is no limit.
                           properties:
                             limits:
                               additionalProperties:
@@ -1693,7 +1810,8 @@ spec:
                                 - type: string
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                 x-kubernetes-int-or-string: true
-                              description: limits are the most that it gets.
+                              description: limits are the maximum amounts of resources
+                                that the container may use.
                               maxProperties: 8
                               type: object
                             requests:
@@ -1703,13 +1821,15 @@ spec:
                                 - type: string
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                 x-kubernetes-int-or-string: true
-                              description: requests are reserved for it.
+                              description: requests are the amounts of resources that
+                                are reserved for the container.
                               maxProperties: 8
                               type: object
                           type: object
                         runAsUser:
-                          description: 'runAsUser is the ID of the user. Default:
-                            runAsUser of the process, else that of the image.'
+                          description: |-
+                            runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
+                            specified in the image.
                           format: int64
                           maximum: 2147483647
                           minimum: 1
@@ -1717,8 +1837,8 @@ spec:
                         secretFiles:
                           additionalProperties:
                             type: string
-                          description: 'secretFiles mount Secrets as directories:
-                            a path, and the name of the Secret.'
+                          description: secretFiles maps paths to the names of Secrets.
+                            Each Secret is mounted into the sidecar as a directory.
                           maxProperties: 16
                           type: object
                       required:
@@ -1731,8 +1851,8 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   timeout:
-                    description: timeout after which it is stopped and has failed.
-                      Default 1h.
+                    description: timeout is how long the migration may run before
+                      it is stopped and counts as failed. Defaults to 1h.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1740,7 +1860,9 @@ spec:
                       rule: self.matches('^([0-9]{1,5}[hms]){1,3}$') && duration(self)
                         > duration('0s')
                   tolerations:
-                    description: tolerations replace those of the workload.
+                    description: |-
+                      tolerations are the tolerations of this process's pods. If any are set, they completely replace the workload's
+                      tolerations.
                     items:
                       description: |-
                         The pod this Toleration is attached to tolerates any taint that matches
@@ -1789,25 +1911,29 @@ spec:
                     has(self.env)
               network:
                 description: |-
-                  network isolates workload, workers, jobs, database and queue with NetworkPolicies. Without it,
-                  all pods of the cluster may connect to them.
+                  network restricts incoming connections to the workload, workers, jobs, database and queue with NetworkPolicies.
+                  If it is omitted, every pod in the cluster can connect to them.
                 properties:
                   allowFrom:
                     description: |-
-                      allowFrom are further Applications that may connect: to the ports of workload and workers,
-                      to the database and to the queue.
+                      allowFrom lists other Applications that may connect to the ports of the workload and the workers, to the database
+                      and to the queue. The Application's own processes do not need to be listed. Changing the list does not restart
+                      any pods.
                     items:
-                      description: NetworkPeer is an Application with all its processes.
+                      description: NetworkPeer identifies an Application whose processes
+                        are all allowed to connect.
                       properties:
                         application:
-                          description: application is its name, such as checkout.
-                            It need not exist.
+                          description: application is the name of the Application
+                            that may connect, such as checkout. It does not have to
+                            exist yet.
                           maxLength: 40
                           pattern: ^[a-z]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         namespace:
-                          description: 'namespace that it is in, such as payments.
-                            Default: that of this Application.'
+                          description: |-
+                            namespace is the namespace of the Application that may connect, such as payments. Defaults to the namespace of
+                            this Application.
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
@@ -1819,50 +1945,54 @@ spec:
                     x-kubernetes-list-type: atomic
                 type: object
               observability:
-                description: observability configures metrics and alerts.
+                description: observability configures how Prometheus scrapes the Application's
+                  metrics, and which alerts it evaluates.
                 properties:
                   alerts:
                     description: |-
-                      alerts are your own alerts. An alert with a mistake keeps its previous rule, and the condition MonitoringReady has a
-                      warning. A suspension pauses them, and a sandbox gets none.
+                      alerts lists your own Prometheus alerts. If an alert is invalid, its previous rule stays in effect, and the
+                      MonitoringReady condition reports a warning. These alerts are paused while the Application is suspended, and are
+                      not created in a sandbox.
                     items:
-                      description: Alert is an alert that a team writes for its application.
+                      description: Alert is a Prometheus alert that a team defines
+                        for its own Application.
                       properties:
                         description:
-                          description: description says more, such as what to do.
-                            It may have the same templates as summary.
+                          description: |-
+                            description gives further details about the alert, for example how to respond. It may contain the same templates
+                            as summary.
                           maxLength: 1000
                           type: string
                         expr:
                           description: |-
-                            expr is a PromQL expression. The alert fires for each series of its result. The operator limits each selector to the
-                            namespace of the Application.
+                            expr is the PromQL expression of the alert. The alert fires once for each series in the result. The operator
+                            restricts every selector in the expression to the namespace of the Application.
                           maxLength: 2000
                           minLength: 1
                           type: string
                         for:
-                          description: 'for is how long expr must have a result before
-                            the alert fires, such as 5m or 1h30m. Default: it fires
-                            at once.'
+                          description: |-
+                            for is how long expr must return a result before the alert fires, such as 5m or 1h30m. By default, the alert
+                            fires immediately.
                           maxLength: 20
                           pattern: ^([0-9]{1,3}d)?([0-9]{1,3}h)?([0-9]{1,4}m)?([0-9]{1,5}s)?$
                           type: string
                         name:
-                          description: name of the alert, such as NoPayments.
+                          description: name is the name of the alert, such as NoPayments.
                           maxLength: 100
                           pattern: ^[a-zA-Z][a-zA-Z0-9_]*$
                           type: string
                         summary:
                           description: |-
-                            summary says in one line what is wrong. Its templates may show $value, also through the humanize functions, and a
-                            label of $labels.
+                            summary describes the problem in one line. It may contain templates that print a label from $labels, or print
+                            $value, optionally formatted with one of the humanize functions.
                           maxLength: 250
                           minLength: 1
                           type: string
                         urgent:
-                          description: urgent gives the alert the severity critical,
-                            in the critical tier or with onCall. Any other alert is
-                            a warning.
+                          description: |-
+                            urgent gives the alert the severity critical, provided that the Application is in the critical tier or has
+                            spec.onCall. In all other cases, the severity is warning. Defaults to false.
                           type: boolean
                       required:
                       - expr
@@ -1875,43 +2005,48 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   metrics:
-                    description: metrics says where Prometheus finds them.
+                    description: metrics configures where Prometheus scrapes the Application's
+                      metrics, and which metrics describe its requests.
                     properties:
                       durationHistogram:
                         description: |-
-                          durationHistogram is the histogram of the durations of requests, in seconds, such as
-                          http_request_duration_seconds. Default: those of common libraries.
+                          durationHistogram is the name of the histogram that measures request durations in seconds, such as
+                          http_request_duration_seconds. By default, the alerts use the histograms of common instrumentation libraries. A
+                          name that contains dots also matches the same name with underscores.
                         maxLength: 200
                         pattern: ^[a-zA-Z_:][a-zA-Z0-9_:.]*$
                         type: string
                       enabled:
                         default: true
                         description: |-
-                          enabled turns on the scraping of the workload and of each worker with a port named metrics, and the alerts on
-                          the workload's requests. Those on pods and data do not depend on it. Default true.
+                          enabled turns on scraping for the workload and for each worker that has a port named metrics. It also turns on
+                          the alerts about the workload's requests. Alerts about pods and data services do not depend on it. Defaults to
+                          true.
                         type: boolean
                       path:
-                        description: path of the metrics, such as /actuator/prometheus.
-                          Default /metrics.
+                        description: path is the HTTP path that serves the metrics,
+                          such as /actuator/prometheus. Defaults to /metrics.
                         maxLength: 1024
                         pattern: ^/
                         type: string
                       port:
-                        description: 'port of the workload, by name or number. Default:
-                          "metrics", else the first port.'
+                        description: |-
+                          port is the name or number of the workload port that serves the metrics. Defaults to the port named metrics, or
+                          to the first port if there is no port with that name.
                         maxLength: 15
                         x-kubernetes-int-or-string: true
                       requestCounter:
                         description: |-
-                          requestCounter is the metric that counts requests, such as http_requests_total. Default: those of common
-                          libraries. Here and in the next two fields, a name with dots also matches its spelling with underscores.
+                          requestCounter is the name of the metric that counts requests, such as http_requests_total. By default, the
+                          alerts use the counters of common instrumentation libraries. A name that contains dots also matches the same name
+                          with underscores.
                         maxLength: 200
                         pattern: ^[a-zA-Z_:][a-zA-Z0-9_:.]*$
                         type: string
                       statusLabel:
                         description: |-
-                          statusLabel is the label of requestCounter, such as status, whose value is the HTTP status: 503 or 5xx. Default
-                          code.
+                          statusLabel is the label of requestCounter that contains the HTTP status, such as status. Its values may have the
+                          form 503 or 5xx. A name that contains dots also matches the same name with underscores. Defaults to code.
                         maxLength: 100
                         pattern: ^[a-zA-Z_][a-zA-Z0-9_.]*$
                         type: string
@@ -1921,12 +2056,15 @@ spec:
                         too'
                       rule: '!has(self.statusLabel) || has(self.requestCounter)'
                   objectives:
-                    description: objectives are what the alerts watch.
+                    description: |-
+                      objectives sets the availability and latency targets for the workload's requests. Alerts fire when they are
+                      missed.
                     properties:
                       availability:
                         description: |-
-                          availability is the percentage of requests that succeed, from 95 to 99.99, such as
-                          "99.9". Default: by tier.
+                          availability is the percentage of requests that should succeed, such as "99.9". It must be between 95 and 99.99.
+                          Defaults to 99.9 in the critical tier and 99.5 in the standard tier. The development tier has no default
+                          objective.
                         maxLength: 6
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
@@ -1935,8 +2073,9 @@ spec:
                           rule: 'type(self) == int ? self >= 95 && self <= 99 : self.matches(''^9[5-9]([.][0-9]{1,3})?$'')
                             && double(self) <= 99.99'
                       latencyP99:
-                        description: latencyP99 is the time within which 99 % of the
-                          requests are answered, such as 300ms.
+                        description: |-
+                          latencyP99 is the time within which 99% of the requests should complete, such as 300ms. If it is not set, there
+                          is no latency alert.
                         maxLength: 16
                         type: string
                         x-kubernetes-validations:
@@ -1946,15 +2085,19 @@ spec:
                     type: object
                 type: object
               onCall:
-                description: onCall makes urgent alerts critical in any tier. Write
-                  {} to leave their routing to the site's Alertmanager.
+                description: |-
+                  onCall gives the Application's urgent alerts the severity critical, regardless of the tier. Set it to {} to leave
+                  the routing of these alerts to the cluster's Alertmanager configuration.
                 properties:
                   teamRef:
-                    description: teamRef is a TerdutTeam in the namespace of the Application.
-                      The operator routes critical alerts to it.
+                    description: |-
+                      teamRef refers to a TerdutTeam in the namespace of the Application. If it is set, the operator routes the
+                      Application's critical alerts to that team.
                     properties:
                       name:
-                        description: name of the Secret.
+                        description: |-
+                          name is the name of the Secret, or of the TerdutTeam in the case of onCall.teamRef. The object must be in the
+                          namespace of the Application.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1963,32 +2106,41 @@ spec:
                     type: object
                 type: object
               owner:
-                description: owner is a person or a mailing list to ask about the
-                  application.
+                description: |-
+                  owner is the person or mailing list to contact about the Application. It appears in the labels of the
+                  Application's objects. Changing it does not restart the pods.
                 maxLength: 253
                 minLength: 1
                 type: string
               queue:
-                description: queue is a RabbitMQ of its cluster operator, or one of
-                  your own.
+                description: |-
+                  queue gives the Application a RabbitMQ broker. The operator creates it with the RabbitMQ cluster operator, unless
+                  secretRef refers to an existing broker.
                 properties:
                   deletionPolicy:
-                    description: deletionPolicy is as for the database.
+                    description: |-
+                      deletionPolicy determines whether the queue is kept or deleted when you remove this block or delete the
+                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+                      never turns Retain into Delete for an existing queue.
                     enum:
                     - Retain
                     - Delete
                     type: string
                   highAvailability:
-                    description: 'highAvailability runs three instances. Default:
-                      true for tier critical.'
+                    description: |-
+                      highAvailability runs three RabbitMQ instances instead of one. Turning it off does not remove instances from an
+                      existing queue. Defaults to true in the critical tier, and to false in the other tiers.
                     type: boolean
                   secretRef:
                     description: |-
-                      secretRef is a queue of your own: a Secret with the keys connection_string, host, port,
-                      username and password.
+                      secretRef selects an existing broker that the operator does not manage for this Application. It refers to a
+                      Secret with the keys connection_string, host, port, username and password, of which only connection_string is
+                      required.
                     properties:
                       name:
-                        description: name of the Secret.
+                        description: |-
+                          name is the name of the Secret, or of the TerdutTeam in the case of onCall.teamRef. The object must be in the
+                          namespace of the Application.
                         maxLength: 253
                         minLength: 1
                         type: string
@@ -1996,8 +2148,9 @@ spec:
                     - name
                     type: object
                   size:
-                    description: size is CPU and memory of each instance. Default
-                      small.
+                    description: |-
+                      size selects the CPU and memory of each RabbitMQ instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi)
+                      or xlarge (8, 16Gi). Changing it restarts the queue. Defaults to small.
                     enum:
                     - small
                     - medium
@@ -2006,7 +2159,7 @@ spec:
                     type: string
                   type:
                     default: rabbitmq
-                    description: type is the engine.
+                    description: type is the message broker. Only rabbitmq is supported.
                     enum:
                     - rabbitmq
                     type: string
@@ -2017,21 +2170,24 @@ spec:
                   rule: '!has(self.secretRef) || !(has(self.size) || has(self.highAvailability)
                     || has(self.deletionPolicy))'
               rollout:
-                description: rollout says when a new version has failed, and whether
-                  the previous one returns.
+                description: |-
+                  rollout defines when the rollout of a new revision counts as failed, and whether the operator then returns to the
+                  previous revision.
                 properties:
                   onFailure:
                     description: |-
-                      onFailure is Wait or Rollback. Rollback returns to the revision that served last, if the new one never has. It does
-                      not suit a program that changes its data when it starts. Default Wait.
+                      onFailure determines what happens when a rollout fails. Wait leaves the old and new pods in place. Rollback
+                      returns to the last revision that served successfully, provided that the new revision has never served. Do not
+                      use Rollback for a program that changes its data when it starts. Defaults to Wait.
                     enum:
                     - Wait
                     - Rollback
                     type: string
                   timeout:
                     description: |-
-                      timeout is the time without progress after which a rollout has failed. It starts after the migration, and after an old
-                      pod that has to end first. Default 10m.
+                      timeout is how long a rollout may make no progress before it counts as failed. The timer starts after the
+                      migration has finished. If an old pod must terminate before its replacement starts, the timer also waits for
+                      that. Defaults to 10m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -2040,44 +2196,51 @@ spec:
                         > duration('0s')
                 type: object
               route:
-                description: route makes the first port of the workload reachable
-                  from outside.
+                description: |-
+                  route makes the first port of the workload reachable from outside the cluster, through an HTTPRoute or an
+                  Ingress. Unless you set gateway, listener or ingressClass, the operator's site settings decide which kind a new
+                  route is.
                 properties:
                   annotations:
                     additionalProperties:
                       type: string
                     description: |-
-                      annotations of the Ingress, such as for a login or a list of addresses. The operator's configuration says which
-                      keys are permitted.
+                      annotations are added to the Ingress, for example to require a login or to apply an IP allowlist. They can only
+                      be used if the route is an Ingress. The operator's site settings define which keys are permitted.
                     maxProperties: 32
                     type: object
                   certificateIssuer:
                     description: |-
-                      certificateIssuer is the ClusterIssuer of cert-manager for the certificate of an Ingress, such as letsencrypt, or
-                      none. Default: the one that the operator is configured with. A Gateway has certificates of its own.
+                      certificateIssuer is the cert-manager ClusterIssuer that issues the certificate for an Ingress, such as
+                      letsencrypt. Set it to none if no certificate should be requested. Defaults to the issuer in the operator's site
+                      settings. It does not apply to an HTTPRoute, which uses the certificates of its Gateway.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
                   filters:
                     description: |-
-                      filters of the Gateway's proxy that every request passes in this order, such as a login or a list of addresses.
-                      They need an HTTPRoute.
+                      filters lists objects of the Gateway's proxy that process every request in the given order, for example to
+                      require a login or to apply an IP allowlist. Filters can only be used if the route is an HTTPRoute.
                     items:
-                      description: RouteFilter names an object of the Gateway's proxy,
-                        in the namespace of the Application.
+                      description: |-
+                        RouteFilter refers to an object that configures the Gateway's proxy, for example a Traefik Middleware. The object
+                        must be in the namespace of the Application.
                       properties:
                         group:
-                          description: group of the object, such as traefik.io.
+                          description: group is the API group of the filter object,
+                            such as traefik.io.
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           type: string
                         kind:
-                          description: kind of the object, such as Middleware.
+                          description: kind is the kind of the filter object, such
+                            as Middleware.
                           maxLength: 63
                           pattern: ^[a-zA-Z]([-a-zA-Z0-9]*[a-zA-Z0-9])?$
                           type: string
                         name:
-                          description: name of the object, such as office-only.
+                          description: name is the name of the filter object, such
+                            as office-only.
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           type: string
@@ -2090,25 +2253,26 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   gateway:
-                    description: 'gateway that routes them. Default: the one that
-                      the operator is configured with.'
+                    description: gateway is the Gateway that the HTTPRoute attaches
+                      to. Defaults to the Gateway in the operator's site settings.
                     properties:
                       name:
-                        description: name of the Gateway.
+                        description: name is the name of the Gateway.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: 'namespace of the Gateway. Default: that of the
-                          Application.'
+                        description: namespace is the namespace of the Gateway. Defaults
+                          to the namespace of the Application.
                         maxLength: 63
                         type: string
                     required:
                     - name
                     type: object
                   hostnames:
-                    description: hostnames that are routed, such as shop.example.com
-                      or *.example.com.
+                    description: |-
+                      hostnames lists the hostnames to route to the Application, such as shop.example.com or *.example.com. The
+                      operator does not manage their DNS records.
                     items:
                       maxLength: 253
                       pattern: ^([*][.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -2119,29 +2283,31 @@ spec:
                     x-kubernetes-list-type: atomic
                   ingressClass:
                     description: |-
-                      ingressClass makes the route an Ingress of this class, such as traefik, in place of an HTTPRoute. Default: the
-                      one that the operator is configured with, if it has no Gateway.
+                      ingressClass makes the route an Ingress of the given class, such as traefik, instead of an HTTPRoute. A new route
+                      defaults to the class in the operator's site settings, provided that neither the route nor those settings specify
+                      a Gateway.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
                   listener:
                     description: |-
-                      listener of the Gateway that the route joins, such as https. Default: the one that the
-                      operator is configured with for its Gateway, else all.
+                      listener is the name of the Gateway listener that the HTTPRoute attaches to, such as https. If the route uses the
+                      Gateway from the operator's site settings, it defaults to the listener configured there. Without a listener, the
+                      route attaches to all listeners.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
                   path:
                     description: |-
-                      path is the prefix of the requests that go to the workload, such as /api. It is not stripped. Applications with
-                      different paths can share a hostname. Default /.
+                      path is the URL prefix of the requests that are sent to the workload, such as /api. The prefix is not stripped
+                      from the request. Applications with different paths can share a hostname. Defaults to /.
                     maxLength: 256
                     pattern: ^(/|(/[-A-Za-z0-9._~]+)+/?)$
                     type: string
                   timeout:
                     description: |-
-                      timeout is the time within which a request through a Gateway must be answered, such as 10m or 1m30s,
-                      or 0s for no limit. Default: that of the Gateway. An Ingress has no such field.
+                      timeout is how long a Gateway waits for the response to a request, such as 10m or 1m30s. Use 0s for no limit.
+                      Defaults to the Gateway's own timeout. It has no effect on an Ingress.
                     maxLength: 28
                     pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                     type: string
@@ -2149,29 +2315,32 @@ spec:
                 - hostnames
                 type: object
               scaling:
-                description: scaling sets the number of pods by load.
+                description: scaling adjusts the number of workload pods to the load,
+                  using a HorizontalPodAutoscaler.
                 properties:
                   maxReplicas:
-                    description: maxReplicas is the largest number of pods.
+                    description: maxReplicas is the maximum number of pods.
                     format: int32
                     maximum: 1000
                     minimum: 1
                     type: integer
                   metrics:
-                    description: 'metrics that are kept at their target. Default:
-                      CPU at 70 %.'
+                    description: |-
+                      metrics lists the resource utilization targets that the autoscaler maintains. Defaults to 70% of the requested
+                      CPU.
                     items:
-                      description: ScalingMetric is the use of a resource, as a percentage
-                        of its request.
+                      description: ScalingMetric is a target for the utilization of
+                        a resource, as a percentage of the requested amount.
                       properties:
                         target:
-                          description: target in percent.
+                          description: target is the desired average utilization,
+                            as a percentage of the requested amount.
                           format: int32
                           maximum: 1000
                           minimum: 1
                           type: integer
                         type:
-                          description: type is the resource.
+                          description: type is the resource that the autoscaler measures.
                           enum:
                           - cpu
                           - memory
@@ -2186,8 +2355,8 @@ spec:
                     - type
                     x-kubernetes-list-type: map
                   minReplicas:
-                    description: minReplicas is the least number of pods. Default
-                      1.
+                    description: minReplicas is the minimum number of pods. Defaults
+                      to 1.
                     format: int32
                     maximum: 1000
                     minimum: 1
@@ -2200,44 +2369,52 @@ spec:
                   rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
               suspended:
                 description: |-
-                  suspended stops workload, workers, jobs and cache, and hibernates the database. A running
-                  migration may finish first. Data stays.
+                  suspended stops the workload, workers, jobs and cache, and hibernates the database. A migration that is already
+                  running is allowed to finish first. Stored data is kept. Defaults to false.
                 type: boolean
               team:
-                description: team that the application belongs to.
+                description: |-
+                  team is the name of the team that the Application belongs to. It appears in the labels of objects and alerts, and
+                  in the APP_TEAM variable. Changing it does not restart the pods.
                 maxLength: 63
                 minLength: 1
                 type: string
               tier:
                 default: standard
-                description: tier sets everything that the spec leaves open. status.effective
-                  shows the result.
+                description: |-
+                  tier describes how important the Application is. It selects the defaults for replicas, database and queue
+                  instances, backups, alerts and data retention. status.effective shows the resulting values. Defaults to standard.
                 enum:
                 - critical
                 - standard
                 - development
                 type: string
               volume:
-                description: volume keeps files.
+                description: |-
+                  volume provides persistent storage for files. It is a PersistentVolumeClaim that the workload, migration, workers
+                  and jobs all mount.
                 properties:
                   backup:
-                    description: backup configures backups, for which the site sets
-                      a store and a password.
+                    description: |-
+                      backup configures the backups of the volume. They require a backup store and a backup password in the operator's
+                      site settings.
                     properties:
                       enabled:
-                        description: 'enabled turns backups on. Default: true with
-                          this block, and by tier without it.'
+                        description: |-
+                          enabled turns volume backups on or off. Defaults to true if this backup block is present. Without the block,
+                          volumes are backed up in the critical and standard tiers, provided that the operator's site settings enable
+                          volume backups.
                         type: boolean
                       keep:
-                        description: keep is the number of snapshots that are kept.
-                          Default 14.
+                        description: keep is the number of volume snapshots to keep
+                          in the backup store. Defaults to 14.
                         format: int32
                         maximum: 1000
                         minimum: 1
                         type: integer
                       schedule:
-                        description: schedule of the backups, in UTC. Default "0 2
-                          * * *".
+                        description: schedule is the cron schedule of the volume backups,
+                          in UTC. Defaults to "0 2 * * *".
                         maxLength: 64
                         type: string
                         x-kubernetes-validations:
@@ -2253,7 +2430,10 @@ spec:
                             || oldSelf.hasValue() && oldSelf.value() == self
                     type: object
                   deletionPolicy:
-                    description: deletionPolicy is as for the database.
+                    description: |-
+                      deletionPolicy determines whether the volume is kept or deleted when you remove this block or delete the
+                      Application. Defaults to Delete in the development tier, and to Retain in the other tiers. Changing the tier
+                      never turns Retain into Delete for an existing volume.
                     enum:
                     - Retain
                     - Delete
@@ -2265,8 +2445,9 @@ spec:
                       minLength: 2
                       type: string
                     description: |-
-                      paths says where directories of the volume are mounted, such as {uploads: /app/uploads}. A path can change; the
-                      key names the data.
+                      paths maps directories on the volume to their mount paths, such as {uploads: /app/uploads}. You can change a
+                      mount path without losing files. The key is the name of the directory, so renaming a key mounts a different
+                      directory.
                     maxProperties: 16
                     minProperties: 1
                     type: object
@@ -2277,19 +2458,21 @@ spec:
                         && self[k].startsWith('/') && self.exists_one(l, self[l] ==
                         self[k]))
                   restore:
-                    description: restore fills a new claim from a backup, before any
-                      pod starts. It changes nothing in one that has had files.
+                    description: |-
+                      restore fills a new volume from a backup before any pod starts. It does not change a volume that has already
+                      contained files.
                     properties:
                       repository:
                         description: |-
-                          repository is a folder of the store, as status.volume.repository names it, such as
-                          restic_payments.shop-data-20261203t091200-3fa9c1.
+                          repository is the folder in the backup store to restore from, as shown in status.volume.repository of the
+                          original Application, such as restic_payments.shop-data-20261203t091200-3fa9c1.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
                       time:
-                        description: 'time chooses the last snapshot that was begun
-                          by then, such as "2026-12-20T10:00:00Z". Default: the latest.'
+                        description: |-
+                          time selects the last snapshot that was started by the given time, such as "2026-12-20T10:00:00Z". By default,
+                          the latest snapshot is restored.
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
@@ -2301,12 +2484,13 @@ spec:
                     type: object
                   shared:
                     description: |-
-                      shared makes a new claim ReadWriteMany, so that the workload can have several pods, on any node.
-                      The storage class must offer that. An existing claim cannot become shared.
+                      shared creates the PersistentVolumeClaim with the access mode ReadWriteMany, so that the workload can run several
+                      pods on any nodes. The storage class must support this mode. An existing claim cannot become shared. Defaults to
+                      false.
                     type: boolean
                   storage:
-                    description: storage is its size. It can grow if the storage class
-                      permits that.
+                    description: storage is the size of the volume. It can be increased
+                      if the storage class allows volume expansion.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -2317,12 +2501,16 @@ spec:
                 - storage
                 type: object
               workers:
-                description: workers are further processes that run all the time.
+                description: |-
+                  workers are long-running processes in addition to the workload. Each worker runs as its own Deployment. It
+                  inherits the workload's settings, except for args, ports, healthCheck, sidecars, replicas and strategy.
                 items:
-                  description: Worker is a Deployment beside the workload.
+                  description: Worker is a long-running process that runs as its own
+                    Deployment, in addition to the workload.
                   properties:
                     args:
-                      description: args are the arguments of the command.
+                      description: args are the arguments of the command. They are
+                        not inherited from the workload.
                       items:
                         maxLength: 32768
                         type: string
@@ -2330,7 +2518,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     command:
-                      description: command replaces the entrypoint of the image.
+                      description: |-
+                        command replaces the entrypoint of the image. Defaults to the workload's command, unless this process sets its
+                        own image.
                       items:
                         maxLength: 32768
                         type: string
@@ -2338,8 +2528,9 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     env:
-                      description: env adds to the variables of the workload, and
-                        replaces those of the same name.
+                      description: |-
+                        env lists environment variables in addition to those inherited from the workload. A variable with the same name
+                        overrides the inherited one.
                       items:
                         description: EnvVar represents an environment variable present
                           in a Container.
@@ -2503,11 +2694,14 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     healthCheck:
-                      description: healthCheck is as for the workload.
+                      description: |-
+                        healthCheck determines when a worker pod is ready. It is not inherited from the workload. By default, a pod is
+                        ready when its first port accepts connections, or as soon as it starts if it has no ports.
                       properties:
                         command:
-                          description: command runs in the container, without a shell,
-                            and ends with 0.
+                          description: |-
+                            command checks the container by running a command in it, without a shell. The check passes if the command exits
+                            with 0.
                           items:
                             maxLength: 4096
                             type: string
@@ -2516,62 +2710,67 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         failureThreshold:
-                          description: failureThreshold is how many requests in a
-                            row must fail. Default 3.
+                          description: |-
+                            failureThreshold is the number of consecutive failed checks after which the container counts as unhealthy.
+                            Defaults to 3.
                           format: int32
                           maximum: 1000
                           minimum: 1
                           type: integer
                         grpc:
-                          description: grpc calls the standard health service of gRPC,
-                            without TLS.
+                          description: grpc checks the container by calling the standard
+                            gRPC health service, without TLS.
                           type: boolean
                         host:
                           description: |-
-                            host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
-                            address of the pod.
+                            host sets the Host header of an HTTP check, such as shop.example.com. Use it if the server only responds to its
+                            own hostnames. Defaults to the address of the pod.
                           maxLength: 253
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                           type: string
                         initialDelaySeconds:
-                          description: initialDelaySeconds is the time before the
-                            first request.
+                          description: initialDelaySeconds is the delay before the
+                            first check. Defaults to 0.
                           format: int32
                           maximum: 3600
                           minimum: 0
                           type: integer
                         liveness:
-                          description: liveness also restarts a container that fails
-                            the check. It gets ten minutes to start.
+                          description: |-
+                            liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
+                            container has ten minutes to pass the check. Defaults to false.
                           type: boolean
                         livenessPath:
                           description: |-
-                            livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
-                            and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                            livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
+                            and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                            path depends on a database.
                           maxLength: 1024
                           pattern: ^/
                           type: string
                         path:
-                          description: path of an HTTP request, such as /healthz.
+                          description: path checks the container with an HTTP GET
+                            request to the given path, such as /healthz.
                           maxLength: 1024
                           pattern: ^/
                           type: string
                         periodSeconds:
-                          description: periodSeconds is the time between two requests.
-                            Default 5; for a command, 15.
+                          description: periodSeconds is the interval between checks.
+                            Defaults to 5, or to 15 for a command.
                           format: int32
                           maximum: 3600
                           minimum: 1
                           type: integer
                         port:
-                          description: 'port of the request. Default: the first port.'
+                          description: port is the port number for an HTTP or gRPC
+                            check. Defaults to the first port.
                           format: int32
                           maximum: 65535
                           minimum: 1
                           type: integer
                         timeoutSeconds:
-                          description: timeoutSeconds is how long an answer may take.
-                            Default 1; for a command, 10.
+                          description: timeoutSeconds is how long a single check may
+                            take. Defaults to 1, or to 10 for a command.
                           format: int32
                           maximum: 600
                           minimum: 1
@@ -2585,13 +2784,15 @@ spec:
                           or use liveness'
                         rule: '!has(self.livenessPath) || has(self.path)'
                     image:
-                      description: image replaces the image of the workload, and with
-                        it the command. It is a name such as ghcr.io/org/app:v1.0.0.
+                      description: |-
+                        image is the container image of this process, such as ghcr.io/org/app:v1.0.0. Defaults to the workload's image.
+                        If you set it, the process does not inherit the workload's command.
                       maxLength: 512
                       pattern: ^\S+$
                       type: string
                     name:
-                      description: name of the worker, such as mail.
+                      description: name is the name of the worker, such as mail. Its
+                        Deployment is named <application>-<name>.
                       maxLength: 22
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
@@ -2604,20 +2805,24 @@ spec:
                     nodeSelector:
                       additionalProperties:
                         type: string
-                      description: nodeSelector replaces that of the workload.
+                      description: |-
+                        nodeSelector lists the labels that a node must have to run this process. If it is set, it completely replaces the
+                        workload's nodeSelector.
                       maxProperties: 32
                       type: object
                     path:
-                      description: path is the prefix of the requests that the route
-                        sends to its first port, such as /stream.
+                      description: |-
+                        path is a URL prefix, such as /stream. The Application's route sends requests with this prefix to the first port
+                        of the worker.
                       maxLength: 256
                       pattern: ^(/[-A-Za-z0-9._~]+)+/?$
                       type: string
                     podAnnotations:
                       additionalProperties:
                         type: string
-                      description: podAnnotations add to those of the workload, and
-                        replace those of the same name.
+                      description: |-
+                        podAnnotations are added to the pod annotations inherited from the workload. An annotation with the same key
+                        overrides the inherited one.
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
@@ -2628,8 +2833,9 @@ spec:
                     podLabels:
                       additionalProperties:
                         type: string
-                      description: podLabels add to those of the workload, and replace
-                        those of the same name.
+                      description: |-
+                        podLabels are added to the pod labels inherited from the workload. A label with the same key overrides the
+                        inherited one.
                       maxProperties: 32
                       type: object
                       x-kubernetes-validations:
@@ -2640,24 +2846,28 @@ spec:
                           in self || ''platform.steward.sh/process-of'' in self ||
                           ''platform.steward.sh/volume'' in self)'
                     ports:
-                      description: ports give the worker a Service.
+                      description: ports lists the ports that the worker listens on.
+                        A worker with ports gets its own Service.
                       items:
-                        description: Port is a port of the container and of the Service.
+                        description: Port is a port that a container listens on and
+                          that its Service exposes.
                         properties:
                           appProtocol:
-                            description: appProtocol tells proxies what the port speaks,
-                              such as kubernetes.io/h2c for gRPC without TLS.
+                            description: |-
+                              appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
+                              TLS.
                             maxLength: 127
                             pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                             type: string
                           containerPort:
-                            description: containerPort is its number, such as 8080.
+                            description: containerPort is the port number, such as
+                              8080.
                             format: int32
                             maximum: 65535
                             minimum: 1
                             type: integer
                           name:
-                            description: name of the port, such as http.
+                            description: name is the name of the port, such as http.
                             maxLength: 15
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
@@ -2668,7 +2878,8 @@ spec:
                               rule: self.matches('[a-z]') && !self.contains('--')
                                 || oldSelf.hasValue()
                           protocol:
-                            description: protocol is always TCP.
+                            description: protocol is the transport protocol. Only
+                              TCP is supported.
                             enum:
                             - TCP
                             type: string
@@ -2685,25 +2896,28 @@ spec:
                       - message: 'two ports have the same containerPort: remove one'
                         rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
                     priorityClassName:
-                      description: priorityClassName replaces that of the workload
-                        with a class such as low-priority.
+                      description: |-
+                        priorityClassName is the PriorityClass of this process's pods, such as low-priority. Defaults to the workload's
+                        class.
                       maxLength: 253
                       pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                       type: string
                     readOnlyRootFilesystem:
-                      description: readOnlyRootFilesystem replaces the workload's
-                        value.
+                      description: readOnlyRootFilesystem makes the root filesystem
+                        of this process read-only. Defaults to the workload's setting.
                       type: boolean
                     replicas:
-                      description: replicas is the number of pods; with scaling, the
-                        first number. Default 1. A single pod stops before its replacement
-                        starts.
+                      description: |-
+                        replicas is the desired number of worker pods. If scaling is set, it is only the initial count. If the worker has
+                        one pod and no autoscaler, a rollout stops the old pod before it starts the new one. Defaults to 1.
                       format: int32
                       maximum: 1000
                       minimum: 0
                       type: integer
                     resources:
-                      description: resources replace those of the workload.
+                      description: |-
+                        resources sets the requests and limits of this process. If it is set, it completely replaces the workload's
+                        resources.
                       properties:
                         claims:
                           description: |-
@@ -2769,35 +2983,40 @@ spec:
                           : quantity(self.limits[''memory'']).asApproximateFloat()].all(n,
                           n == 0.0 || n >= 1e6)'
                     runAsUser:
-                      description: runAsUser replaces that of the workload.
+                      description: runAsUser is the user ID that this process runs
+                        as. Defaults to the workload's runAsUser.
                       format: int64
                       maximum: 2147483647
                       minimum: 1
                       type: integer
                     scaling:
-                      description: scaling sets the number of pods by load.
+                      description: scaling adjusts the number of worker pods to the
+                        load, using a HorizontalPodAutoscaler.
                       properties:
                         maxReplicas:
-                          description: maxReplicas is the largest number of pods.
+                          description: maxReplicas is the maximum number of pods.
                           format: int32
                           maximum: 1000
                           minimum: 1
                           type: integer
                         metrics:
-                          description: 'metrics that are kept at their target. Default:
-                            CPU at 70 %.'
+                          description: |-
+                            metrics lists the resource utilization targets that the autoscaler maintains. Defaults to 70% of the requested
+                            CPU.
                           items:
-                            description: ScalingMetric is the use of a resource, as
-                              a percentage of its request.
+                            description: ScalingMetric is a target for the utilization
+                              of a resource, as a percentage of the requested amount.
                             properties:
                               target:
-                                description: target in percent.
+                                description: target is the desired average utilization,
+                                  as a percentage of the requested amount.
                                 format: int32
                                 maximum: 1000
                                 minimum: 1
                                 type: integer
                               type:
-                                description: type is the resource.
+                                description: type is the resource that the autoscaler
+                                  measures.
                                 enum:
                                 - cpu
                                 - memory
@@ -2812,8 +3031,8 @@ spec:
                           - type
                           x-kubernetes-list-type: map
                         minReplicas:
-                          description: minReplicas is the least number of pods. Default
-                            1.
+                          description: minReplicas is the minimum number of pods.
+                            Defaults to 1.
                           format: int32
                           maximum: 1000
                           minimum: 1
@@ -2825,11 +3044,12 @@ spec:
                       - message: minReplicas is larger than maxReplicas
                         rule: '!has(self.minReplicas) || self.minReplicas <= self.maxReplicas'
                     sidecars:
-                      description: sidecars are further containers in its pods.
+                      description: sidecars are additional containers in the pods
+                        of this process. The workload's sidecars are not inherited.
                       items:
                         description: |-
-                          Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
-                          and scratch.
+                          Sidecar is an additional container that starts before the main container of its process, and stops after it. It
+                          shares the pod's network, the Application's volume and the scratch directories.
                         properties:
                           args:
                             description: args are the arguments of the command.
@@ -2848,53 +3068,63 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           env:
-                            description: env are its variables. It inherits none,
-                              and gets a credential only if env, command or args name
-                              it, as in $(PGHOST).
+                            description: |-
+                              env lists the sidecar's environment variables. A sidecar does not inherit any variables from its process. It
+                              receives a credential only if env, command or args refer to it, as in $(PGHOST).
                             items:
-                              description: Variable is an environment variable.
+                              description: Variable is an environment variable of
+                                a sidecar.
                               properties:
                                 name:
-                                  description: name of the variable, such as LOG_LEVEL.
+                                  description: name is the name of the variable, such
+                                    as LOG_LEVEL.
                                   maxLength: 253
                                   pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                   type: string
                                 value:
-                                  description: value of the variable. $(NAME) stands
-                                    for an earlier variable or a credential.
+                                  description: value is the literal value of the variable.
+                                    $(NAME) expands to an earlier variable or to a
+                                    credential.
                                   maxLength: 32768
                                   type: string
                                 valueFrom:
-                                  description: valueFrom is where the value is read.
+                                  description: valueFrom reads the value from a Secret,
+                                    a ConfigMap or a field of the pod.
                                   maxProperties: 1
                                   minProperties: 1
                                   properties:
                                     configMapKeyRef:
-                                      description: configMapKeyRef is a key of a ConfigMap.
+                                      description: configMapKeyRef selects a key of
+                                        a ConfigMap.
                                       properties:
                                         key:
-                                          description: key in it.
+                                          description: key is the key to read from
+                                            the Secret or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         name:
-                                          description: name of the object.
+                                          description: name is the name of the Secret
+                                            or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         optional:
-                                          description: optional lets the pods start
-                                            without it.
+                                          description: optional allows the pods to
+                                            start even if the object or the key does
+                                            not exist.
                                           type: boolean
                                       required:
                                       - key
                                       - name
                                       type: object
                                     fieldRef:
-                                      description: fieldRef is a field of the pod.
+                                      description: fieldRef selects a field of the
+                                        pod.
                                       properties:
                                         fieldPath:
-                                          description: fieldPath is such as status.podIP.
+                                          description: fieldPath is the path of the
+                                            pod field to read, such as status.podIP.
                                           maxLength: 512
                                           minLength: 1
                                           type: string
@@ -2902,21 +3132,25 @@ spec:
                                       - fieldPath
                                       type: object
                                     secretKeyRef:
-                                      description: secretKeyRef is a key of a Secret.
+                                      description: secretKeyRef selects a key of a
+                                        Secret.
                                       properties:
                                         key:
-                                          description: key in it.
+                                          description: key is the key to read from
+                                            the Secret or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         name:
-                                          description: name of the object.
+                                          description: name is the name of the Secret
+                                            or ConfigMap.
                                           maxLength: 253
                                           minLength: 1
                                           type: string
                                         optional:
-                                          description: optional lets the pods start
-                                            without it.
+                                          description: optional allows the pods to
+                                            start even if the object or the key does
+                                            not exist.
                                           type: boolean
                                       required:
                                       - key
@@ -2938,19 +3172,20 @@ spec:
                           files:
                             additionalProperties:
                               type: string
-                            description: 'files are mounted into it: a path, and the
-                              content. They are visible to everybody who can read
-                              ConfigMaps.'
+                            description: |-
+                              files maps paths to the content of files that are mounted into the sidecar. Anyone who can read ConfigMaps can
+                              read these files.
                             maxProperties: 32
                             type: object
                           healthCheck:
                             description: |-
-                              healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
-                              first port accepts connections.
+                              healthCheck must pass before the next container in the pod starts. Without a health check, the next container
+                              does not wait, and the sidecar is ready when its first port accepts connections.
                             properties:
                               command:
-                                description: command runs in the container, without
-                                  a shell, and ends with 0.
+                                description: |-
+                                  command checks the container by running a command in it, without a shell. The check passes if the command exits
+                                  with 0.
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -2959,63 +3194,67 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               failureThreshold:
-                                description: failureThreshold is how many requests
-                                  in a row must fail. Default 3.
+                                description: |-
+                                  failureThreshold is the number of consecutive failed checks after which the container counts as unhealthy.
+                                  Defaults to 3.
                                 format: int32
                                 maximum: 1000
                                 minimum: 1
                                 type: integer
                               grpc:
-                                description: grpc calls the standard health service
-                                  of gRPC, without TLS.
+                                description: grpc checks the container by calling
+                                  the standard gRPC health service, without TLS.
                                 type: boolean
                               host:
                                 description: |-
-                                  host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
-                                  address of the pod.
+                                  host sets the Host header of an HTTP check, such as shop.example.com. Use it if the server only responds to its
+                                  own hostnames. Defaults to the address of the pod.
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                 type: string
                               initialDelaySeconds:
-                                description: initialDelaySeconds is the time before
-                                  the first request.
+                                description: initialDelaySeconds is the delay before
+                                  the first check. Defaults to 0.
                                 format: int32
                                 maximum: 3600
                                 minimum: 0
                                 type: integer
                               liveness:
-                                description: liveness also restarts a container that
-                                  fails the check. It gets ten minutes to start.
+                                description: |-
+                                  liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
+                                  container has ten minutes to pass the check. Defaults to false.
                                 type: boolean
                               livenessPath:
                                 description: |-
-                                  livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
-                                  and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                                  livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
+                                  and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                  path depends on a database.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
                               path:
-                                description: path of an HTTP request, such as /healthz.
+                                description: path checks the container with an HTTP
+                                  GET request to the given path, such as /healthz.
                                 maxLength: 1024
                                 pattern: ^/
                                 type: string
                               periodSeconds:
-                                description: periodSeconds is the time between two
-                                  requests. Default 5; for a command, 15.
+                                description: periodSeconds is the interval between
+                                  checks. Defaults to 5, or to 15 for a command.
                                 format: int32
                                 maximum: 3600
                                 minimum: 1
                                 type: integer
                               port:
-                                description: 'port of the request. Default: the first
-                                  port.'
+                                description: port is the port number for an HTTP or
+                                  gRPC check. Defaults to the first port.
                                 format: int32
                                 maximum: 65535
                                 minimum: 1
                                 type: integer
                               timeoutSeconds:
-                                description: timeoutSeconds is how long an answer
-                                  may take. Default 1; for a command, 10.
+                                description: timeoutSeconds is how long a single check
+                                  may take. Defaults to 1, or to 10 for a command.
                                 format: int32
                                 maximum: 600
                                 minimum: 1
@@ -3031,38 +3270,42 @@ spec:
                                 path too, or use liveness'
                               rule: '!has(self.livenessPath) || has(self.path)'
                           image:
-                            description: image of the container, such as nginx:1.29.
+                            description: image is the container image of the sidecar,
+                              such as nginx:1.29.
                             maxLength: 512
                             pattern: ^\S+$
                             type: string
                           name:
-                            description: name of the container, such as proxy.
+                            description: name is the name of the sidecar container,
+                              such as proxy.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
                           ports:
-                            description: ports that it listens on. The Service has
-                              them after those of the process.
+                            description: ports lists the ports that the sidecar listens
+                              on. The Service lists them after the ports of the main
+                              container.
                             items:
-                              description: Port is a port of the container and of
-                                the Service.
+                              description: Port is a port that a container listens
+                                on and that its Service exposes.
                               properties:
                                 appProtocol:
-                                  description: appProtocol tells proxies what the
-                                    port speaks, such as kubernetes.io/h2c for gRPC
-                                    without TLS.
+                                  description: |-
+                                    appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
+                                    TLS.
                                   maxLength: 127
                                   pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                   type: string
                                 containerPort:
-                                  description: containerPort is its number, such as
-                                    8080.
+                                  description: containerPort is the port number, such
+                                    as 8080.
                                   format: int32
                                   maximum: 65535
                                   minimum: 1
                                   type: integer
                                 name:
-                                  description: name of the port, such as http.
+                                  description: name is the name of the port, such
+                                    as http.
                                   maxLength: 15
                                   pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                   type: string
@@ -3073,7 +3316,8 @@ spec:
                                     rule: self.matches('[a-z]') && !self.contains('--')
                                       || oldSelf.hasValue()
                                 protocol:
-                                  description: protocol is always TCP.
+                                  description: protocol is the transport protocol.
+                                    Only TCP is supported.
                                   enum:
                                   - TCP
                                   type: string
@@ -3087,12 +3331,14 @@ spec:
                             - name
                             x-kubernetes-list-type: map
                           readOnlyRootFilesystem:
-                            description: readOnlyRootFilesystem replaces the value
-                              of the process.
+                            description: |-
+                              readOnlyRootFilesystem makes the root filesystem of the sidecar read-only. Defaults to the setting of its
+                              process.
                             type: boolean
                           resources:
-                            description: 'resources of the container. Default: requests
-                              of 25m CPU, and of the memory limit or 32Mi.'
+                            description: |-
+                              resources sets the requests and limits of the sidecar. The CPU request defaults to 25m. The memory request
+                              defaults to the memory limit, or to 32Mi if there is no limit.
                             properties:
                               limits:
                                 additionalProperties:
@@ -3101,7 +3347,8 @@ spec:
                                   - type: string
                                   pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                   x-kubernetes-int-or-string: true
-                                description: limits are the most that it gets.
+                                description: limits are the maximum amounts of resources
+                                  that the container may use.
                                 maxProperties: 8
                                 type: object
                               requests:
@@ -3111,13 +3358,15 @@ spec:
                                   - type: string
                                   pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                   x-kubernetes-int-or-string: true
-                                description: requests are reserved for it.
+                                description: requests are the amounts of resources
+                                  that are reserved for the container.
                                 maxProperties: 8
                                 type: object
                             type: object
                           runAsUser:
-                            description: 'runAsUser is the ID of the user. Default:
-                              runAsUser of the process, else that of the image.'
+                            description: |-
+                              runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
+                              specified in the image.
                             format: int64
                             maximum: 2147483647
                             minimum: 1
@@ -3125,8 +3374,8 @@ spec:
                           secretFiles:
                             additionalProperties:
                               type: string
-                            description: 'secretFiles mount Secrets as directories:
-                              a path, and the name of the Secret.'
+                            description: secretFiles maps paths to the names of Secrets.
+                              Each Secret is mounted into the sidecar as a directory.
                             maxProperties: 16
                             type: object
                         required:
@@ -3139,14 +3388,17 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     terminationGracePeriodSeconds:
-                      description: 'terminationGracePeriodSeconds is the time to finish
-                        work after SIGTERM. Default: that of the workload.'
+                      description: |-
+                        terminationGracePeriodSeconds is how long the worker has to finish its work after it receives SIGTERM. Defaults
+                        to the workload's value.
                       format: int64
                       maximum: 86400
                       minimum: 1
                       type: integer
                     tolerations:
-                      description: tolerations replace those of the workload.
+                      description: |-
+                        tolerations are the tolerations of this process's pods. If any are set, they completely replace the workload's
+                        tolerations.
                       items:
                         description: |-
                           The pod this Toleration is attached to tolerates any taint that matches
@@ -3207,8 +3459,9 @@ spec:
                   rule: self.all(w, !has(w.path) || self.exists_one(v, has(v.path)
                     && v.path == w.path))
               workload:
-                description: workload is what runs. Without it, the Application is
-                  its data services.
+                description: |-
+                  workload is the main process of the service, which runs as a Deployment. If it is omitted, the Application
+                  provides only its database, cache and queue.
                 properties:
                   args:
                     description: args are the arguments of the command, such as [serve,
@@ -3221,7 +3474,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   command:
                     description: command replaces the entrypoint of the image, such
-                      as [bundle, exec, puma].
+                      as [bundle, exec, puma]. It is not run in a shell.
                     items:
                       maxLength: 32768
                       type: string
@@ -3229,8 +3482,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   env:
-                    description: env are environment variables. They win over injected
-                      credentials of the same name.
+                    description: env lists environment variables for the container.
+                      They override injected credentials with the same name.
                     items:
                       description: EnvVar represents an environment variable present
                         in a Container.
@@ -3394,8 +3647,9 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   envFrom:
-                    description: envFrom are Secrets and ConfigMaps whose values become
-                      environment variables.
+                    description: |-
+                      envFrom lists Secrets and ConfigMaps whose entries become environment variables. The pods restart when these
+                      entries change.
                     items:
                       description: EnvFromSource represents the source of a set of
                         ConfigMaps or Secrets
@@ -3447,33 +3701,38 @@ spec:
                     additionalProperties:
                       type: string
                     description: |-
-                      files are mounted into the container: a path, and the content. A change restarts the
-                      pods. Files are visible to everybody who can read ConfigMaps.
+                      files maps paths to the content of files that are mounted into the container. Changing a file restarts the pods.
+                      Anyone who can read ConfigMaps can read these files.
                     maxProperties: 32
                     type: object
                   generate:
                     description: |-
-                      generate are variables with a random value, which is created once and never changed or deleted.
-                      A value of your own wins.
+                      generate lists environment variables for which the operator generates a random value. Each value is generated
+                      once and stored in a Secret, which the operator never changes or deletes. If you set the same variable yourself,
+                      your value takes precedence.
                     items:
-                      description: GeneratedKey is an environment variable with random
-                        letters and digits.
+                      description: GeneratedKey is an environment variable whose value
+                        consists of randomly generated letters and digits.
                       properties:
                         format:
-                          description: 'format of a new value: hex uses only 0-9 and
-                            a-f, and length counts these characters. Default: letters
-                            and digits.'
+                          description: |-
+                            format selects the characters of the generated value. With hex, the value contains only 0-9 and a-f, and length
+                            counts these characters. By default, it contains letters and digits. Changing the format does not affect an
+                            existing value.
                           enum:
                           - hex
                           type: string
                         length:
-                          description: length of a new value. Default 64.
+                          description: length is the number of characters to generate.
+                            Changing it does not affect an existing value. Defaults
+                            to 64.
                           format: int32
                           maximum: 1024
                           minimum: 16
                           type: integer
                         name:
-                          description: name of the variable, such as SECRET_KEY.
+                          description: name is the name of the environment variable,
+                            such as SECRET_KEY.
                           maxLength: 63
                           pattern: ^[A-Za-z]([A-Za-z0-9_]*[A-Za-z0-9])?$
                           type: string
@@ -3490,12 +3749,14 @@ spec:
                       rule: self.all(k, self.exists_one(l, l.name.lowerAscii() ==
                         k.name.lowerAscii()))
                   healthCheck:
-                    description: 'healthCheck says when a pod is ready. Default: when
-                      its first port accepts connections.'
+                    description: |-
+                      healthCheck determines when a pod is ready. By default, a pod is ready when its first port accepts connections,
+                      or as soon as it starts if it has no ports.
                     properties:
                       command:
-                        description: command runs in the container, without a shell,
-                          and ends with 0.
+                        description: |-
+                          command checks the container by running a command in it, without a shell. The check passes if the command exits
+                          with 0.
                         items:
                           maxLength: 4096
                           type: string
@@ -3504,62 +3765,67 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       failureThreshold:
-                        description: failureThreshold is how many requests in a row
-                          must fail. Default 3.
+                        description: |-
+                          failureThreshold is the number of consecutive failed checks after which the container counts as unhealthy.
+                          Defaults to 3.
                         format: int32
                         maximum: 1000
                         minimum: 1
                         type: integer
                       grpc:
-                        description: grpc calls the standard health service of gRPC,
-                          without TLS.
+                        description: grpc checks the container by calling the standard
+                          gRPC health service, without TLS.
                         type: boolean
                       host:
                         description: |-
-                          host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
-                          address of the pod.
+                          host sets the Host header of an HTTP check, such as shop.example.com. Use it if the server only responds to its
+                          own hostnames. Defaults to the address of the pod.
                         maxLength: 253
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         type: string
                       initialDelaySeconds:
-                        description: initialDelaySeconds is the time before the first
-                          request.
+                        description: initialDelaySeconds is the delay before the first
+                          check. Defaults to 0.
                         format: int32
                         maximum: 3600
                         minimum: 0
                         type: integer
                       liveness:
-                        description: liveness also restarts a container that fails
-                          the check. It gets ten minutes to start.
+                        description: |-
+                          liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
+                          container has ten minutes to pass the check. Defaults to false.
                         type: boolean
                       livenessPath:
                         description: |-
-                          livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
-                          and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                          livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
+                          and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                          path depends on a database.
                         maxLength: 1024
                         pattern: ^/
                         type: string
                       path:
-                        description: path of an HTTP request, such as /healthz.
+                        description: path checks the container with an HTTP GET request
+                          to the given path, such as /healthz.
                         maxLength: 1024
                         pattern: ^/
                         type: string
                       periodSeconds:
-                        description: periodSeconds is the time between two requests.
-                          Default 5; for a command, 15.
+                        description: periodSeconds is the interval between checks.
+                          Defaults to 5, or to 15 for a command.
                         format: int32
                         maximum: 3600
                         minimum: 1
                         type: integer
                       port:
-                        description: 'port of the request. Default: the first port.'
+                        description: port is the port number for an HTTP or gRPC check.
+                          Defaults to the first port.
                         format: int32
                         maximum: 65535
                         minimum: 1
                         type: integer
                       timeoutSeconds:
-                        description: timeoutSeconds is how long an answer may take.
-                          Default 1; for a command, 10.
+                        description: timeoutSeconds is how long a single check may
+                          take. Defaults to 1, or to 10 for a command.
                         format: int32
                         maximum: 600
                         minimum: 1
@@ -3573,7 +3839,9 @@ spec:
                         or use liveness'
                       rule: '!has(self.livenessPath) || has(self.path)'
                   image:
-                    description: image of the container.
+                    description: |-
+                      image is the container image of the workload. Changing it rolls out a new revision, after the migration has run
+                      if there is one.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -3582,7 +3850,9 @@ spec:
                         spaces
                       rule: '!self.matches(''[ \t\n]'')'
                   imagePullSecrets:
-                    description: imagePullSecrets are Secrets for a private registry.
+                    description: |-
+                      imagePullSecrets lists the Secrets that are used to pull images from a private registry. Defaults to the pull
+                      secrets of the namespace's default ServiceAccount.
                     items:
                       description: |-
                         LocalObjectReference contains enough information to let you locate the
@@ -3604,20 +3874,23 @@ spec:
                     x-kubernetes-list-type: atomic
                   injectCredentials:
                     default: true
-                    description: injectCredentials sets DATABASE_URL, REDIS_URL, AMQP_URL
-                      and others. Default true.
+                    description: |-
+                      injectCredentials passes the connection details of the database, cache and queue to the pods, in DATABASE_URL,
+                      REDIS_URL, AMQP_URL and related environment variables. Defaults to true.
                     type: boolean
                   nodeSelector:
                     additionalProperties:
                       type: string
-                    description: nodeSelector is the labels that the nodes of the
-                      pods must have.
+                    description: |-
+                      nodeSelector lists the labels that a node must have to run the pods. It does not apply to the database, cache or
+                      queue.
                     maxProperties: 32
                     type: object
                   podAnnotations:
                     additionalProperties:
                       type: string
-                    description: podAnnotations are added to the pods.
+                    description: podAnnotations are additional annotations for the
+                      pods. Changing them restarts the pods.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
@@ -3627,7 +3900,8 @@ spec:
                   podLabels:
                     additionalProperties:
                       type: string
-                    description: podLabels are added to the pods.
+                    description: podLabels are additional labels for the pods. Changing
+                      them restarts the pods.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
@@ -3637,25 +3911,27 @@ spec:
                       rule: self.all(k, !(k in ['app.kubernetes.io/name', 'app.kubernetes.io/instance',
                         'app.kubernetes.io/managed-by']) && !k.startsWith('platform.steward.sh/'))
                   ports:
-                    description: ports that the container listens on. The Service
-                      has the same ports.
+                    description: ports lists the ports that the container listens
+                      on. The Application's Service exposes the same ports.
                     items:
-                      description: Port is a port of the container and of the Service.
+                      description: Port is a port that a container listens on and
+                        that its Service exposes.
                       properties:
                         appProtocol:
-                          description: appProtocol tells proxies what the port speaks,
-                            such as kubernetes.io/h2c for gRPC without TLS.
+                          description: |-
+                            appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
+                            TLS.
                           maxLength: 127
                           pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                           type: string
                         containerPort:
-                          description: containerPort is its number, such as 8080.
+                          description: containerPort is the port number, such as 8080.
                           format: int32
                           maximum: 65535
                           minimum: 1
                           type: integer
                         name:
-                          description: name of the port, such as http.
+                          description: name is the name of the port, such as http.
                           maxLength: 15
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
@@ -3666,7 +3942,8 @@ spec:
                             rule: self.matches('[a-z]') && !self.contains('--') ||
                               oldSelf.hasValue()
                         protocol:
-                          description: protocol is always TCP.
+                          description: protocol is the transport protocol. Only TCP
+                            is supported.
                           enum:
                           - TCP
                           type: string
@@ -3685,27 +3962,32 @@ spec:
                       rule: self.all(p, self.exists_one(q, q.containerPort == p.containerPort))
                         || oldSelf.hasValue() && oldSelf.value() == self
                   priorityClassName:
-                    description: 'priorityClassName of the pods, such as high-priority.
-                      Default: that of the cluster.'
+                    description: |-
+                      priorityClassName is the PriorityClass of the pods, such as high-priority. Defaults to the cluster's default
+                      priority.
                     maxLength: 253
                     pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                     type: string
                   readOnlyRootFilesystem:
                     description: |-
-                      readOnlyRootFilesystem makes the files of the image read-only. Each such container gets its own empty /tmp, unless
-                      something is mounted there. The other processes, sidecars and the operator's own containers inherit it, and so
-                      does a new cache with one instance.
+                      readOnlyRootFilesystem makes the root filesystem of the container read-only. Each read-only container gets its
+                      own empty /tmp, unless something else is mounted there. The setting is inherited by the other processes, by
+                      sidecars and by the containers that the operator adds. It also applies to a newly created cache with a single
+                      instance.
                     type: boolean
                   replicas:
-                    description: 'replicas is the number of pods; with scaling, the
-                      first number. Default: by tier.'
+                    description: |-
+                      replicas is the desired number of pods. If spec.scaling is set, it is only the initial count. Defaults to 3 in
+                      the critical tier, 2 in the standard tier and 1 in the development tier. A workload with a volume that is not
+                      shared runs at most one pod.
                     format: int32
                     maximum: 1000
                     minimum: 0
                     type: integer
                   resources:
-                    description: 'resources of the container. Default: requests of
-                      100m CPU, and of the memory limit or 128Mi.'
+                    description: |-
+                      resources sets the requests and limits of the container. The CPU request defaults to 100m. The memory request
+                      defaults to the memory limit, or to 128Mi if there is no limit.
                     properties:
                       claims:
                         description: |-
@@ -3773,38 +4055,40 @@ spec:
                         n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0)
                         == self.limits[''memory'']'
                   runAsUser:
-                    description: 'runAsUser is the ID of the user. Default: that of
-                      the image.'
+                    description: runAsUser is the user ID that the container runs
+                      as. Defaults to the user specified in the image.
                     format: int64
                     maximum: 2147483647
                     minimum: 1
                     type: integer
                   scratch:
-                    description: scratch are directories that the containers of a
-                      pod share, and that end with it.
+                    description: scratch lists temporary directories that the containers
+                      of a pod share. They are deleted together with the pod.
                     items:
-                      description: Scratch is a directory that is empty in each new
-                        pod.
+                      description: Scratch is a temporary directory that starts empty
+                        in each new pod.
                       properties:
                         memory:
-                          description: 'memory keeps it in memory, where it counts
-                            for the limit of the container that writes. Default: on
-                            the disk of the node.'
+                          description: |-
+                            memory stores the directory in memory, where its files count toward the memory limit of the container that writes
+                            them. By default, the directory is stored on the node's disk.
                           type: boolean
                         name:
-                          description: name of the directory, such as tmp.
+                          description: name identifies the scratch directory, such
+                            as tmp.
                           maxLength: 40
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         path:
-                          description: path at which all containers of the pod have
-                            it, such as /tmp.
+                          description: path is where the directory is mounted in all
+                            containers of the pod, such as /tmp.
                           maxLength: 1024
                           pattern: ^/[^:]+$
                           type: string
                         size:
-                          description: 'size is its limit, such as 512Mi. A pod that
-                            exceeds it on a disk is evicted. Default: none.'
+                          description: |-
+                            size limits the size of the directory, such as 512Mi. If a directory on disk exceeds the limit, the pod is
+                            evicted. By default, there is no limit.
                           maxLength: 8
                           pattern: ^[1-9][0-9]{0,5}[MG]i?$
                           type: string
@@ -3820,8 +4104,9 @@ spec:
                   secretFiles:
                     additionalProperties:
                       type: string
-                    description: 'secretFiles mount Secrets as directories: a path,
-                      and the name of the Secret. A change restarts the pods.'
+                    description: |-
+                      secretFiles maps paths to the names of Secrets. Each Secret is mounted into the container as a directory. The
+                      pods restart when one of these Secrets changes.
                     maxProperties: 16
                     type: object
                     x-kubernetes-validations:
@@ -3831,8 +4116,9 @@ spec:
                   securityProfile:
                     default: Baseline
                     description: |-
-                      securityProfile is the Pod Security Standard that the pods comply with. Baseline runs
-                      ordinary images, which start as root.
+                      securityProfile is the Pod Security Standard that the pods comply with. Defaults to Baseline, which can run
+                      ordinary images that start as root. In a namespace that enforces the restricted standard, new pods use Restricted
+                      regardless of this field.
                     enum:
                     - Baseline
                     - Restricted
@@ -3840,20 +4126,21 @@ spec:
                   serviceAccountAnnotations:
                     additionalProperties:
                       type: string
-                    description: serviceAccountAnnotations are added to the ServiceAccount,
-                      such as for a cloud identity.
+                    description: |-
+                      serviceAccountAnnotations are added to the Application's ServiceAccount, for example to assign a cloud identity.
+                      Changing them does not restart the pods.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
                     - message: 'the operator sets terdut.ryuvia.com/*: use other keys'
                       rule: self.all(k, !k.startsWith('terdut.ryuvia.com/'))
                   sidecars:
-                    description: sidecars are further containers in its pods. Workers,
-                      jobs and the migration do not inherit them.
+                    description: sidecars are additional containers in the workload's
+                      pods. Workers, jobs and the migration do not inherit them.
                     items:
                       description: |-
-                        Sidecar is a container that starts before that of its process, and ends after it. It shares the network, the volume
-                        and scratch.
+                        Sidecar is an additional container that starts before the main container of its process, and stops after it. It
+                        shares the pod's network, the Application's volume and the scratch directories.
                       properties:
                         args:
                           description: args are the arguments of the command.
@@ -3872,53 +4159,60 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         env:
-                          description: env are its variables. It inherits none, and
-                            gets a credential only if env, command or args name it,
-                            as in $(PGHOST).
+                          description: |-
+                            env lists the sidecar's environment variables. A sidecar does not inherit any variables from its process. It
+                            receives a credential only if env, command or args refer to it, as in $(PGHOST).
                           items:
-                            description: Variable is an environment variable.
+                            description: Variable is an environment variable of a
+                              sidecar.
                             properties:
                               name:
-                                description: name of the variable, such as LOG_LEVEL.
+                                description: name is the name of the variable, such
+                                  as LOG_LEVEL.
                                 maxLength: 253
                                 pattern: ^[-._A-Za-z][-._A-Za-z0-9]*$
                                 type: string
                               value:
-                                description: value of the variable. $(NAME) stands
-                                  for an earlier variable or a credential.
+                                description: value is the literal value of the variable.
+                                  $(NAME) expands to an earlier variable or to a credential.
                                 maxLength: 32768
                                 type: string
                               valueFrom:
-                                description: valueFrom is where the value is read.
+                                description: valueFrom reads the value from a Secret,
+                                  a ConfigMap or a field of the pod.
                                 maxProperties: 1
                                 minProperties: 1
                                 properties:
                                   configMapKeyRef:
-                                    description: configMapKeyRef is a key of a ConfigMap.
+                                    description: configMapKeyRef selects a key of
+                                      a ConfigMap.
                                     properties:
                                       key:
-                                        description: key in it.
+                                        description: key is the key to read from the
+                                          Secret or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       name:
-                                        description: name of the object.
+                                        description: name is the name of the Secret
+                                          or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       optional:
-                                        description: optional lets the pods start
-                                          without it.
+                                        description: optional allows the pods to start
+                                          even if the object or the key does not exist.
                                         type: boolean
                                     required:
                                     - key
                                     - name
                                     type: object
                                   fieldRef:
-                                    description: fieldRef is a field of the pod.
+                                    description: fieldRef selects a field of the pod.
                                     properties:
                                       fieldPath:
-                                        description: fieldPath is such as status.podIP.
+                                        description: fieldPath is the path of the
+                                          pod field to read, such as status.podIP.
                                         maxLength: 512
                                         minLength: 1
                                         type: string
@@ -3926,21 +4220,23 @@ spec:
                                     - fieldPath
                                     type: object
                                   secretKeyRef:
-                                    description: secretKeyRef is a key of a Secret.
+                                    description: secretKeyRef selects a key of a Secret.
                                     properties:
                                       key:
-                                        description: key in it.
+                                        description: key is the key to read from the
+                                          Secret or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       name:
-                                        description: name of the object.
+                                        description: name is the name of the Secret
+                                          or ConfigMap.
                                         maxLength: 253
                                         minLength: 1
                                         type: string
                                       optional:
-                                        description: optional lets the pods start
-                                          without it.
+                                        description: optional allows the pods to start
+                                          even if the object or the key does not exist.
                                         type: boolean
                                     required:
                                     - key
@@ -3962,18 +4258,20 @@ spec:
                         files:
                           additionalProperties:
                             type: string
-                          description: 'files are mounted into it: a path, and the
-                            content. They are visible to everybody who can read ConfigMaps.'
+                          description: |-
+                            files maps paths to the content of files that are mounted into the sidecar. Anyone who can read ConfigMaps can
+                            read these files.
                           maxProperties: 32
                           type: object
                         healthCheck:
                           description: |-
-                            healthCheck must pass before the next container starts. Without it, nothing waits, and the sidecar is ready when its
-                            first port accepts connections.
+                            healthCheck must pass before the next container in the pod starts. Without a health check, the next container
+                            does not wait, and the sidecar is ready when its first port accepts connections.
                           properties:
                             command:
-                              description: command runs in the container, without
-                                a shell, and ends with 0.
+                              description: |-
+                                command checks the container by running a command in it, without a shell. The check passes if the command exits
+                                with 0.
                               items:
                                 maxLength: 4096
                                 type: string
@@ -3982,63 +4280,67 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             failureThreshold:
-                              description: failureThreshold is how many requests in
-                                a row must fail. Default 3.
+                              description: |-
+                                failureThreshold is the number of consecutive failed checks after which the container counts as unhealthy.
+                                Defaults to 3.
                               format: int32
                               maximum: 1000
                               minimum: 1
                               type: integer
                             grpc:
-                              description: grpc calls the standard health service
-                                of gRPC, without TLS.
+                              description: grpc checks the container by calling the
+                                standard gRPC health service, without TLS.
                               type: boolean
                             host:
                               description: |-
-                                host is the Host header, such as shop.example.com, for a server that answers only to its own names. Default: the
-                                address of the pod.
+                                host sets the Host header of an HTTP check, such as shop.example.com. Use it if the server only responds to its
+                                own hostnames. Defaults to the address of the pod.
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               type: string
                             initialDelaySeconds:
-                              description: initialDelaySeconds is the time before
-                                the first request.
+                              description: initialDelaySeconds is the delay before
+                                the first check. Defaults to 0.
                               format: int32
                               maximum: 3600
                               minimum: 0
                               type: integer
                             liveness:
-                              description: liveness also restarts a container that
-                                fails the check. It gets ten minutes to start.
+                              description: |-
+                                liveness also uses the check as a liveness probe, so that a container that fails it is restarted. A starting
+                                container has ten minutes to pass the check. Defaults to false.
                               type: boolean
                             livenessPath:
                               description: |-
-                                livenessPath is the path of a separate liveness check, such as /livez. It turns that check on, with the same port, host
-                                and timing, and the container gets ten minutes to pass it at first. Use it if path depends on a database.
+                                livenessPath turns on a liveness probe with its own HTTP path, such as /livez. The probe uses the same port, host
+                                and timing as the readiness check, and a starting container has ten minutes to pass it. Use it if the readiness
+                                path depends on a database.
                               maxLength: 1024
                               pattern: ^/
                               type: string
                             path:
-                              description: path of an HTTP request, such as /healthz.
+                              description: path checks the container with an HTTP
+                                GET request to the given path, such as /healthz.
                               maxLength: 1024
                               pattern: ^/
                               type: string
                             periodSeconds:
-                              description: periodSeconds is the time between two requests.
-                                Default 5; for a command, 15.
+                              description: periodSeconds is the interval between checks.
+                                Defaults to 5, or to 15 for a command.
                               format: int32
                               maximum: 3600
                               minimum: 1
                               type: integer
                             port:
-                              description: 'port of the request. Default: the first
-                                port.'
+                              description: port is the port number for an HTTP or
+                                gRPC check. Defaults to the first port.
                               format: int32
                               maximum: 65535
                               minimum: 1
                               type: integer
                             timeoutSeconds:
-                              description: timeoutSeconds is how long an answer may
-                                take. Default 1; for a command, 10.
+                              description: timeoutSeconds is how long a single check
+                                may take. Defaults to 1, or to 10 for a command.
                               format: int32
                               maximum: 600
                               minimum: 1
@@ -4052,38 +4354,42 @@ spec:
                               too, or use liveness'
                             rule: '!has(self.livenessPath) || has(self.path)'
                         image:
-                          description: image of the container, such as nginx:1.29.
+                          description: image is the container image of the sidecar,
+                            such as nginx:1.29.
                           maxLength: 512
                           pattern: ^\S+$
                           type: string
                         name:
-                          description: name of the container, such as proxy.
+                          description: name is the name of the sidecar container,
+                            such as proxy.
                           maxLength: 63
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                           type: string
                         ports:
-                          description: ports that it listens on. The Service has them
-                            after those of the process.
+                          description: ports lists the ports that the sidecar listens
+                            on. The Service lists them after the ports of the main
+                            container.
                           items:
-                            description: Port is a port of the container and of the
-                              Service.
+                            description: Port is a port that a container listens on
+                              and that its Service exposes.
                             properties:
                               appProtocol:
-                                description: appProtocol tells proxies what the port
-                                  speaks, such as kubernetes.io/h2c for gRPC without
+                                description: |-
+                                  appProtocol tells proxies which application protocol the port uses, such as kubernetes.io/h2c for gRPC without
                                   TLS.
                                 maxLength: 127
                                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$
                                 type: string
                               containerPort:
-                                description: containerPort is its number, such as
-                                  8080.
+                                description: containerPort is the port number, such
+                                  as 8080.
                                 format: int32
                                 maximum: 65535
                                 minimum: 1
                                 type: integer
                               name:
-                                description: name of the port, such as http.
+                                description: name is the name of the port, such as
+                                  http.
                                 maxLength: 15
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                                 type: string
@@ -4094,7 +4400,8 @@ spec:
                                   rule: self.matches('[a-z]') && !self.contains('--')
                                     || oldSelf.hasValue()
                               protocol:
-                                description: protocol is always TCP.
+                                description: protocol is the transport protocol. Only
+                                  TCP is supported.
                                 enum:
                                 - TCP
                                 type: string
@@ -4108,12 +4415,14 @@ spec:
                           - name
                           x-kubernetes-list-type: map
                         readOnlyRootFilesystem:
-                          description: readOnlyRootFilesystem replaces the value of
-                            the process.
+                          description: |-
+                            readOnlyRootFilesystem makes the root filesystem of the sidecar read-only. Defaults to the setting of its
+                            process.
                           type: boolean
                         resources:
-                          description: 'resources of the container. Default: requests
-                            of 25m CPU, and of the memory limit or 32Mi.'
+                          description: |-
+                            resources sets the requests and limits of the sidecar. The CPU request defaults to 25m. The memory request
+                            defaults to the memory limit, or to 32Mi if there is no limit.
                           properties:
                             limits:
                               additionalProperties:
@@ -4122,7 +4431,8 @@ spec:
                                 - type: string
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                 x-kubernetes-int-or-string: true
-                              description: limits are the most that it gets.
+                              description: limits are the maximum amounts of resources
+                                that the container may use.
                               maxProperties: 8
                               type: object
                             requests:
@@ -4132,13 +4442,15 @@ spec:
                                 - type: string
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE])?$
                                 x-kubernetes-int-or-string: true
-                              description: requests are reserved for it.
+                              description: requests are the amounts of resources that
+                                are reserved for the container.
                               maxProperties: 8
                               type: object
                           type: object
                         runAsUser:
-                          description: 'runAsUser is the ID of the user. Default:
-                            runAsUser of the process, else that of the image.'
+                          description: |-
+                            runAsUser is the user ID that the sidecar runs as. Defaults to the runAsUser of its process, or else to the user
+                            specified in the image.
                           format: int64
                           maximum: 2147483647
                           minimum: 1
@@ -4146,8 +4458,8 @@ spec:
                         secretFiles:
                           additionalProperties:
                             type: string
-                          description: 'secretFiles mount Secrets as directories:
-                            a path, and the name of the Secret.'
+                          description: secretFiles maps paths to the names of Secrets.
+                            Each Secret is mounted into the sidecar as a directory.
                           maxProperties: 16
                           type: object
                       required:
@@ -4161,21 +4473,25 @@ spec:
                     x-kubernetes-list-type: map
                   strategy:
                     description: |-
-                      strategy is how pods are replaced. Recreate stops the old ones first, for a program that
-                      must not run twice. Default RollingUpdate; with a volume, Recreate.
+                      strategy determines how pods are replaced during a rollout. Recreate stops the old pods before it starts new
+                      ones, which suits a program that must not run twice. Defaults to Recreate if the Application has a volume that is
+                      not shared, and to RollingUpdate otherwise.
                     enum:
                     - RollingUpdate
                     - Recreate
                     type: string
                   terminationGracePeriodSeconds:
-                    description: terminationGracePeriodSeconds is the time between
-                      SIGTERM and SIGKILL. Default 30.
+                    description: |-
+                      terminationGracePeriodSeconds is how long the container has to shut down between SIGTERM and SIGKILL. Defaults to
+                      30.
                     format: int64
                     maximum: 86400
                     minimum: 1
                     type: integer
                   tolerations:
-                    description: tolerations of the pods.
+                    description: |-
+                      tolerations allow the pods to run on nodes with matching taints. They do not apply to the database, cache or
+                      queue.
                     items:
                       description: |-
                         The pod this Toleration is attached to tolerates any taint that matches
@@ -4267,46 +4583,53 @@ spec:
                 || !has(self.database.backup.enabled) || self.database.backup.enabled
           status:
             default: {}
-            description: status is the observed state.
+            description: status is the state of the Application as last observed by
+              the operator.
             properties:
               backup:
-                description: backup is the last backup that the annotation platform.steward.sh/backup
-                  has asked for.
+                description: backup describes the last backup that was requested with
+                  the platform.steward.sh/backup annotation.
                 properties:
                   completionTime:
-                    description: completionTime is set once all parts have succeeded
-                      or failed.
+                    description: |-
+                      completionTime is when the request finished. It is set once the database backup and the volume backup have each
+                      either succeeded or failed.
                     format: date-time
                     type: string
                   database:
-                    description: database is absent if the Application has no database
-                      with backups.
+                    description: |-
+                      database describes the requested backup of the database. It is omitted if the Application has no database with
+                      backups.
                     properties:
                       completionTime:
-                        description: completionTime is when it ended. For a volume,
-                          it is the time to restore.
+                        description: completionTime is when the backup ended. To restore
+                          a volume backup, use this value as spec.volume.restore.time.
                         format: date-time
                         type: string
                       folder:
-                        description: folder is the archive or the repository that
-                          has the backup.
+                        description: |-
+                          folder is the folder in the backup store that contains the backup: the archive of the database, or the restic
+                          repository of the volume.
                         maxLength: 1024
                         type: string
                       id:
-                        description: id names the backup of a database, for spec.database.restore.backup.
+                        description: id identifies a database backup. To restore the
+                          backup, use this value as spec.database.restore.backup.
                         maxLength: 256
                         type: string
                       message:
-                        description: message says what it waits for, or why it has
-                          failed.
+                        description: message explains what the backup is waiting for,
+                          or why it failed.
                         maxLength: 4096
                         type: string
                       phase:
-                        description: phase is Running, Succeeded or Failed.
+                        description: 'phase is the state of the backup: Running, Succeeded
+                          or Failed.'
                         maxLength: 32
                         type: string
                       version:
-                        description: version is the major version of that database.
+                        description: version is the PostgreSQL major version of a
+                          database backup.
                         format: int32
                         maximum: 2147483647
                         minimum: -2147483648
@@ -4315,42 +4638,49 @@ spec:
                     - phase
                     type: object
                   request:
-                    description: request is the value of the annotation.
+                    description: request is the value of the platform.steward.sh/backup
+                      annotation that requested this backup.
                     maxLength: 256
                     type: string
                   startTime:
-                    description: startTime is when the operator took the request.
+                    description: startTime is when the operator accepted the backup
+                      request.
                     format: date-time
                     type: string
                   volume:
-                    description: volume is absent if the Application has no volume
-                      with backups. It begins after the database.
+                    description: |-
+                      volume describes the requested backup of the volume, which starts after the database backup. It is omitted if the
+                      Application has no volume with backups.
                     properties:
                       completionTime:
-                        description: completionTime is when it ended. For a volume,
-                          it is the time to restore.
+                        description: completionTime is when the backup ended. To restore
+                          a volume backup, use this value as spec.volume.restore.time.
                         format: date-time
                         type: string
                       folder:
-                        description: folder is the archive or the repository that
-                          has the backup.
+                        description: |-
+                          folder is the folder in the backup store that contains the backup: the archive of the database, or the restic
+                          repository of the volume.
                         maxLength: 1024
                         type: string
                       id:
-                        description: id names the backup of a database, for spec.database.restore.backup.
+                        description: id identifies a database backup. To restore the
+                          backup, use this value as spec.database.restore.backup.
                         maxLength: 256
                         type: string
                       message:
-                        description: message says what it waits for, or why it has
-                          failed.
+                        description: message explains what the backup is waiting for,
+                          or why it failed.
                         maxLength: 4096
                         type: string
                       phase:
-                        description: phase is Running, Succeeded or Failed.
+                        description: 'phase is the state of the backup: Running, Succeeded
+                          or Failed.'
                         maxLength: 32
                         type: string
                       version:
-                        description: version is the major version of that database.
+                        description: version is the PostgreSQL major version of a
+                          database backup.
                         format: int32
                         maximum: 2147483647
                         minimum: -2147483648
@@ -4363,8 +4693,8 @@ spec:
                 - startTime
                 type: object
               children:
-                description: children names the objects that the operator maintains,
-                  such as "Service payments".
+                description: children lists the objects that the operator maintains
+                  for the Application, such as "Service payments".
                 items:
                   maxLength: 128
                   type: string
@@ -4372,7 +4702,9 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
-                description: conditions are Ready, and one for each block of the spec.
+                description: |-
+                  conditions contains the Ready condition, and a condition for each part of the Application that the spec
+                  configures.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -4433,18 +4765,19 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               database:
-                description: database says what can be restored. It stays when the
-                  database is lost.
+                description: database describes the database backups that can be restored.
+                  It remains in the status if the database is lost.
                 properties:
                   archive:
                     description: |-
-                      archive is the folder of the backup store that the database writes to. After a major upgrade,
-                      it is the earlier folder until the new one has a backup.
+                      archive is the folder in the backup store that the database writes its backups and write-ahead log to. After a
+                      major upgrade, this field still shows the old folder until the new folder contains a backup.
                     maxLength: 1024
                     type: string
                   archiveVersion:
-                    description: archiveVersion is the major version of the archive,
-                      while that is the folder from before an upgrade.
+                    description: |-
+                      archiveVersion is the PostgreSQL major version of the backups in archive. It is only set while archive still
+                      shows the folder from before a major upgrade.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
@@ -4455,49 +4788,55 @@ spec:
                     format: date-time
                     type: string
                   image:
-                    description: image of the database, unless it comes from a catalog.
-                      A restore of this archive uses it again.
+                    description: |-
+                      image is the PostgreSQL image of the database. It is empty if the image comes from an image catalog. A restore of
+                      this archive uses the same image.
                     maxLength: 1024
                     type: string
                   lastSuccessfulBackup:
-                    description: lastSuccessfulBackup is the time of the last full
-                      backup. Later times are restored from archived WAL.
+                    description: |-
+                      lastSuccessfulBackup is the time of the last full backup. Later points in time are restored from the archived
+                      write-ahead log.
                     format: date-time
                     type: string
                   maxConnections:
-                    description: maxConnections is the highest value that the archive
-                      was written with, unless that is the default. A restore needs
-                      it.
+                    description: |-
+                      maxConnections is the highest connection limit that the database used while it wrote to the archive. A restore of
+                      the archive needs at least this limit. It is omitted if the database only used the default.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   previousArchive:
-                    description: previousArchive is the last folder before archive
-                      that had a backup.
+                    description: |-
+                      previousArchive is the most recent folder that the database used before the current archive and that contained a
+                      backup.
                     maxLength: 1024
                     type: string
                   restored:
-                    description: restored is spec.database.restore once it was used.
-                      It is not used a second time.
+                    description: |-
+                      restored is a copy of spec.database.restore, recorded after the operator has used it. The operator does not
+                      perform the same restore a second time.
                     properties:
                       archive:
                         description: |-
-                          archive is a folder of the store, as status.database.archive names it, such as
-                          payments.shop-db-20261203t091200-17.
+                          archive is the folder in the backup store to restore from, as shown in status.database.archive of the original
+                          Application, such as payments.shop-db-20261203t091200-17.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
                       backup:
                         description: |-
-                          backup is the ID of a full backup, as kubectl terdut backup prints it, such as 20261220T100000. The restore ends
-                          where that has ended. Unlike a time, it needs no later transaction in the archive.
+                          backup is the ID of a full backup, such as 20261220T100000, as printed by kubectl terdut backup. The database is
+                          restored to its state at the end of that backup. Unlike a restore to a time, this works even if the archive
+                          contains no later transaction.
                         maxLength: 15
                         pattern: ^[0-9]{8}T[0-9]{6}$
                         type: string
                       time:
-                        description: 'time up to which changes are restored, such
-                          as "2026-12-20T10:00:00Z". Default: all that were archived.'
+                        description: |-
+                          time is the point in time up to which changes are restored, such as "2026-12-20T10:00:00Z". By default, all
+                          archived changes are restored.
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
@@ -4512,48 +4851,53 @@ spec:
                         one'
                       rule: '!has(self.backup) || !has(self.time)'
                   version:
-                    description: version is the major version of the data.
+                    description: version is the PostgreSQL major version of the database's
+                      data.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                 type: object
               drill:
-                description: drill describes the restore drills of the database.
+                description: drill describes the restore drills, which test the database
+                  backups by restoring them into a temporary copy.
                 properties:
                   due:
-                    description: due is when the next drill should start. It stays
-                      until that has a result.
+                    description: due is when the next drill should start. It does
+                      not advance until that drill has produced a result.
                     format: date-time
                     type: string
                   last:
-                    description: last is the last drill that has a result.
+                    description: last describes the most recent drill that produced
+                      a result.
                     properties:
                       archive:
-                        description: archive is the folder of the backup store that
-                          it read.
+                        description: archive is the folder in the backup store that
+                          the drill restored from.
                         maxLength: 1024
                         type: string
                       durationSeconds:
-                        description: durationSeconds is how long it took.
+                        description: durationSeconds is how long the drill took.
                         format: int64
                         type: integer
                       message:
-                        description: message says what the drill has found.
+                        description: message describes the findings of the drill.
                         maxLength: 2048
                         type: string
                       result:
-                        description: result is Passed, or the reason of the condition
-                          RestoreVerified.
+                        description: |-
+                          result is Passed if the drill succeeded. Otherwise it is the failure reason that the RestoreVerified condition
+                          reports.
                         maxLength: 64
                         type: string
                       startTime:
-                        description: startTime is when it began.
+                        description: startTime is when the drill started.
                         format: date-time
                         type: string
                       subject:
-                        description: subject is that of the running drill. With another
-                          one, or none, the next drill is due at once.
+                        description: |-
+                          subject is a hash of the drill's inputs: the archive, the query and the platform.steward.sh/drill annotation. If
+                          it is empty or no longer matches the current inputs, the next drill is due immediately.
                         maxLength: 32
                         type: string
                     required:
@@ -4564,25 +4908,27 @@ spec:
                     - startTime
                     type: object
                   lastSuccess:
-                    description: lastSuccess is when the last drill that passed had
-                      started.
+                    description: lastSuccess is the start time of the most recent
+                      drill that passed.
                     format: date-time
                     type: string
                   running:
-                    description: running is the drill that goes on.
+                    description: running describes the drill that is currently in
+                      progress.
                     properties:
                       startTime:
-                        description: startTime is when it began.
+                        description: startTime is when the drill started.
                         format: date-time
                         type: string
                       subject:
-                        description: subject is a hash of the archive, the query and
-                          the annotation platform.steward.sh/drill.
+                        description: 'subject is a hash of the drill''s inputs: the
+                          archive, the query and the platform.steward.sh/drill annotation.'
                         maxLength: 32
                         type: string
                       wal:
-                        description: wal is the file that the database had archived
-                          last, once that is known. The copy must reach it.
+                        description: |-
+                          wal is the last write-ahead log file that the original database had archived. The restore must reach this file
+                          for the drill to pass. It is empty until the operator has determined the file.
                         maxLength: 24
                         type: string
                     required:
@@ -4591,20 +4937,23 @@ spec:
                     type: object
                 type: object
               effective:
-                description: effective is what the spec and its tier result in.
+                description: effective shows the settings that are in effect after
+                  the defaults of the tier have been applied to the spec.
                 properties:
                   availability:
-                    description: availability is the objective that alerts watch.
+                    description: availability is the percentage of successful requests
+                      that the alerts use as their objective.
                     maxLength: 6
                     type: string
                   backupSchedule:
-                    description: backupSchedule is when the database is backed up;
-                      absent without backups.
+                    description: backupSchedule is the cron schedule of the database
+                      backups. It is omitted if backups are turned off.
                     maxLength: 64
                     type: string
                   dataDeletionPolicy:
-                    description: dataDeletionPolicy is what happens to the database
-                      when it is not wanted any more.
+                    description: |-
+                      dataDeletionPolicy determines whether the database is kept or deleted when it is removed from the spec or the
+                      Application is deleted.
                     enum:
                     - Retain
                     - Delete
@@ -4616,40 +4965,47 @@ spec:
                     minimum: -2147483648
                     type: integer
                   replicas:
-                    description: replicas of the workload.
+                    description: |-
+                      replicas is the number of workload pods that results from the spec and the tier. An autoscaler may run a
+                      different number.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   scrapeInterval:
-                    description: scrapeInterval of Prometheus.
+                    description: scrapeInterval is how often Prometheus scrapes the
+                      Application's metrics.
                     maxLength: 16
                     type: string
                 type: object
               observedGeneration:
                 default: -1
-                description: observedGeneration is the last generation that was applied;
-                  -1 before the first.
+                description: |-
+                  observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+                  generation has been applied.
                 format: int64
                 type: integer
               phase:
-                description: 'phase sums up the conditions: Provisioning, Ready, Degraded,
-                  Down, Failed, Suspended or Deleting.'
+                description: phase summarizes the conditions as Provisioning, Ready,
+                  Degraded, Down, Failed, Suspended or Deleting.
                 maxLength: 32
                 type: string
               protected:
                 description: |-
-                  protected are the database and the volume, once they were ready with the policy Retain. If one
-                  disappears, it is not replaced by an empty one.
+                  protected lists the database and the volume once they have been ready with the deletion policy Retain. If a
+                  listed object disappears, the operator does not replace it with an empty one.
                 items:
-                  description: ProtectedData identifies a database or a volume.
+                  description: ProtectedData identifies a database or volume that
+                    the operator must not replace with an empty one if it disappears.
                   properties:
                     kind:
-                      description: kind of the object.
+                      description: kind is the kind of the object that contains the
+                        data.
                       maxLength: 63
                       type: string
                     uid:
-                      description: uid of the object.
+                      description: uid is the UID of the object that contains the
+                        data.
                       maxLength: 128
                       type: string
                   required:
@@ -4662,15 +5018,14 @@ spec:
                 - kind
                 x-kubernetes-list-type: map
               reconciled:
-                description: |-
-                  reconciled is the last value of the annotation platform.steward.sh/reconcile that was
-                  handled.
+                description: reconciled is the last value of the platform.steward.sh/reconcile
+                  annotation that the operator has handled.
                 maxLength: 256
                 type: string
               retained:
                 description: |-
-                  retained names databases, queues and volumes that were kept when their block was removed, such
-                  as "Cluster payments-db".
+                  retained lists the databases, queues and volumes that the operator kept after they were removed from the spec,
+                  such as "Cluster payments-db".
                 items:
                   maxLength: 128
                   type: string
@@ -4678,55 +5033,61 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               revision:
-                description: revision compares what runs with what is wanted.
+                description: |-
+                  revision compares the revision that the pods run with the revision that the spec describes. A revision is a
+                  numbered version of the settings of the Application's processes.
                 properties:
                   id:
-                    description: id is a hash of the fields of the spec that make
-                      up the wanted revision.
+                    description: id is a hash of the spec fields that make up the
+                      wanted revision.
                     maxLength: 64
                     type: string
                   image:
-                    description: image is that of the workload in the running revision.
+                    description: image is the workload's container image in the running
+                      revision.
                     maxLength: 1024
                     type: string
                   newPods:
-                    description: newPods is the number of pods of the workload that
-                      have the wanted revision, ready or not.
+                    description: newPods is the number of workload pods that run the
+                      wanted revision, whether or not they are ready.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   oldPods:
-                    description: oldPods is the number of those that have another.
+                    description: oldPods is the number of workload pods that run a
+                      revision other than the wanted one.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   rollback:
-                    description: rollback is present while an earlier revision is
-                      asked for in place of the wanted one.
+                    description: |-
+                      rollback is present while a rollback to an earlier revision is requested, either by a user or by
+                      spec.rollout.onFailure.
                     properties:
                       refusal:
-                        description: refusal is why it cannot run. The processes stay
-                          as they are then.
+                        description: refusal explains why the target revision cannot
+                          run. While it is set, the processes are left unchanged.
                         maxLength: 2048
                         type: string
                       to:
-                        description: to is the number of the revision.
+                        description: to is the number of the revision to roll back
+                          to.
                         format: int64
                         type: integer
                     required:
                     - to
                     type: object
                   running:
-                    description: running is the number of the revision that the pods
-                      run. During a rollout, it is the old one until its pods are
-                      gone.
+                    description: |-
+                      running is the number of the revision that the pods run. During a rollout, it shows the old revision until all of
+                      its pods are gone.
                     format: int64
                     type: integer
                   wanted:
-                    description: wanted is the number of the revision that the spec
-                      describes.
+                    description: wanted is the number of the revision that the current
+                      spec describes.
                     format: int64
                     type: integer
                 required:
@@ -4736,46 +5097,52 @@ spec:
                 - wanted
                 type: object
               url:
-                description: url is the address of the first hostname of the route.
+                description: url is the external address of the workload. It uses
+                  the first hostname of the route that is not a wildcard.
                 maxLength: 300
                 type: string
               volume:
-                description: volume says which files can be restored. It stays when
-                  the claim is lost.
+                description: |-
+                  volume describes the volume backups that can be restored. It remains in the status if the PersistentVolumeClaim
+                  is lost.
                 properties:
                   firstRecoverabilityPoint:
                     description: firstRecoverabilityPoint is the time of the oldest
-                      of them.
+                      snapshot that can be restored.
                     format: date-time
                     type: string
                   lastSuccessfulBackup:
-                    description: lastSuccessfulBackup is when the last backup ended.
+                    description: lastSuccessfulBackup is when the last successful
+                      backup of the volume ended.
                     format: date-time
                     type: string
                   previousRepository:
-                    description: previousRepository is the last folder before repository
-                      that had a backup.
+                    description: |-
+                      previousRepository is the most recent folder that the volume used before the current repository and that
+                      contained a backup.
                     maxLength: 253
                     type: string
                   repository:
-                    description: repository is the folder of the backup store that
-                      has the snapshots of the claim.
+                    description: repository is the folder in the backup store that
+                      contains the snapshots of the volume.
                     maxLength: 253
                     type: string
                   restored:
-                    description: restored is spec.volume.restore once it was used.
-                      It is not used a second time.
+                    description: |-
+                      restored is a copy of spec.volume.restore, recorded after the operator has used it. The operator does not perform
+                      the same restore a second time.
                     properties:
                       repository:
                         description: |-
-                          repository is a folder of the store, as status.volume.repository names it, such as
-                          restic_payments.shop-data-20261203t091200-3fa9c1.
+                          repository is the folder in the backup store to restore from, as shown in status.volume.repository of the
+                          original Application, such as restic_payments.shop-data-20261203t091200-3fa9c1.
                         maxLength: 253
                         pattern: ^[A-Za-z0-9][-A-Za-z0-9_.]*$
                         type: string
                       time:
-                        description: 'time chooses the last snapshot that was begun
-                          by then, such as "2026-12-20T10:00:00Z". Default: the latest.'
+                        description: |-
+                          time selects the last snapshot that was started by the given time, such as "2026-12-20T10:00:00Z". By default,
+                          the latest snapshot is restored.
                         maxLength: 40
                         type: string
                         x-kubernetes-validations:
@@ -4786,8 +5153,8 @@ spec:
                     - repository
                     type: object
                   snapshots:
-                    description: snapshots is the number of snapshots that can be
-                      restored.
+                    description: snapshots is the number of volume snapshots that
+                      can be restored.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648

@@ -32,7 +32,9 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: AppClass has the rules of a platform team for Apps.
+        description: |-
+          AppClass contains the platform team's rules for sandboxes, such as their network policies, limits and budget. Each
+          App refers to one AppClass.
         properties:
           apiVersion:
             description: |-
@@ -52,22 +54,25 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec has the rules.
+            description: spec contains the rules for the Apps of this class.
             properties:
               argoCD:
                 description: |-
-                  argoCD is what deploys into sandboxes. Without it, the operator expects nothing else to
-                  start again what it stops.
+                  argoCD configures the Argo CD installation that deploys into sandboxes, so that the operator can block syncs
+                  during a suspension. If it is not set, the operator assumes that no other tool restarts the workloads that it
+                  stops.
                 properties:
                   namespace:
                     description: |-
-                      namespace of Argo CD. It gets an AppProject for each App, to which all Argo CD Applications
-                      that deploy into its sandbox must belong.
+                      namespace is the namespace of Argo CD. The operator creates an AppProject there for each App. Every Argo CD
+                      Application that deploys into the App's sandbox must belong to that project.
                     maxLength: 63
                     minLength: 1
                     type: string
                   sourceRepos:
-                    description: 'sourceRepos that may be deployed. Default: all.'
+                    description: |-
+                      sourceRepos lists the repositories from which Argo CD may deploy into a sandbox. By default, all repositories are
+                      allowed.
                     items:
                       maxLength: 512
                       type: string
@@ -78,16 +83,19 @@ spec:
                 - namespace
                 type: object
               build:
-                description: build is where images are built.
+                description: build selects the Tekton pipelines that build the images
+                  of Apps.
                 properties:
                   namespace:
-                    description: namespace of the PipelineRuns. Who may create one
-                      there may report a build.
+                    description: |-
+                      namespace is the namespace in which the operator looks for PipelineRuns. Anyone who can create a PipelineRun
+                      there can report a build.
                     maxLength: 63
                     minLength: 1
                     type: string
                   pipelines:
-                    description: pipelines whose results count.
+                    description: pipelines lists the Tekton pipelines whose results
+                      the operator accepts as builds.
                     items:
                       maxLength: 253
                       type: string
@@ -100,18 +108,20 @@ spec:
                 - pipelines
                 type: object
               caps:
-                description: caps are the limits of a sandbox, and the highest that
-                  an App may ask for.
+                description: |-
+                  caps sets the default and maximum resource limits of a sandbox. An App can lower them in spec.resourceCaps, but
+                  cannot exceed them.
                 properties:
                   cpu:
-                    description: cpu of all pods together.
+                    description: cpu limits the total CPU of all pods in the sandbox.
                     maxLength: 32
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: cpu is a number of cores such as 4, "0.5" or 500m
                       rule: 'type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity(''0''))'
                   memory:
-                    description: memory of all pods together.
+                    description: memory limits the total memory of all pods in the
+                      sandbox.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -122,7 +132,7 @@ spec:
                         || oldSelf.hasValue() && oldSelf.value() == self
                   monthlyCost:
                     description: monthlyCost is the budget for a calendar month, in
-                      the currency of OpenCost.
+                      the currency that OpenCost uses.
                     maxLength: 16
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -131,13 +141,14 @@ spec:
                       rule: 'type(self) == int ? self > 0 : self.matches(''^[0-9]+([.][0-9]+)?$'')
                         && double(self) > 0.0'
                   pods:
-                    description: pods is the number of pods.
+                    description: pods limits the number of pods in the sandbox.
                     format: int32
                     maximum: 10000
                     minimum: 1
                     type: integer
                   storage:
-                    description: storage of all volumes together.
+                    description: storage limits the total size of all persistent volumes
+                      in the sandbox.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -149,18 +160,20 @@ spec:
                   rule: has(self.cpu) && has(self.memory) && has(self.storage) &&
                     has(self.pods)
               cost:
-                description: cost is where costs are read, and what happens over budget.
+                description: cost configures where the operator reads costs, and what
+                  happens when a sandbox exceeds its budget.
                 properties:
                   onExceeded:
                     default: Notify
-                    description: onExceeded is Notify, or Suspend to stop a sandbox
-                      that is over budget.
+                    description: |-
+                      onExceeded determines what happens when a sandbox exceeds its budget. Notify only warns the owner, and Suspend
+                      also stops the sandbox. Defaults to Notify.
                     enum:
                     - Notify
                     - Suspend
                     type: string
                   url:
-                    description: url of OpenCost, such as http://opencost.opencost:9003.
+                    description: url is the address of OpenCost, such as http://opencost.opencost:9003.
                     maxLength: 512
                     pattern: ^https?://[^/]+
                     type: string
@@ -168,10 +181,12 @@ spec:
                 - url
                 type: object
               data:
-                description: data is where the pods of a sandbox find their data.
+                description: |-
+                  data configures the gateway through which the pods in a sandbox access their data sets. Its URL is published in
+                  the ConfigMap tend-sandbox-data in each sandbox.
                 properties:
                   url:
-                    description: url of the gateway.
+                    description: url is the address of the data gateway.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -180,14 +195,16 @@ spec:
                 type: object
               domain:
                 description: |-
-                  domain under which sandboxes route, such as __APP__.apps.example.com, in which __APP__ stands for the name of the
-                  App. An admission policy of the chart refuses other host names. Default: any host name.
+                  domain is the DNS domain in which sandboxes may route hostnames, such as __APP__.apps.example.com. __APP__ is
+                  replaced with the name of the App. An admission policy in the Helm chart rejects hostnames outside this domain.
+                  By default, any hostname is allowed.
                 maxLength: 200
                 pattern: ^(__APP__[.])?[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                 type: string
               extraCaps:
                 additionalProperties:
-                  description: Limit is a number or a size, such as 20 or 10Gi.
+                  description: 'Limit is a quota value: a number or a size, such as
+                    20 or 10Gi.'
                   maxLength: 32
                   pattern: ^[0-9]+([.][0-9]+)?([KMGTP]i|[mkMGTP])?$
                   x-kubernetes-int-or-string: true
@@ -195,28 +212,31 @@ spec:
                   - message: a limit is a number or a size, such as 0, 20 or 10Gi
                     rule: '!string(self).startsWith(''-'')'
                 description: |-
-                  extraCaps are further limits of each sandbox, by their names in a ResourceQuota, such as
+                  extraCaps sets additional limits for each sandbox. The keys are the resource names of a ResourceQuota, such as
                   {count/deployments.apps: 20, limits.ephemeral-storage: 10Gi, requests.nvidia.com/gpu: 1}.
                 maxProperties: 24
                 type: object
               git:
-                description: git is the repository of what runs in production. Without
-                  it, there are no promotions.
+                description: git configures the repository that contains the production
+                  manifests. If it is not set, promotions are disabled.
                 properties:
                   approverGroup:
-                    description: approverGroup is the team that is asked for a review;
-                      on GitLab, the path of a group.
+                    description: |-
+                      approverGroup is the team from which the operator requests a review of each pull request. On GitLab, it is the
+                      path of a group.
                     maxLength: 253
                     type: string
                   baseBranch:
                     default: main
-                    description: baseBranch that pull requests are for.
+                    description: baseBranch is the branch that promotion pull requests
+                      target. Defaults to main.
                     maxLength: 100
                     type: string
                   namespace:
                     description: |-
-                      namespace in which the Application runs in production, in which __APP__ stands for the name of the App.
-                      Without __APP__, all Apps of the class share the namespace, and so its Secrets.
+                      namespace is the namespace in which a promoted Application runs in production. __APP__ is replaced with the name
+                      of the App. Without __APP__, all Apps of the class share one namespace, and can therefore use each other's
+                      Secrets. If it is not set, the choice of namespace is left to your GitOps tool.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -227,35 +247,39 @@ spec:
                         || oldSelf.hasValue() && oldSelf.value() == self
                   path:
                     default: apps/__APP__
-                    description: path of the folder for an App, in which __APP__ stands
-                      for its name.
+                    description: |-
+                      path is the folder in the repository that contains the files of an App. __APP__ is replaced with the name of the
+                      App. Defaults to apps/__APP__.
                     maxLength: 200
                     type: string
                   provider:
-                    description: provider is Gitea (default), GitHub or GitLab.
+                    description: 'provider is the type of Git server: Gitea, GitHub
+                      or GitLab. Defaults to Gitea.'
                     enum:
                     - Gitea
                     - GitHub
                     - GitLab
                     type: string
                   repository:
-                    description: repository as owner/name, such as platform/apps,
-                      or group/subgroup/name on GitLab.
+                    description: |-
+                      repository is the production repository in the form owner/name, such as platform/apps. On GitLab, it may also
+                      have the form group/subgroup/name.
                     maxLength: 200
                     pattern: ^[^/]+(/[^/]+)+$
                     type: string
                   tokenSecretRef:
                     description: |-
-                      tokenSecretRef is a Secret with the key token, which may write to the repository, and ca.crt if
-                      the server has a private CA.
+                      tokenSecretRef refers to a Secret that contains a Git access token in the key token, and a CA certificate in
+                      ca.crt if the server uses a private CA. The token needs write access to the repository.
                     properties:
                       name:
-                        description: name of the object.
+                        description: name is the name of the referenced object.
                         maxLength: 253
                         minLength: 1
                         type: string
                       namespace:
-                        description: namespace of the object.
+                        description: namespace is the namespace of the referenced
+                          object.
                         maxLength: 63
                         minLength: 1
                         type: string
@@ -264,7 +288,7 @@ spec:
                     - namespace
                     type: object
                   url:
-                    description: url of the server, such as https://github.com.
+                    description: url is the address of the Git server, such as https://github.com.
                     maxLength: 512
                     pattern: ^https?://[^/]+
                     type: string
@@ -278,25 +302,27 @@ spec:
                   rule: self.repository.matches('^[^/]+/[^/]+$') || has(self.provider)
                     && self.provider == 'GitLab'
               policies:
-                description: policies are the network perimeter of each sandbox.
+                description: policies lists the network policies that the operator
+                  creates in each sandbox.
                 items:
-                  description: Policy is a network policy of each sandbox.
+                  description: Policy is the template for a network policy that the
+                    operator creates in each sandbox.
                   properties:
                     kind:
-                      description: kind is NetworkPolicy, or CiliumNetworkPolicy where
+                      description: kind is NetworkPolicy, or CiliumNetworkPolicy if
                         Cilium is installed.
                       enum:
                       - NetworkPolicy
                       - CiliumNetworkPolicy
                       type: string
                     name:
-                      description: name of the policy.
+                      description: name is the name of the policy in each sandbox.
                       maxLength: 253
                       minLength: 1
                       type: string
                     spec:
-                      description: spec of the policy, in which __APP_NAMESPACE__
-                        stands for the namespace of the sandbox.
+                      description: spec is the spec of the network policy, in which
+                        __APP_NAMESPACE__ is replaced with the namespace of the sandbox.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                   required:
@@ -313,8 +339,9 @@ spec:
                 x-kubernetes-list-type: map
               priorityClasses:
                 description: |-
-                  priorityClasses that pods may have, such as low-priority; with an empty list, none. If the cluster has a default
-                  class, list it. Default: all.
+                  priorityClasses lists the PriorityClasses that pods in a sandbox may use, such as low-priority. An empty list
+                  allows none. If the cluster has a default PriorityClass, include it in the list. If the field is not set, all
+                  classes are allowed.
                 items:
                   maxLength: 63
                   pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -323,12 +350,14 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               production:
-                description: production has the rules for what is promoted.
+                description: production sets which images may be promoted, and how
+                  a sandbox's Application is adapted for production.
                 properties:
                   registries:
                     description: |-
-                      registries from which an App may declare an image, each a host or a path below one, such as ghcr.io/org. __APP__
-                      stands for the name of the App. Default: only builds are promoted.
+                      registries lists the registries that an App may use in spec.promotion.image. Each entry is a host, optionally
+                      followed by a path, such as ghcr.io/org. __APP__ is replaced with the name of the App. By default, only images
+                      from the class's build pipelines can be promoted.
                     items:
                       maxLength: 253
                       pattern: ^[a-z0-9][-a-z0-9.]*(:[0-9]+)?(/[-a-zA-Z0-9._]+)*$
@@ -337,24 +366,27 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   replacements:
-                    description: replacements turn the values of a sandbox's Application
-                      into those of production, in this order.
+                    description: |-
+                      replacements lists text substitutions that adapt the values in a sandbox's Application for production. They are
+                      applied in the listed order.
                     items:
-                      description: Replacement replaces a text in the values of an
-                        Application. __APP__ stands for the name of the App.
+                      description: |-
+                        Replacement substitutes text in the values of a promoted Application. In from and to, __APP__ is replaced with the
+                        name of the App.
                       properties:
                         field:
-                          description: 'field limits it to a part of the spec, such
-                            as route.listener. Default: all values.'
+                          description: |-
+                            field restricts the replacement to one part of the Application's spec, such as route.listener. By default, it
+                            applies to all values.
                           maxLength: 253
                           type: string
                         from:
-                          description: from is the text in the sandbox.
+                          description: from is the text to find in the sandbox's Application.
                           maxLength: 512
                           minLength: 1
                           type: string
                         to:
-                          description: to is the text in production.
+                          description: to is the text to use in production instead.
                           maxLength: 512
                           type: string
                       required:
@@ -367,16 +399,16 @@ spec:
                 type: object
               pullSecretRef:
                 description: |-
-                  pullSecretRef is a Secret with which the pods of all sandboxes pull their images. Each
-                  sandbox gets a copy.
+                  pullSecretRef refers to an image pull Secret for the pods of all sandboxes. The operator copies it into each
+                  sandbox.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name is the name of the referenced object.
                     maxLength: 253
                     minLength: 1
                     type: string
                   namespace:
-                    description: namespace of the object.
+                    description: namespace is the namespace of the referenced object.
                     maxLength: 63
                     minLength: 1
                     type: string
@@ -386,8 +418,9 @@ spec:
                 type: object
               quotaOn:
                 description: |-
-                  quotaOn is what the caps for CPU and memory count: Limits and requests (default), or only Requests.
-                  With Limits, a container that requests more than 500m or 512Mi must have a limit.
+                  quotaOn determines what the CPU and memory caps apply to. Limits applies them to both limits and requests, and
+                  Requests applies them to requests only. With Limits, a container that requests more than 500m CPU or 512Mi memory
+                  must set its own limit. Defaults to Limits.
                 enum:
                 - Limits
                 - Requests

@@ -57,8 +57,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          App is a sandbox for one idea: a namespace with a network perimeter, a quota and a budget,
-          and a reviewed way to production.
+          App is a sandbox for trying out an idea. It provides a namespace with network policies, a quota and a budget. The
+          service in the sandbox can be promoted to production through a reviewed pull request.
         properties:
           apiVersion:
             description: |-
@@ -78,15 +78,16 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the desired state.
+            description: spec is the desired state of the App.
             properties:
               classRef:
                 description: |-
-                  classRef names the AppClass with the rules of the platform team. Changing it keeps the namespace and its data.
-                  An admission policy of the chart allows that only with the verb administer.
+                  classRef names the AppClass that contains the platform team's rules for this sandbox. Changing it keeps the
+                  namespace and its data. An admission policy in the Helm chart only allows the change for users who have the RBAC
+                  verb administer.
                 properties:
                   name:
-                    description: name of the object.
+                    description: name is the name of the referenced object.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -94,20 +95,23 @@ spec:
                 - name
                 type: object
               dataScopes:
-                description: dataScopes are the data that the App works with.
+                description: dataScopes lists the data sets that the App works with.
+                  At least one is required for a promotion.
                 items:
-                  description: DataScope is a set of data, as the data gateway names
-                    it.
+                  description: DataScope is a data set that an App accesses through
+                    the data gateway of its AppClass.
                   properties:
                     access:
                       default: ReadOnly
-                      description: access to the data.
+                      description: access is the level of access that the App needs
+                        to the data set. Defaults to ReadOnly.
                       enum:
                       - ReadOnly
                       - ReadWrite
                       type: string
                     name:
-                      description: name of the data, such as invoices.
+                      description: name is the name of the data set at the data gateway,
+                        such as invoices.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                       type: string
@@ -121,15 +125,17 @@ spec:
                 x-kubernetes-list-type: map
               deletionPolicy:
                 default: Retain
-                description: deletionPolicy is what happens to the namespace when
-                  the App is deleted.
+                description: |-
+                  deletionPolicy determines what happens to the sandbox's namespace when the App is deleted. Retain keeps the
+                  namespace, and Delete removes it with all its data. Defaults to Retain.
                 enum:
                 - Retain
                 - Delete
                 type: string
               expiry:
-                description: 'expiry is when the sandbox is suspended: a time, or
-                  a date for its beginning in UTC. It can be changed at any time.'
+                description: |-
+                  expiry is the time at which the sandbox is suspended. A date without a time means the start of that day in UTC.
+                  You can change it at any time. By default, the sandbox does not expire.
                 type: string
                 x-kubernetes-validations:
                 - message: expiry is a time such as 2027-03-31T12:00:00Z, or a date
@@ -137,15 +143,16 @@ spec:
                   rule: 'self.matches(''^[-0-9]{10}(T|$)'') && timestamp(size(self)
                     == 10 ? self + ''T00:00:00Z'' : self) > timestamp(''1970-01-01T00:00:00Z'')'
               owner:
-                description: 'owner may use the sandbox. Default: who created the
-                  App.'
+                description: owner is the user, and optionally the group, that may
+                  use the sandbox. Defaults to the user in requestedBy.
                 properties:
                   group:
-                    description: group as the API server knows it.
+                    description: group is a Kubernetes group whose members get the
+                      same access as the owner.
                     maxLength: 253
                     type: string
                   user:
-                    description: user as the API server knows them.
+                    description: user is the Kubernetes username of the owner.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -153,13 +160,14 @@ spec:
                 - user
                 type: object
               promotion:
-                description: promotion asks for a way to production. It needs owner,
-                  expiry, purpose and dataScopes.
+                description: |-
+                  promotion requests a pull request that adds the sandbox's service to the production repository. It requires
+                  owner, expiry, purpose and dataScopes.
                 properties:
                   image:
                     description: |-
-                      image is promoted in place of the latest build: one from any CI, or an earlier one. The AppClass must
-                      list its registry. Another image is a new request.
+                      image is an image to promote instead of the latest build, for example one from another CI system or an earlier
+                      version. Its registry must be listed in production.registries of the AppClass. Changing it starts a new request.
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
@@ -168,29 +176,31 @@ spec:
                       rule: self.matches('^[a-z0-9][-a-zA-Z0-9._:/]*@sha256:[0-9a-f]{64}$')
                         && !self.contains('..')
                   request:
-                    description: request is any text or integer. Another one is a
-                      new request, with the latest build.
+                    description: |-
+                      request identifies the promotion request with any string or integer. Changing it starts a new request, which uses
+                      the latest build.
                     maxLength: 63
                     minLength: 1
                     x-kubernetes-int-or-string: true
                   requestedBy:
-                    description: requestedBy is who asked. An admission policy of
-                      the chart sets it.
+                    description: requestedBy is the user who requested the promotion.
+                      An admission policy in the Helm chart sets it.
                     maxLength: 253
                     type: string
                 required:
                 - request
                 type: object
               purpose:
-                description: 'purpose is what the App is for. A person must say it:
-                  there is no default.'
+                description: |-
+                  purpose describes what the App is for. It has no default, because a person must provide it. It is required for a
+                  promotion.
                 properties:
                   decisionsAboutPeople:
                     description: decisionsAboutPeople is true if the App takes part
-                      in decisions about people.
+                      in making decisions about people.
                     type: boolean
                   summary:
-                    description: summary in a sentence.
+                    description: summary describes the purpose of the App in one sentence.
                     maxLength: 500
                     minLength: 1
                     type: string
@@ -199,23 +209,25 @@ spec:
                 - summary
                 type: object
               requestedBy:
-                description: requestedBy is who created the App. An admission policy
-                  of the chart sets it.
+                description: requestedBy is the user who created the App. An admission
+                  policy in the Helm chart sets it.
                 maxLength: 253
                 type: string
               resourceCaps:
-                description: 'resourceCaps are limits of the sandbox. Default: those
-                  of the AppClass.'
+                description: |-
+                  resourceCaps sets the resource limits and the budget of the sandbox. Each value defaults to the one in the
+                  AppClass, which is also the maximum.
                 properties:
                   cpu:
-                    description: cpu of all pods together.
+                    description: cpu limits the total CPU of all pods in the sandbox.
                     maxLength: 32
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: cpu is a number of cores such as 4, "0.5" or 500m
                       rule: 'type(self) == int ? self > 0 : isQuantity(self) && quantity(self).isGreaterThan(quantity(''0''))'
                   memory:
-                    description: memory of all pods together.
+                    description: memory limits the total memory of all pods in the
+                      sandbox.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -226,7 +238,7 @@ spec:
                         || oldSelf.hasValue() && oldSelf.value() == self
                   monthlyCost:
                     description: monthlyCost is the budget for a calendar month, in
-                      the currency of OpenCost.
+                      the currency that OpenCost uses.
                     maxLength: 16
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -235,13 +247,14 @@ spec:
                       rule: 'type(self) == int ? self > 0 : self.matches(''^[0-9]+([.][0-9]+)?$'')
                         && double(self) > 0.0'
                   pods:
-                    description: pods is the number of pods.
+                    description: pods limits the number of pods in the sandbox.
                     format: int32
                     maximum: 10000
                     minimum: 1
                     type: integer
                   storage:
-                    description: storage of all volumes together.
+                    description: storage limits the total size of all persistent volumes
+                      in the sandbox.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -250,6 +263,7 @@ spec:
                 type: object
               suspended:
                 description: suspended stops everything that runs in the sandbox.
+                  Persistent volumes are kept. Defaults to false.
                 type: boolean
             required:
             - classRef
@@ -274,10 +288,11 @@ spec:
               rule: '!has(self.promotion) || has(self.purpose)'
           status:
             default: {}
-            description: status is the observed state.
+            description: status is the state of the App as last observed by the operator.
             properties:
               attestationRefs:
-                description: attestationRefs are the attestations of the last build.
+                description: attestationRefs lists the attestations of the latest
+                  build.
                 items:
                   maxLength: 512
                   type: string
@@ -285,9 +300,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               conditions:
-                description: |-
-                  conditions are Ready, those of the parts of the sandbox, Running, Build, Promotion and
-                  CostKnown.
+                description: conditions contains Ready, Running, Build, Promotion
+                  and CostKnown, and a condition for each part of the sandbox.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -348,29 +362,31 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               costStatus:
-                description: costStatus is what the sandbox costs.
+                description: costStatus describes the cost of the sandbox in relation
+                  to its budget.
                 properties:
                   days:
-                    description: days are the last days with their cost, the latest
-                      one first.
+                    description: days lists the cost of each recent day, with the
+                      most recent day first.
                     items:
-                      description: Day is what a sandbox cost on a day.
+                      description: Day contains the cost of a sandbox on one day.
                       properties:
                         amount:
-                          description: amount in the currency of OpenCost.
+                          description: amount is the cost of the sandbox on that day,
+                            in the currency that OpenCost uses.
                           maxLength: 32
                           type: string
                         closed:
                           description: closed is true if the amount was read after
-                            the end of the day.
+                            the day had ended.
                           type: boolean
                         date:
-                          description: date in UTC, such as 2026-12-17.
+                          description: date is the day in UTC, such as 2026-12-17.
                           maxLength: 10
                           type: string
                         others:
-                          description: others is what all other namespaces cost on
-                            that day, once it is closed.
+                          description: others is the total cost of all other namespaces
+                            on that day. It is set once the day is closed.
                           maxLength: 32
                           type: string
                       required:
@@ -383,8 +399,8 @@ spec:
                     - date
                     x-kubernetes-list-type: map
                   exceededAt:
-                    description: exceededAt is when the budget was spent for the first
-                      time.
+                    description: exceededAt is when the month's cost first reached
+                      the full budget.
                     format: date-time
                     type: string
                   limit:
@@ -392,79 +408,93 @@ spec:
                     maxLength: 32
                     type: string
                   month:
-                    description: month that the cost is for, such as 2026-12.
+                    description: month is the calendar month that the cost refers
+                      to, such as 2026-12.
                     maxLength: 7
                     type: string
                   spent:
-                    description: spent in this month.
+                    description: spent is the amount that the sandbox has cost so
+                      far in this month.
                     maxLength: 32
                     type: string
                   state:
-                    description: state is normal, warning-75, warning-90, exceeded,
-                      suspended or unknown.
+                    description: |-
+                      state shows how the month's cost compares to the budget: normal, warning-75, warning-90, exceeded, suspended or
+                      unknown.
                     maxLength: 32
                     type: string
                   warning75At:
-                    description: warning75At is when 75 % of the budget were spent.
+                    description: warning75At is when the month's cost reached 75%
+                      of the budget.
                     format: date-time
                     type: string
                   warning90At:
-                    description: warning90At is when 90 % of the budget were spent.
+                    description: warning90At is when the month's cost reached 90%
+                      of the budget.
                     format: date-time
                     type: string
                 required:
                 - state
                 type: object
               expiryWarning:
-                description: expiryWarning is the last warning, in days before the
-                  expiry.
+                description: |-
+                  expiryWarning records the most recent warning about the upcoming expiry, as the number of days before the expiry
+                  at which that warning was due.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
                 type: integer
               observedGeneration:
                 default: -1
-                description: observedGeneration is the last generation that was applied;
-                  -1 before the first.
+                description: |-
+                  observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+                  generation has been applied.
                 format: int64
                 type: integer
               production:
-                description: production is what the base branch had when it was last
-                  read. It is not read during a review.
+                description: |-
+                  production describes the App's folder on the base branch of the production repository, as the operator last read
+                  it. It is not updated while a pull request is in review.
                 properties:
                   answersDigest:
-                    description: answersDigest identifies the purpose and the data
-                      scopes in the evidence.
+                    description: |-
+                      answersDigest is a hash of the purpose and the data scopes in the evidence file, which records the last
+                      promotion.
                     maxLength: 64
                     type: string
                   image:
-                    description: image is that of the Application, or that of the
-                      evidence if there is no Application.
+                    description: |-
+                      image is the image in the folder's Application manifest. If the folder has no manifest, it is the image in the
+                      evidence file, which records the last promotion.
                     maxLength: 512
                     type: string
                 type: object
               promotion:
-                description: promotion is the last request that was accepted.
+                description: promotion describes the last promotion request that the
+                  operator accepted, and its outcome.
                 properties:
                   answers:
-                    description: answers are those of the spec when the request was
-                      accepted.
+                    description: answers contains the purpose and the data scopes
+                      that the spec had when the request was accepted.
                     properties:
                       dataScopes:
-                        description: dataScopes are the data that the App works with.
+                        description: dataScopes lists the data sets that the App works
+                          with.
                         items:
-                          description: DataScope is a set of data, as the data gateway
-                            names it.
+                          description: DataScope is a data set that an App accesses
+                            through the data gateway of its AppClass.
                           properties:
                             access:
                               default: ReadOnly
-                              description: access to the data.
+                              description: access is the level of access that the
+                                App needs to the data set. Defaults to ReadOnly.
                               enum:
                               - ReadOnly
                               - ReadWrite
                               type: string
                             name:
-                              description: name of the data, such as invoices.
+                              description: name is the name of the data set at the
+                                data gateway, such as invoices.
                               maxLength: 63
                               pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                               type: string
@@ -475,14 +505,15 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       purpose:
-                        description: purpose is what the App is for.
+                        description: purpose describes what the App is for.
                         properties:
                           decisionsAboutPeople:
                             description: decisionsAboutPeople is true if the App takes
-                              part in decisions about people.
+                              part in making decisions about people.
                             type: boolean
                           summary:
-                            description: summary in a sentence.
+                            description: summary describes the purpose of the App
+                              in one sentence.
                             maxLength: 500
                             minLength: 1
                             type: string
@@ -492,7 +523,7 @@ spec:
                         type: object
                     type: object
                   approvedBy:
-                    description: approvedBy are the people who approved the proposed
+                    description: approvedBy lists the reviewers who approved the proposed
                       files.
                     items:
                       maxLength: 253
@@ -501,78 +532,87 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   approverGroup:
-                    description: approverGroup is the team that was asked for a review.
+                    description: approverGroup is the team from which the operator
+                      requested a review.
                     maxLength: 253
                     type: string
                   branch:
-                    description: branch of the commit.
+                    description: branch is the Git branch that contains the proposed
+                      commit.
                     maxLength: 128
                     type: string
                   decidedAt:
-                    description: decidedAt is when it was merged or closed.
+                    description: decidedAt is when the pull request was merged or
+                      closed.
                     format: date-time
                     type: string
                   decidedBy:
-                    description: decidedBy is who merged.
+                    description: decidedBy is the user who merged the pull request.
                     maxLength: 253
                     type: string
                   decision:
-                    description: decision is Merged, Closed or EvidenceChanged; empty
-                      during the review.
+                    description: |-
+                      decision is the outcome of the review: Merged, Closed, or EvidenceChanged if the pull request was merged with
+                      changes that the operator did not propose. It is empty during the review.
                     maxLength: 32
                     type: string
                   declaredImage:
-                    description: declaredImage is spec.promotion.image of the request.
+                    description: declaredImage is the value that spec.promotion.image
+                      had when the request was accepted.
                     maxLength: 512
                     type: string
                   digest:
-                    description: digest identifies the proposed files. Any commit
-                      with these files counts.
+                    description: digest is a hash of the proposed files. Any commit
+                      that contains the same files counts as the proposed change.
                     maxLength: 64
                     type: string
                   number:
-                    description: number of the pull request.
+                    description: number is the number of the pull request.
                     format: int64
                     type: integer
                   path:
-                    description: path is the folder that the commit changes.
+                    description: path is the folder in the repository that the promotion
+                      changes.
                     maxLength: 1200
                     type: string
                   repository:
-                    description: repository of the branch.
+                    description: repository is the Git repository that contains the
+                      promotion branch.
                     maxLength: 200
                     type: string
                   request:
-                    description: request is that of the spec.
+                    description: request is the value of spec.promotion.request that
+                      the operator accepted.
                     maxLength: 63
                     type: string
                   requestedAt:
-                    description: requestedAt is when the request was accepted.
+                    description: requestedAt is when the operator accepted the request.
                     format: date-time
                     type: string
                   requestedBy:
-                    description: requestedBy is who asked.
+                    description: requestedBy is the user who requested the promotion.
                     maxLength: 253
                     type: string
                   snapshot:
-                    description: snapshot is the build that is promoted. A later build
-                      does not change it.
+                    description: snapshot describes the build that is being promoted.
+                      Later builds do not change it.
                     properties:
                       attestation:
-                        description: attestation is the digest of the attestation.
+                        description: attestation is the digest of the build's attestation.
                         maxLength: 512
                         type: string
                       builtAt:
-                        description: builtAt is when the build ended. A declared image
-                          has none.
+                        description: builtAt is when the build finished. It is not
+                          set for an image that was specified in spec.promotion.image.
                         format: date-time
                         type: string
                       image:
-                        description: image with its digest.
+                        description: image is the container image, including its digest.
                         maxLength: 512
                         type: string
                       model:
-                        description: model that generated the App.
+                        description: model is the name of the model that generated
+                          the App.
                         maxLength: 512
                         type: string
                       promptHash:
@@ -581,8 +621,9 @@ spec:
                         maxLength: 512
                         type: string
                       startedAt:
-                        description: startedAt is when the build began. The build
-                          that began last is the latest.
+                        description: startedAt is when the build started. If there
+                          are several builds, the one that started last counts as
+                          the latest.
                         format: date-time
                         type: string
                     required:
@@ -592,17 +633,18 @@ spec:
                     - promptHash
                     type: object
                   snapshotRef:
-                    description: snapshotRef is the commit with the evidence.
+                    description: snapshotRef is the Git commit that contains the proposed
+                      files, including the evidence file for reviewers.
                     maxLength: 64
                     type: string
                   url:
-                    description: url of the pull request.
+                    description: url is the address of the pull request.
                     maxLength: 512
                     type: string
                   warning:
                     description: |-
-                      warning says what the pull request leaves out, which other files were merged with it, and what the operator
-                      did not do in Git.
+                      warning describes changes that the pull request does not include, other files that were merged with it, and any
+                      Git operations that the operator did not carry out.
                     maxLength: 512
                     type: string
                 required:
@@ -612,28 +654,30 @@ spec:
                 - snapshot
                 type: object
               reconciled:
-                description: reconciled is the last value of the annotation tendtech.io/reconcile
-                  that was handled.
+                description: reconciled is the last value of the tendtech.io/reconcile
+                  annotation that the operator has handled.
                 maxLength: 256
                 type: string
               sandboxArtifact:
-                description: sandboxArtifact is the last successful build.
+                description: sandboxArtifact describes the latest successful build
+                  of the App.
                 properties:
                   attestation:
-                    description: attestation is the digest of the attestation.
+                    description: attestation is the digest of the build's attestation.
                     maxLength: 512
                     type: string
                   builtAt:
-                    description: builtAt is when the build ended. A declared image
-                      has none.
+                    description: builtAt is when the build finished. It is not set
+                      for an image that was specified in spec.promotion.image.
                     format: date-time
                     type: string
                   image:
-                    description: image with its digest.
+                    description: image is the container image, including its digest.
                     maxLength: 512
                     type: string
                   model:
-                    description: model that generated the App.
+                    description: model is the name of the model that generated the
+                      App.
                     maxLength: 512
                     type: string
                   promptHash:
@@ -642,8 +686,8 @@ spec:
                     maxLength: 512
                     type: string
                   startedAt:
-                    description: startedAt is when the build began. The build that
-                      began last is the latest.
+                    description: startedAt is when the build started. If there are
+                      several builds, the one that started last counts as the latest.
                     format: date-time
                     type: string
                 required:
@@ -653,19 +697,21 @@ spec:
                 - promptHash
                 type: object
               state:
-                description: state is Sandbox, InReview, Promoted or Rejected.
+                description: 'state shows how far the App has progressed toward production:
+                  Sandbox, InReview, Promoted or Rejected.'
                 maxLength: 32
                 type: string
               suspension:
-                description: suspension is why and since when nothing runs in the
-                  sandbox.
+                description: suspension describes why and since when the sandbox has
+                  been suspended. It is only present during a suspension.
                 properties:
                   reason:
-                    description: reason is Requested, Expired or BudgetExceeded.
+                    description: 'reason is the cause of the suspension: Requested,
+                      Expired or BudgetExceeded.'
                     maxLength: 32
                     type: string
                   since:
-                    description: since is when it began.
+                    description: since is when the suspension began.
                     format: date-time
                     type: string
                 required:
@@ -673,7 +719,8 @@ spec:
                 - since
                 type: object
               url:
-                description: url is where the idea runs.
+                description: url is the address of the service in the sandbox, taken
+                  from the first HTTPRoute or Ingress that has a hostname.
                 maxLength: 512
                 type: string
             type: object

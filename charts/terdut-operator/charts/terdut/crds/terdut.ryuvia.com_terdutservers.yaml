@@ -55,8 +55,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          TerdutServer is one installation of terdut-server: Deployment, Service, database
-          connection, the operator's API key, and which namespaces may have teams on it.
+          TerdutServer is an installation of terdut-server, the on-call server. It covers the Deployment, the Service, the
+          database connection and the operator's API key, and defines which namespaces may create teams on the server.
         properties:
           apiVersion:
             description: |-
@@ -76,10 +76,11 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the desired state.
+            description: spec is the desired state of the server.
             properties:
               affinity:
-                description: affinity of the pod.
+                description: affinity sets the scheduling affinity of the server's
+                  pod.
                 properties:
                   nodeAffinity:
                     description: Describes node affinity scheduling rules for the
@@ -999,20 +1000,21 @@ spec:
               allowedTeams:
                 default: {}
                 description: |-
-                  allowedTeams says which other namespaces may have TerdutTeams on this server.
-                  The server's own namespace always may.
+                  allowedTeams defines which other namespaces may create TerdutTeams on this server. The server's own namespace is
+                  always allowed. By default, no other namespace is.
                 properties:
                   adopt:
                     description: |-
-                      adopt permits namespaces to take over existing teams of the server that no
-                      TerdutTeam has, with everything on them. The server's own namespace needs no entry.
+                      adopt permits namespaces to take over existing teams on the server that no TerdutTeam manages. The namespace then
+                      controls everything in those teams. The server's own namespace does not need an entry.
                     items:
                       description: AdoptionGrant permits one namespace to take over
-                        existing teams.
+                        existing teams on the server.
                       properties:
                         names:
-                          description: 'names of the teams. Empty: every team that
-                            no TerdutTeam has.'
+                          description: |-
+                            names lists the teams that the namespace may adopt. If it is empty, the namespace may adopt any team that no
+                            TerdutTeam manages.
                           items:
                             maxLength: 200
                             minLength: 1
@@ -1021,7 +1023,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: set
                         namespace:
-                          description: namespace of the TerdutTeams, such as payments.
+                          description: namespace is the namespace whose TerdutTeams
+                            may adopt teams, such as payments.
                           maxLength: 63
                           minLength: 1
                           pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
@@ -1037,14 +1040,15 @@ spec:
                   namespaces:
                     default:
                       from: None
-                    description: namespaces whose TerdutTeams may refer to this server.
+                    description: namespaces selects the other namespaces whose TerdutTeams
+                      may refer to this server.
                     properties:
                       from:
                         default: None
                         description: |-
-                          from is None (default), Same (no other namespace either), All or Selector. With
-                          Selector, anyone who may label Namespaces decides; the label
-                          kubernetes.io/metadata.name cannot be changed.
+                          from determines which other namespaces are allowed. None, the default, and Same both allow only the server's own
+                          namespace. All allows every namespace, and Selector allows those that match selector. With Selector, anyone who
+                          can label a Namespace can grant it access, unless you select by the immutable label kubernetes.io/metadata.name.
                         enum:
                         - None
                         - Same
@@ -1052,7 +1056,9 @@ spec:
                         - Selector
                         type: string
                       selector:
-                        description: selector for the labels of Namespaces.
+                        description: |-
+                          selector selects the allowed Namespaces by their labels. It is required if from is Selector, and must not be set
+                          otherwise.
                         properties:
                           matchExpressions:
                             description: matchExpressions is a list of label selector
@@ -1105,9 +1111,8 @@ spec:
                         'Selector')
                 type: object
               args:
-                description: |-
-                  args of the container, in place of those of the image; $(NAME) is replaced by the
-                  environment variable of that name.
+                description: args replaces the default arguments of the image. $(NAME)
+                  expands to the value of the environment variable NAME.
                 items:
                   maxLength: 4096
                   type: string
@@ -1115,34 +1120,37 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               bootstrap:
-                description: bootstrap is for the first start of the server.
+                description: |-
+                  bootstrap configures the initial setup of the server: how the operator gets its first API key, and which user is
+                  created first.
                 properties:
                   adminKeySecretRef:
                     description: |-
-                      adminKeySecretRef is an API key of an administrator, for a server that has users
-                      already, such as one with an existing database. Its key is "key" when empty.
+                      adminKeySecretRef selects the Secret that contains an administrator's API key. Set it if the server already has
+                      users, for example because it uses an existing database. The key within the Secret defaults to "key".
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
                     type: object
                   firstUser:
                     description: |-
-                      firstUser is created after each bootstrap of an empty server, so that somebody can sign in. Name and
-                      password are in the Secret <server>-first-user. A server that has other users
-                      already is left alone.
+                      firstUser is a user that the operator creates whenever it has bootstrapped an empty server, so that someone can
+                      sign in. The username and password are stored in the Secret <server>-first-user. The user is not created if the
+                      server already has other users.
                     properties:
                       email:
-                        description: email of the person.
+                        description: email is the user's email address.
                         maxLength: 254
                         minLength: 3
                         type: string
@@ -1150,7 +1158,7 @@ spec:
                         - message: email must be an address such as alice@example.com
                           rule: self.matches('^[^@ ]+@[^@ ]+$')
                       username:
-                        description: username to sign in with.
+                        description: username is the name that the user signs in with.
                         maxLength: 200
                         minLength: 1
                         type: string
@@ -1161,8 +1169,8 @@ spec:
                 type: object
               containerSecurityContext:
                 description: |-
-                  containerSecurityContext replaces the container's security context. The default
-                  complies with the Pod Security Standard restricted and has a read-only root.
+                  containerSecurityContext replaces the container's default security context. The default complies with the
+                  restricted Pod Security Standard and makes the root filesystem read-only.
                 properties:
                   allowPrivilegeEscalation:
                     description: |-
@@ -1351,13 +1359,13 @@ spec:
                     type: object
                 type: object
               credentials:
-                description: 'credentials configures API keys: the operator''s, and
-                  those of teams.'
+                description: credentials configures the rotation of the operator's
+                  API key, and which API keys teams receive.
                 properties:
                   gracePeriod:
                     description: |-
-                      gracePeriod is how long the previous key stays valid after a rotation. Not set or
-                      0s: it is revoked at once.
+                      gracePeriod is how long the operator's previous API key remains valid after a rotation. If it is not set or is
+                      0s, the previous key is revoked immediately.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1366,11 +1374,11 @@ spec:
                       rule: self.matches('^([0-9]{1,5}([.][0-9]{1,3})?h|[0-9]{1,7}([.][0-9]{1,3})?(m|s|ms))+$')
                   mode:
                     description: |-
-                      mode says which API keys the namespaces of teams get for their own tools; the
-                      operator does not need them. Scoped: a key for each TerdutTeam that reaches only
-                      that team, if the server has service accounts. Mirrored: a copy of the operator's
-                      key, which is an administrator of the whole server. OperatorOnly: none. Auto
-                      (default): Scoped if the server can, else none.
+                      mode determines which API keys teams receive in their namespaces for use in their own tools. The operator does
+                      not need these keys. Scoped gives each TerdutTeam a key that is limited to that team, and requires a server that
+                      supports service accounts. Mirrored gives teams a copy of the operator's key, which can administer the whole
+                      server. OperatorOnly gives teams no key. Auto, the default, uses Scoped if the server supports it, and
+                      OperatorOnly otherwise.
                     enum:
                     - Auto
                     - Scoped
@@ -1379,8 +1387,8 @@ spec:
                     type: string
                   rotateAfter:
                     description: |-
-                      rotateAfter is the age at which the operator replaces its key. Not set: only when
-                      the annotation terdut.ryuvia.com/rotate changes.
+                      rotateAfter is the age at which the operator replaces its own API key. By default, the key is only rotated when
+                      the terdut.ryuvia.com/rotate annotation changes.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1390,48 +1398,51 @@ spec:
                         && duration(self) > duration('0s')
                 type: object
               database:
-                description: database is an existing PostgreSQL database. Required
-                  unless external is set.
+                description: database is the existing PostgreSQL database that the
+                  server uses. It is required unless external is set.
                 properties:
                   caSecretRef:
                     description: |-
-                      caSecretRef is the certificate authority of the database's certificate. Its key is
-                      "ca.crt" when empty. With cnpgClusterRef and sslMode verify-ca or verify-full, the
-                      default is the authority of that Cluster.
+                      caSecretRef selects the Secret that contains the CA certificate for verifying the database's certificate. The key
+                      defaults to "ca.crt". If cnpgClusterRef is set and sslMode is verify-ca or verify-full, it defaults to the CA of
+                      that Cluster.
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
                     type: object
                   cnpgClusterRef:
                     description: |-
-                      cnpgClusterRef names a Cluster of CloudNativePG in the server's namespace. Host,
-                      user, database and password are read from it.
+                      cnpgClusterRef refers to a CloudNativePG Cluster in the server's namespace. The operator derives the host, user,
+                      database and password from that Cluster.
                     properties:
                       database:
                         description: |-
-                          database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
-                          it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
+                          database is the name of the database. With CloudNativePG, it defaults to the database in the Cluster's
+                          spec.bootstrap. With Zalando, it defaults to the database that the server already uses on that cluster, or else
+                          to the only database that the cluster declares.
                         maxLength: 63
                         type: string
                       name:
-                        description: name of the Cluster or postgresql object, such
-                          as terdut-db.
+                        description: name is the name of the CloudNativePG Cluster
+                          or Zalando postgresql object, such as terdut-db.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                         type: string
                       user:
-                        description: user of the database; its owner when empty.
+                        description: user is the database user that the server connects
+                          as. Defaults to the owner of the database.
                         maxLength: 63
                         type: string
                     required:
@@ -1439,49 +1450,51 @@ spec:
                     type: object
                   dsn:
                     description: |-
-                      dsn of the database, without password, such as
-                      postgres://terdut@db:5432/terdut?sslmode=require. Several hosts are separated by
-                      commas.
+                      dsn is the connection URL of the database, such as postgres://terdut@db:5432/terdut?sslmode=require. It must not
+                      contain the password. Separate multiple hosts with commas.
                     maxLength: 1024
                     type: string
                   passwordSecretRef:
                     description: |-
-                      passwordSecretRef is the password of the DSN's user. Its key is "password" when
-                      empty.
+                      passwordSecretRef selects the Secret that contains the password for the user in dsn. The key defaults to
+                      "password".
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
                     type: object
                   postgresClusterRef:
                     description: |-
-                      postgresClusterRef names a postgresql.acid.zalan.do object in the server's
-                      namespace. Host, user, database and password are read from it.
+                      postgresClusterRef refers to a Zalando cluster (postgresql.acid.zalan.do) in the server's namespace. The operator
+                      derives the host, user, database and password from that cluster.
                     properties:
                       database:
                         description: |-
-                          database is the name of the database. With CloudNativePG, it defaults to the database in spec.bootstrap. With Zalando,
-                          it defaults to the database that the server already uses on that cluster, and otherwise to the only one that is declared.
+                          database is the name of the database. With CloudNativePG, it defaults to the database in the Cluster's
+                          spec.bootstrap. With Zalando, it defaults to the database that the server already uses on that cluster, or else
+                          to the only database that the cluster declares.
                         maxLength: 63
                         type: string
                       name:
-                        description: name of the Cluster or postgresql object, such
-                          as terdut-db.
+                        description: name is the name of the CloudNativePG Cluster
+                          or Zalando postgresql object, such as terdut-db.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                         type: string
                       user:
-                        description: user of the database; its owner when empty.
+                        description: user is the database user that the server connects
+                          as. Defaults to the owner of the database.
                         maxLength: 63
                         type: string
                     required:
@@ -1489,13 +1502,13 @@ spec:
                     type: object
                   restartOnRotation:
                     description: |-
-                      restartOnRotation restarts the pods when the database's password changes; true when
-                      not set. With false, the change is a Warning Event and you restart them.
+                      restartOnRotation restarts the server's pods when the database password changes. If it is false, the operator
+                      only records a Warning Event, and you must restart the pods yourself. Defaults to true.
                     type: boolean
                   sslMode:
                     description: |-
-                      sslMode of the connection to cnpgClusterRef or postgresClusterRef; require when
-                      not set. A dsn has it in its query.
+                      sslMode is the SSL mode for a connection through cnpgClusterRef or postgresClusterRef. Defaults to require. If
+                      you use dsn, set sslmode in its query string instead.
                     enum:
                     - disable
                     - allow
@@ -1556,12 +1569,14 @@ spec:
                     in [''verify-ca'', ''verify-full'']) || (has(self.caSecretRef)
                     && has(self.caSecretRef.name) && self.caSecretRef.name != "")'
               deadman:
-                description: deadman is the server's own dead man's switch.
+                description: |-
+                  deadman configures the server's own dead man's switch, which opens an incident when an expected alert stops
+                  arriving.
                 properties:
                   matchers:
                     description: |-
-                      matchers of the alert that must keep arriving: label=value pairs separated by
-                      commas, such as alertname=Watchdog.
+                      matchers selects the alert that is expected to keep arriving. It consists of comma-separated label=value pairs,
+                      such as alertname=Watchdog.
                     maxLength: 1024
                     type: string
                     x-kubernetes-validations:
@@ -1578,13 +1593,14 @@ spec:
                         ,"] +alertname)='') || oldSelf.hasValue() && oldSelf.value()
                         == self'
                   severity:
-                    description: severity of that incident, such as critical.
+                    description: severity is the severity of the incident that the
+                      dead man's switch opens, such as critical.
                     maxLength: 63
                     pattern: ^[a-zA-Z0-9_-]*$
                     type: string
                   timeout:
-                    description: timeout is the time without a matching alert after
-                      which an incident opens.
+                    description: timeout is how long the server waits for a matching
+                      alert before it opens an incident.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1595,47 +1611,50 @@ spec:
                 type: object
               external:
                 description: |-
-                  external is a terdut-server that is installed elsewhere. Teams and everything on
-                  them work as on any other server.
+                  external connects the operator to a terdut-server that is installed elsewhere, instead of deploying one. Teams,
+                  escalation rules, dead man's switches and alert sources work the same way as on any other server.
                 properties:
                   adminKeySecretRef:
-                    description: adminKeySecretRef is an API key of an administrator.
-                      Its key is "key" when empty.
+                    description: |-
+                      adminKeySecretRef selects the Secret that contains an administrator's API key for the server. The key within the
+                      Secret defaults to "key".
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
                     type: object
                   caSecretRef:
                     description: |-
-                      caSecretRef is the certificate authority of the server's certificate; the
-                      system's when not set. Its key is "ca.crt" when empty.
+                      caSecretRef selects the Secret that contains the CA certificate for verifying the server's certificate. The key
+                      defaults to "ca.crt". If the field is not set, the system's CA certificates are used.
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
                     type: object
                   url:
                     description: |-
-                      url of the server: https, or http to a Service of this cluster by its name
+                      url is the base URL of the server, which must use https unless the host is a Service in this cluster, named as
                       <service>.<namespace>.svc.
                     maxLength: 1024
                     minLength: 1
@@ -1652,25 +1671,26 @@ spec:
                   rule: self.url.matches('^https://[^/?#@]+(/[^?#@]*)?$') || self.url.matches('^http://[a-z0-9]([-a-z0-9]*[a-z0-9])?[.][a-z0-9]([-a-z0-9]*[a-z0-9])?[.]svc([.][-a-z0-9.]+)?(:[0-9]+)?(/[^?#@]*)?$')
               extraEnv:
                 description: |-
-                  extraEnv are more environment variables of the container. They follow those that
-                  the operator sets, and replace those of the same name.
+                  extraEnv lists additional environment variables for the container. They are added after the variables that the
+                  operator sets, and replace any of those with the same name.
                 items:
-                  description: ServerEnvVar is one more variable of the container's
-                    environment.
+                  description: ServerEnvVar is an additional environment variable
+                    for the terdut-server container.
                   properties:
                     name:
-                      description: name of the variable, such as HTTPS_PROXY.
+                      description: name is the name of the variable, such as HTTPS_PROXY.
                       maxLength: 253
                       minLength: 1
                       pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                       type: string
                     value:
-                      description: value of the variable; $(NAME) is replaced by the
-                        variable of that name.
+                      description: value is the literal value of the variable. $(NAME)
+                        expands to the value of the variable NAME.
                       maxLength: 8192
                       type: string
                     valueFrom:
-                      description: valueFrom says where the value is read from.
+                      description: valueFrom reads the value from another source,
+                        for example a Secret or a ConfigMap.
                       properties:
                         configMapKeyRef:
                           description: Selects a key of a ConfigMap.
@@ -1819,14 +1839,16 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               extraVolumeMounts:
-                description: extraVolumeMounts mount extraVolumes into the container.
+                description: extraVolumeMounts mounts volumes from extraVolumes into
+                  the container.
                 items:
-                  description: ServerVolumeMount mounts one of extraVolumes into the
-                    container.
+                  description: ServerVolumeMount mounts a volume from extraVolumes
+                    into the terdut-server container.
                   properties:
                     mountPath:
-                      description: mountPath in the container, such as /etc/certificates.
-                        /tmp is writable already.
+                      description: |-
+                        mountPath is where the volume is mounted in the container, such as /etc/certificates. It cannot be /tmp, which is
+                        already a writable volume.
                       maxLength: 1024
                       pattern: ^/[^:]*[^:/]$
                       type: string
@@ -1834,22 +1856,24 @@ spec:
                       - message: '/tmp is writable already: use another path'
                         rule: self != '/tmp'
                     name:
-                      description: name of the volume, such as certificates.
+                      description: name is the name of a volume in extraVolumes, such
+                        as certificates.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     readOnly:
-                      description: readOnly forbids writing. Default false.
+                      description: readOnly mounts the volume read-only. Defaults
+                        to false.
                       type: boolean
                     subPath:
-                      description: subPath inside of the volume.
+                      description: subPath is the path within the volume to mount.
+                        Defaults to the root of the volume.
                       maxLength: 1024
                       type: string
                     subPathExpr:
-                      description: |-
-                        subPathExpr is a subPath in which $(NAME) is replaced by a variable of
-                        the container.
+                      description: subPathExpr is like subPath, but $(NAME) expands
+                        to the value of the container's environment variable NAME.
                       maxLength: 1024
                       type: string
                   required:
@@ -1866,12 +1890,15 @@ spec:
                 - mountPath
                 x-kubernetes-list-type: map
               extraVolumes:
-                description: extraVolumes of the pod.
+                description: extraVolumes lists additional volumes for the server's
+                  pod. Use extraVolumeMounts to mount them.
                 items:
-                  description: ServerVolume is one more volume of the pod.
+                  description: ServerVolume is an additional volume for the terdut-server
+                    pod.
                   properties:
                     configMap:
-                      description: configMap in the server's namespace.
+                      description: configMap populates the volume from a ConfigMap
+                        in the server's namespace.
                       properties:
                         defaultMode:
                           description: |-
@@ -1956,7 +1983,7 @@ spec:
                       type: object
                       x-kubernetes-map-type: atomic
                     csi:
-                      description: csi is an ephemeral volume of a storage driver.
+                      description: csi is an ephemeral volume that a CSI driver provides.
                       properties:
                         driver:
                           description: |-
@@ -2004,7 +2031,8 @@ spec:
                       - driver
                       type: object
                     emptyDir:
-                      description: emptyDir lives as long as the pod.
+                      description: emptyDir is a temporary directory that is deleted
+                        together with the pod.
                       properties:
                         medium:
                           description: |-
@@ -2042,13 +2070,14 @@ spec:
                           x-kubernetes-int-or-string: true
                       type: object
                     name:
-                      description: name of the volume, such as certificates.
+                      description: name is the name of the volume, such as certificates.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     persistentVolumeClaim:
-                      description: persistentVolumeClaim in the server's namespace.
+                      description: persistentVolumeClaim uses a PersistentVolumeClaim
+                        in the server's namespace.
                       properties:
                         claimName:
                           description: |-
@@ -2064,7 +2093,8 @@ spec:
                       - claimName
                       type: object
                     projected:
-                      description: projected puts several sources into one directory.
+                      description: projected combines several volume sources in one
+                        directory.
                       properties:
                         defaultMode:
                           description: |-
@@ -2590,7 +2620,8 @@ spec:
                           x-kubernetes-list-type: atomic
                       type: object
                     secret:
-                      description: secret in the server's namespace.
+                      description: secret populates the volume from a Secret in the
+                        server's namespace.
                       properties:
                         defaultMode:
                           description: |-
@@ -2692,19 +2723,19 @@ spec:
                 - name
                 x-kubernetes-list-type: map
               image:
-                description: image of terdut-server.
+                description: image selects the container image of terdut-server.
                 properties:
                   digest:
                     description: |-
-                      digest of the image: sha256: and 64 hexadecimal digits, such as
-                      sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef. It takes precedence over the tag.
+                      digest pins the image to a digest, and takes precedence over the tag. It consists of sha256: followed by 64
+                      hexadecimal digits, such as sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef.
                     maxLength: 71
                     pattern: ^(sha256:[a-f0-9]{64})?$
                     type: string
                   pullPolicy:
                     description: |-
-                      pullPolicy is Always, IfNotPresent or Never. When not set, Kubernetes decides:
-                      Always for the tag latest, otherwise IfNotPresent.
+                      pullPolicy is the image pull policy: Always, IfNotPresent or Never. If it is not set, Kubernetes uses Always for
+                      the tag latest, and IfNotPresent otherwise.
                     enum:
                     - Always
                     - IfNotPresent
@@ -2712,13 +2743,14 @@ spec:
                     type: string
                   repository:
                     description: |-
-                      repository of the image, without tag, such as registry.example.com/terdut-server;
-                      git.ryuvia.com/niklas/terdut-server when empty.
+                      repository is the image repository without a tag, such as registry.example.com/terdut-server. Defaults to
+                      git.ryuvia.com/niklas/terdut-server.
                     maxLength: 255
                     pattern: ^([a-z0-9]+([._:/-]+[a-zA-Z0-9]+)*)?$
                     type: string
                   tag:
-                    description: tag of the image, such as v0.10.2; v0.10.2 when empty.
+                    description: tag is the image tag, such as v0.10.2. Defaults to
+                      v0.10.2.
                     maxLength: 128
                     pattern: ^([A-Za-z0-9_][A-Za-z0-9._-]*)?$
                     type: string
@@ -2731,12 +2763,15 @@ spec:
                     || (has(self.digest) && self.digest != "") || (oldSelf.hasValue()
                     && oldSelf.value() == self)'
               imagePullSecrets:
-                description: imagePullSecrets in the server's namespace.
+                description: imagePullSecrets lists the Secrets in the server's namespace
+                  that are used to pull the image.
                 items:
-                  description: LocalRef names an object in the namespace of the resource.
+                  description: LocalRef refers to an object in the same namespace
+                    as the resource.
                   properties:
                     name:
-                      description: name of the object, such as payments.
+                      description: name is the name of the referenced object, such
+                        as payments.
                       maxLength: 253
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -2751,15 +2786,15 @@ spec:
                 x-kubernetes-list-type: map
               networking:
                 default: {}
-                description: networking says how the server is reached.
+                description: networking configures the hostname, port and route through
+                  which the server is reached.
                 properties:
                   gatewayListener:
                     description: |-
-                      gatewayListener is the listener that routes hostname to the server: the name of a
-                      listener of the operator's default Gateway, such as https, or <namespace>/<gateway>,
-                      or <namespace>/<gateway>/<listener>. The HTTPRoute is created after the server is
-                      bootstrapped, because an empty server makes its first caller administrator. Empty:
-                      no HTTPRoute.
+                      gatewayListener is the Gateway listener that routes hostname to the server. Use the name of a listener on the
+                      operator's default Gateway, such as https, or the form <namespace>/<gateway> or <namespace>/<gateway>/<listener>.
+                      If it is empty, no HTTPRoute is created. The operator creates the HTTPRoute only after it has bootstrapped the
+                      server, because the first caller of an empty server becomes its administrator.
                     maxLength: 571
                     type: string
                     x-kubernetes-validations:
@@ -2769,8 +2804,8 @@ spec:
                         || self.matches('^[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$')
                   hostname:
                     description: |-
-                      hostname under which people reach the server. The server uses it in links. Empty:
-                      reachable in the cluster only.
+                      hostname is the public hostname of the server, which the server also uses in links. If it is empty, the server is
+                      only reachable from inside the cluster.
                     maxLength: 253
                     type: string
                     x-kubernetes-validations:
@@ -2779,8 +2814,8 @@ spec:
                       rule: self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*)?$')
                   servicePort:
                     default: 8080
-                    description: servicePort is the port of the Service and of the
-                      container. Default 8080.
+                    description: servicePort is the port of both the Service and the
+                      container. Defaults to 8080.
                     format: int32
                     maximum: 65535
                     minimum: 1
@@ -2797,25 +2832,29 @@ spec:
                   maxLength: 63
                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                   type: string
-                description: nodeSelector is the labels that the pod's node must have.
+                description: nodeSelector lists the labels that a node must have to
+                  run the server's pod.
                 maxProperties: 32
                 type: object
               notify:
-                description: notify says where pages are sent.
+                description: notify configures the ntfy server through which pages
+                  are sent.
                 properties:
                   fallbackTopic:
-                    description: fallbackTopic is the ntfy topic, such as oncall-fallback,
-                      that is paged when nobody else can be reached.
+                    description: fallbackTopic is the ntfy topic that is paged when
+                      nobody else can be reached, such as oncall-fallback.
                     maxLength: 64
                     pattern: ^[-_A-Za-z0-9]*$
                     type: string
                   ntfyURL:
-                    description: ntfyURL is the base URL of the ntfy server.
+                    description: ntfyURL is the base URL of the ntfy server that delivers
+                      pages. Without it, nobody is paged.
                     maxLength: 1024
                     type: string
                   repeatEvery:
-                    description: repeatEvery is the time between two pages for one
-                      open incident.
+                    description: |-
+                      repeatEvery is the interval between repeated pages for an open incident. If it is not set, the server's own
+                      default applies.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -2825,18 +2864,19 @@ spec:
                         && duration(self) > duration('0s')
                   tokenSecretRef:
                     description: |-
-                      tokenSecretRef is the access token for the ntfy server. Its key is "token" when
-                      empty.
+                      tokenSecretRef selects the Secret that contains the access token for the ntfy server. The key defaults to
+                      "token".
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -2854,16 +2894,17 @@ spec:
                     && url(self.ntfyURL).getScheme() in [''http'', ''https''] && url(self.ntfyURL).getHostname()
                     != "")'
               oidc:
-                description: oidc is single sign-on.
+                description: oidc configures single sign-on with OpenID Connect.
                 properties:
                   adminGroup:
-                    description: adminGroup is the group of the administrators of
-                      the server.
+                    description: adminGroup is the identity provider group whose members
+                      are administrators of the server.
                     maxLength: 200
                     type: string
                   allowedGroups:
-                    description: 'allowedGroups may sign in, such as engineering.
-                      Empty: everybody may.'
+                    description: |-
+                      allowedGroups lists the groups whose members may sign in, such as engineering. If it is empty, everyone may sign
+                      in.
                     items:
                       maxLength: 200
                       pattern: ^[^,]+$
@@ -2872,32 +2913,35 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   clientID:
-                    description: clientID of the server at the identity provider.
+                    description: clientID is the server's client ID at the identity
+                      provider.
                     maxLength: 255
                     type: string
                   clientSecretRef:
-                    description: clientSecretRef is the client's secret. Its key is
-                      "client-secret" when empty.
+                    description: clientSecretRef selects the Secret that contains
+                      the OIDC client secret. The key defaults to "client-secret".
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
                     type: object
                   enabled:
                     default: false
-                    description: enabled turns single sign-on on. Default false.
+                    description: enabled turns on single sign-on. It requires issuer,
+                      clientID and clientSecretRef. Defaults to false.
                     type: boolean
                   issuer:
-                    description: issuer is the URL of the identity provider.
+                    description: issuer is the issuer URL of the identity provider.
                     maxLength: 1024
                     type: string
                     x-kubernetes-validations:
@@ -2906,19 +2950,20 @@ spec:
                         ['http', 'https'] && url(self).getHostname() != "")
                   name:
                     default: SSO
-                    description: name on the sign-in button. Default SSO.
+                    description: name is the name that is shown on the sign-in button.
+                      Defaults to SSO.
                     maxLength: 100
                     type: string
                   scopes:
                     default: openid profile email
-                    description: scopes to request, separated by spaces. Default "openid
-                      profile email".
+                    description: scopes lists the OIDC scopes to request, separated
+                      by spaces. Defaults to "openid profile email".
                     maxLength: 255
                     type: string
                   sessionMaxAge:
                     default: 12h
-                    description: sessionMaxAge is how long a session lasts. Default
-                      12h.
+                    description: sessionMaxAge is how long a session lasts. Defaults
+                      to 12h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -2936,15 +2981,16 @@ spec:
                     != "")'
               passwordLogin:
                 default: true
-                description: passwordLogin allows people to sign in with a password.
-                  Default true.
+                description: passwordLogin allows users to sign in with a password.
+                  Defaults to true.
                 type: boolean
               podAnnotations:
                 additionalProperties:
                   description: AnnotationValue is the value of an annotation.
                   maxLength: 4096
                   type: string
-                description: podAnnotations are added to the pod.
+                description: podAnnotations are additional annotations for the server's
+                  pod.
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
@@ -2956,7 +3002,7 @@ spec:
                   maxLength: 63
                   pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                   type: string
-                description: podLabels are added to the pod.
+                description: podLabels are additional labels for the server's pod.
                 maxProperties: 32
                 type: object
                 x-kubernetes-validations:
@@ -2966,8 +3012,8 @@ spec:
                     'app.kubernetes.io/managed-by']) && !k.startsWith('terdut.ryuvia.com/'))
               podSecurityContext:
                 description: |-
-                  podSecurityContext replaces the pod's security context. The default complies
-                  with the Pod Security Standard restricted and runs as user 65532.
+                  podSecurityContext replaces the pod's default security context. The default complies with the restricted Pod
+                  Security Standard and runs as user 65532.
                 properties:
                   appArmorProfile:
                     description: |-
@@ -3196,23 +3242,24 @@ spec:
                     type: object
                 type: object
               priorityClassName:
-                description: priorityClassName of the pod, such as high-priority;
-                  the cluster's default when empty.
+                description: |-
+                  priorityClassName is the PriorityClass of the server's pod, such as high-priority. Defaults to the cluster's
+                  default priority.
                 maxLength: 253
                 pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                 type: string
               replicas:
                 description: |-
-                  replicas of the Deployment; 1 when not set, 0 stops the server. terdut-server is
-                  not tested with more than one.
+                  replicas is the desired number of server pods. Setting it to 0 stops the server. terdut-server has not been
+                  tested with more than one pod. Defaults to 1.
                 format: int32
                 maximum: 10
                 minimum: 0
                 type: integer
               resources:
                 description: |-
-                  resources of the container, in place of the default: requests of 50m CPU
-                  and 64Mi memory, no limits. An empty object means none at all.
+                  resources sets the requests and limits of the container, and completely replaces the default. The default
+                  requests 50m CPU and 64Mi memory, and has no limits. An empty object removes all requests and limits.
                 properties:
                   limits:
                     additionalProperties:
@@ -3221,7 +3268,8 @@ spec:
                       - type: string
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|[eE][-+]?[0-9]{1,2})?$
                       x-kubernetes-int-or-string: true
-                    description: limits that the container may not exceed.
+                    description: limits are the maximum amounts of resources that
+                      the container may use.
                     maxProperties: 16
                     type: object
                   requests:
@@ -3232,8 +3280,8 @@ spec:
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|[eE][-+]?[0-9]{1,2})?$
                       x-kubernetes-int-or-string: true
                     description: |-
-                      requests are reserved for the container; equal to the limits where only these
-                      are set.
+                      requests are the amounts of resources that are reserved for the container. If a resource has a limit but no
+                      request, the request defaults to the limit.
                     maxProperties: 16
                     type: object
                 type: object
@@ -3246,12 +3294,13 @@ spec:
                     n == 0.0 || n >= 1e6) || oldSelf.hasValue() && oldSelf.value().?limits.?memory.orValue(0)
                     == self.limits[''memory'']'
               sweeper:
-                description: sweeper resolves and archives old alerts.
+                description: sweeper configures when the server resolves stale alerts
+                  and archives old ones.
                 properties:
                   archiveAfter:
                     description: |-
-                      archiveAfter is the time after which a resolved alert is archived. The server's
-                      default when not set.
+                      archiveAfter is how long the server waits before it archives a resolved alert. If it is not set, the server's own
+                      default applies.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -3261,8 +3310,8 @@ spec:
                         && duration(self) > duration('0s')
                   staleAfter:
                     description: |-
-                      staleAfter is the time after which an alert that was not repeated is resolved. The
-                      server's default when not set.
+                      staleAfter is how long the server waits for an alert to be sent again before it considers the alert resolved. If
+                      it is not set, the server's own default applies.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -3273,14 +3322,15 @@ spec:
                 type: object
               takeOver:
                 description: |-
-                  takeOver set to Helm adopts the Deployment, Service and HTTPRoute of a Helm release that
-                  have the name of this TerdutServer. When not set, such objects are a NameConflict.
-                  It may be removed after the adoption.
+                  takeOver, when set to Helm, adopts the Deployment, Service and HTTPRoute of an existing Helm release if they have
+                  the same name as this TerdutServer. If it is not set, the operator reports a NameConflict for such objects. You
+                  can remove the field after the adoption.
                 enum:
                 - Helm
                 type: string
               tolerations:
-                description: tolerations of the pod.
+                description: tolerations allow the server's pod to run on nodes with
+                  matching taints.
                 items:
                   description: |-
                     The pod this Toleration is attached to tolerates any taint that matches
@@ -3323,8 +3373,8 @@ spec:
                 x-kubernetes-list-type: atomic
               topologySpreadConstraints:
                 description: |-
-                  topologySpreadConstraints of the pod. One without a labelSelector counts
-                  no pods.
+                  topologySpreadConstraints controls how the server's pods are spread across the cluster. A constraint without a
+                  labelSelector does not match any pods.
                 items:
                   description: TopologySpreadConstraint specifies how to spread matching
                     pods among the given topology.
@@ -3551,7 +3601,8 @@ spec:
                 m.mountPath != ''/etc/terdut-database-ca'')))'
           status:
             default: {}
-            description: status is the observed state.
+            description: status is the state of the server as last observed by the
+              operator.
             properties:
               attachedTeams:
                 description: attachedTeams is the number of TerdutTeams that have
@@ -3561,25 +3612,27 @@ spec:
                 minimum: -2147483648
                 type: integer
               capabilities:
-                description: capabilities are the optional parts of the server's API
-                  that the operator has tried.
+                description: capabilities lists the optional API features that the
+                  operator has checked, and whether the server supports them.
                 items:
-                  description: ServerCapability is an optional part of a terdut-server's
-                    API.
+                  description: ServerCapability describes an optional feature of the
+                    terdut-server API.
                   properties:
                     name:
-                      description: name of the part.
+                      description: name is the name of the API feature.
                       maxLength: 63
                       type: string
                     source:
-                      description: 'source is how it was found: version (the server
-                        said so) or probe.'
+                      description: |-
+                        source shows how the state was determined. It is version if the server listed its capabilities in its version
+                        information, or probe if the operator tested the feature with a request.
                       enum:
                       - version
                       - probe
                       type: string
                     state:
-                      description: state is Present, Absent or Unknown.
+                      description: 'state shows whether the server supports the feature:
+                        Present, Absent or Unknown.'
                       enum:
                       - Present
                       - Absent
@@ -3597,32 +3650,33 @@ spec:
                 x-kubernetes-list-type: map
               children:
                 description: |-
-                  children are the objects that were created for this server.
+                  children lists the Kubernetes objects that the operator created for this server.
 
-                  Deprecated: only version 0.1 wrote it.
+                  Deprecated: only operator version 0.1 wrote it.
                 items:
                   description: |-
-                    ChildRecord is an object that was created for a TerdutServer.
+                    ChildRecord identifies a Kubernetes object that the operator created for a TerdutServer.
 
-                    Deprecated: only version 0.1 wrote it.
+                    Deprecated: only operator version 0.1 wrote it.
                   properties:
                     intent:
                       description: |-
-                        intent is a hash of what was last applied to it. It tells drift from a
-                        change of the spec, across restarts.
+                        intent is a hash of the configuration that was last applied to the object. It lets the operator distinguish drift
+                        from a change to the spec, even after a restart.
                       maxLength: 64
                       type: string
                     kind:
-                      description: kind of the object.
+                      description: kind is the kind of the Kubernetes object.
                       maxLength: 63
                       type: string
                     name:
-                      description: name of the object.
+                      description: name is the name of the Kubernetes object.
                       maxLength: 253
                       type: string
                     uid:
-                      description: uid of the object; empty between the record and
-                        the creation.
+                      description: |-
+                        uid is the UID of the Kubernetes object. It is empty if the entry has been written but the object has not been
+                        created yet.
                       maxLength: 64
                       type: string
                   required:
@@ -3637,8 +3691,8 @@ spec:
                 x-kubernetes-list-type: map
               conditions:
                 description: |-
-                  conditions are Ready, DatabaseReady, Available and Bootstrapped; RouteReady with a
-                  gatewayListener; Reconciling, Stalled, Paused and Degraded only while they are True.
+                  conditions contains Ready, DatabaseReady, Available and Bootstrapped. RouteReady is present if gatewayListener is
+                  set. Reconciling, Stalled, Paused and Degraded are present only while they are True.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -3699,26 +3753,28 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               credentials:
-                description: credentials describes the operator's key and its copies.
+                description: credentials describes the operator's API key and its
+                  copies in the namespaces of teams.
                 properties:
                   exposed:
                     description: |-
-                      exposed are the namespaces that had a copy of a key that is still valid.
+                      exposed lists the namespaces that once had a copy of an operator key that is still valid.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     items:
                       description: |-
-                        ExposedKey is a valid key of the operator of which a namespace had a copy.
+                        ExposedKey identifies an API key of the operator that is still valid and that was once copied into a namespace.
 
-                        Deprecated: only version 0.1 wrote it.
+                        Deprecated: only operator version 0.1 wrote it.
                       properties:
                         keyID:
-                          description: keyID is the server-side ID of the key; 0 where
-                            it is not known.
+                          description: keyID is the ID of the key on the server, or
+                            0 if the ID is not known.
                           format: int64
                           type: integer
                         namespace:
-                          description: namespace that had a copy.
+                          description: namespace is the namespace that had a copy
+                            of the key.
                           maxLength: 63
                           type: string
                       required:
@@ -3728,7 +3784,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   mirrorNamespaces:
-                    description: mirrorNamespaces are the first 50 of them.
+                    description: mirrorNamespaces lists the first 50 namespaces that
+                      contain a copy of the operator's API key.
                     items:
                       maxLength: 63
                       type: string
@@ -3736,16 +3793,16 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   mirrors:
-                    description: mirrors counts the namespaces that hold a copy of
-                      the operator's key.
+                    description: mirrors is the number of namespaces that contain
+                      a copy of the operator's API key.
                     format: int32
                     maximum: 2147483647
                     minimum: -2147483648
                     type: integer
                   mode:
                     description: |-
-                      mode is what the namespaces of teams get: Scoped, Mirrored or
-                      OperatorOnly. Empty until the capabilities of the server are known.
+                      mode is the credentials mode that is in effect for teams: Scoped, Mirrored or OperatorOnly. It is empty until the
+                      operator has determined the server's capabilities.
                     enum:
                     - Auto
                     - Scoped
@@ -3753,25 +3810,25 @@ spec:
                     - OperatorOnly
                     type: string
                   retiring:
-                    description: retiring is the previous key, which is not revoked
-                      yet.
+                    description: retiring describes the operator's previous API key
+                      while it is waiting to be revoked.
                     properties:
                       keyID:
-                        description: keyID is its server-side ID.
+                        description: keyID is the ID of the key on the server.
                         format: int64
                         type: integer
                       revokeAfter:
-                        description: revokeAfter is when it is revoked.
+                        description: revokeAfter is when the operator will revoke
+                          the key.
                         format: date-time
                         type: string
                       serviceAccount:
-                        description: serviceAccount is true when userID is that of
-                          a service account.
+                        description: serviceAccount is true if userID refers to a
+                          service account rather than a user.
                         type: boolean
                       userID:
-                        description: |-
-                          userID is the server-side ID of the user or service account that it
-                          belongs to.
+                        description: userID is the ID on the server of the user or
+                          service account that owns the key.
                         format: int64
                         type: integer
                     required:
@@ -3780,18 +3837,19 @@ spec:
                     - userID
                     type: object
                   rotated:
-                    description: rotated is the last value of the annotation terdut.ryuvia.com/rotate
-                      that was handled.
+                    description: rotated is the last value of the terdut.ryuvia.com/rotate
+                      annotation that the operator has handled.
                     maxLength: 256
                     type: string
                 type: object
               database:
-                description: database describes the password of the database.
+                description: database describes where the database password is stored,
+                  and which pods still use an old password.
                 properties:
                   outdatedPods:
                     description: |-
-                      outdatedPods started before the last change of the password and need a restart, as
-                      <pod>/<restarts>. Only with restartOnRotation: false.
+                      outdatedPods lists the pods that started before the last password change and need to be restarted. Each entry has
+                      the form <pod>/<restart count>. The list is only used if restartOnRotation is false.
                     items:
                       maxLength: 280
                       type: string
@@ -3799,23 +3857,24 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   passwordHMAC:
-                    description: passwordHMAC is a salted hash that changes with the
-                      password.
+                    description: passwordHMAC is a salted hash of the password, which
+                      the operator uses to detect a change.
                     maxLength: 128
                     type: string
                   passwordSecretRef:
-                    description: passwordSecretRef is where the pods read the password
-                      from.
+                    description: passwordSecretRef is the Secret key from which the
+                      server's pods read the database password.
                     properties:
                       key:
-                        description: key inside the Secret, such as password. The
-                          field that has the reference documents the default.
+                        description: |-
+                          key is the key to read from the Secret, such as password. The default is given in the description of the
+                          enclosing field.
                         maxLength: 253
                         pattern: ^[-._a-zA-Z0-9]*$
                         type: string
                       name:
-                        description: 'name of the Secret, such as terdut-credentials.
-                          Empty: the reference is not set.'
+                        description: name is the name of the Secret, such as terdut-credentials.
+                          If it is empty, the reference counts as not set.
                         maxLength: 253
                         pattern: ^([a-z0-9]([-a-z0-9.]*[a-z0-9])?)?$
                         type: string
@@ -3825,21 +3884,24 @@ spec:
                 - passwordSecretRef
                 type: object
               image:
-                description: image that the server's pods run.
+                description: image is the container image in the server's Deployment.
+                  It is empty for an external server.
                 maxLength: 512
                 type: string
               observedGeneration:
                 default: -1
-                description: observedGeneration is the last generation that was applied;
-                  -1 before the first.
+                description: |-
+                  observedGeneration is the last generation of the spec that the operator applied. It is -1 until the first
+                  generation has been applied.
                 format: int64
                 type: integer
               operatorCredentialsSecretRef:
-                description: operatorCredentialsSecretRef is the Secret with the operator's
-                  API key.
+                description: operatorCredentialsSecretRef refers to the Secret that
+                  contains the operator's API key for this server.
                 properties:
                   name:
-                    description: name of the object, such as payments.
+                    description: name is the name of the referenced object, such as
+                      payments.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -3848,17 +3910,17 @@ spec:
                 - name
                 type: object
               reconciled:
-                description: |-
-                  reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-                  was handled.
+                description: reconciled is the last value of the terdut.ryuvia.com/reconcile
+                  annotation that the operator has handled.
                 maxLength: 256
                 type: string
               serviceName:
-                description: serviceName is the Service of the server.
+                description: serviceName is the name of the server's Service. It is
+                  empty for an external server.
                 maxLength: 253
                 type: string
               url:
-                description: url is the address of the server for people.
+                description: url is the address at which users reach the server.
                 maxLength: 1024
                 type: string
             type: object

@@ -45,8 +45,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          TerdutTeam is one team on a TerdutServer. The server may be in another namespace if
-          its allowedTeams permit that.
+          TerdutTeam is a team on a TerdutServer. The TerdutServer may be in another namespace, provided that its allowedTeams
+          field permits the namespace of the TerdutTeam.
         properties:
           apiVersion:
             description: |-
@@ -66,14 +66,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: spec is the desired state.
+            description: spec is the desired state of the team.
             properties:
               adoptionPolicy:
                 default: Auto
                 description: |-
-                  adoptionPolicy says whether an existing team of this name that no TerdutTeam has is
-                  adopted. Auto (default): in the server's own namespace, and elsewhere if its
-                  allowedTeams.adopt permits it. Never: such a team is a NameConflict.
+                  adoptionPolicy determines whether the operator adopts an existing team that has the same displayName and is not
+                  managed by another TerdutTeam. Auto adopts the team if this resource is in the server's namespace, or if the
+                  server's allowedTeams.adopt permits it. Never reports a NameConflict instead. Defaults to Auto.
                 enum:
                 - Auto
                 - Never
@@ -81,17 +81,18 @@ spec:
               deletionPolicy:
                 default: Delete
                 description: |-
-                  deletionPolicy is what happens to the team on the server when this TerdutTeam is
-                  deleted: Delete (default) deletes it with everything on it, Orphan keeps it. The team's
-                  own API key is revoked in both cases. A TerdutTeam of this namespace that waits for the
-                  same displayName takes the team over instead.
+                  deletionPolicy determines what happens to the team on the server when this TerdutTeam is deleted. Delete removes
+                  the team and everything in it, and Orphan keeps the team. The team's own API key is revoked in both cases. If
+                  another TerdutTeam in this namespace is waiting for the same displayName, it takes over the team instead.
+                  Defaults to Delete.
                 enum:
                 - Delete
                 - Orphan
                 type: string
               displayName:
-                description: displayName is the team's name on the server, such as
-                  Payments, unique there. A change renames it.
+                description: |-
+                  displayName is the team's name on the server, such as Payments. It must be unique on that server. Changing it
+                  renames the team.
                 maxLength: 200
                 minLength: 1
                 type: string
@@ -103,32 +104,34 @@ spec:
                     (oldSelf.hasValue() && oldSelf.value() == self)'
               oidc:
                 description: |-
-                  oidc maps groups of the identity provider to the team. A group that is not set here
-                  is removed from the team on the server.
+                  oidc maps groups of the identity provider to the team's members and owners. If a group is not set here, the
+                  operator removes it from the team on the server.
                 properties:
                   memberGroup:
-                    description: memberGroup is the group of the team's members.
+                    description: memberGroup is the identity provider group whose
+                      users are members of the team.
                     maxLength: 200
                     type: string
                   ownerGroup:
-                    description: ownerGroup is the group of the team's owners.
+                    description: ownerGroup is the identity provider group whose users
+                      are owners of the team.
                     maxLength: 200
                     type: string
                 type: object
               serverRef:
-                description: serverRef names the TerdutServer of the team. It can
-                  be corrected until the team is on a server.
+                description: serverRef names the TerdutServer of the team. It cannot
+                  be changed once the team exists on a server.
                 properties:
                   name:
-                    description: name of the TerdutServer, such as terdut.
+                    description: name is the name of the TerdutServer, such as terdut.
                     maxLength: 253
                     minLength: 1
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                   namespace:
                     description: |-
-                      namespace of the TerdutServer, such as oncall; the team's own when empty. Another one must be
-                      permitted by allowedTeams of that server.
+                      namespace is the namespace of the TerdutServer, such as oncall. Defaults to the namespace of the TerdutTeam. A
+                      server in another namespace must permit the team's namespace in its allowedTeams field.
                     maxLength: 63
                     pattern: ^([a-z0-9]([-a-z0-9]*[a-z0-9])?)?$
                     type: string
@@ -141,19 +144,20 @@ spec:
             type: object
           status:
             default: {}
-            description: status is the observed state.
+            description: status is the state of the team as last observed by the operator.
             properties:
               adoptable:
                 description: |-
-                  adoptable is the existing team of this name that is adopted as soon as
-                  allowedTeams.adopt of the TerdutServer permits it.
+                  adoptable identifies an existing team on the server with the same displayName. The operator adopts that team as
+                  soon as the TerdutServer's allowedTeams.adopt permits it.
                 properties:
                   id:
-                    description: id is its server-side ID.
+                    description: id is the ID of the existing team on the server.
                     format: int64
                     type: integer
                   name:
-                    description: name is the displayName that found it.
+                    description: name is the displayName under which the operator
+                      found the team.
                     maxLength: 200
                     type: string
                 required:
@@ -162,9 +166,9 @@ spec:
                 type: object
               conditions:
                 description: |-
-                  conditions are Ready, ReferencesResolved and Synced; CredentialsReady on a
-                  TerdutTeam with a key of its own; Reconciling, Stalled, Paused and Degraded only
-                  while they are True. CannotPage is True if an alert for the team would page nobody.
+                  conditions contains Ready, ReferencesResolved and Synced. A TerdutTeam with its own API key also has
+                  CredentialsReady. Reconciling, Stalled, Paused and Degraded are present only while they are True. CannotPage is
+                  True if an alert for the team would not page anyone.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.
@@ -233,16 +237,17 @@ spec:
                     maxLength: 200
                     type: string
                   accountID:
-                    description: accountID is its server-side ID.
+                    description: accountID is the ID of the team's service account
+                      on the server.
                     format: int64
                     type: integer
                   keyID:
-                    description: keyID is the server-side ID of the key.
+                    description: keyID is the ID of the key on the server.
                     format: int64
                     type: integer
                   secretName:
-                    description: secretName is the Secret with the key, in the namespace
-                      of the TerdutTeam.
+                    description: secretName is the name of the Secret that contains
+                      the key, in the namespace of the TerdutTeam.
                     maxLength: 253
                     type: string
                 required:
@@ -251,43 +256,45 @@ spec:
                 type: object
               former:
                 description: |-
-                  former are the objects that a change of teamRef has left in other teams. They are
-                  deleted once the object in the new team works. A TerdutTeam keeps the record of a lost
-                  team here, until its replacement has its name.
+                  former lists the objects that remain in previous teams after spec.teamRef was changed. The operator deletes them
+                  once the object in the new team works. A TerdutTeam uses this list differently: if its team disappears from the
+                  server, the operator creates a replacement, and lists the lost team here until the replacement has received its
+                  final name.
                 items:
-                  description: FormerObject is an object in a team that the resource
-                    no longer refers to.
+                  description: FormerObject identifies an object on terdut-server
+                    in a team that the resource no longer refers to.
                   properties:
                     createdAt:
                       description: createdAt is when the server created the object.
                       format: date-time
                       type: string
                     deleteAfter:
-                      description: deleteAfter is when it is deleted. It is set once
-                        the object in the new team works.
+                      description: deleteAfter is when the operator will delete the
+                        object. It is set once the object in the new team works.
                       format: date-time
                       type: string
                     id:
-                      description: id is the server-side ID of the object.
+                      description: id is the ID of the object on the server.
                       format: int64
                       type: integer
                     name:
-                      description: name is the object's name as the server last returned
-                        it. An escalation policy has none, and records its TerdutTeam.
+                      description: |-
+                        name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+                        contains the name of its TerdutTeam instead.
                       maxLength: 400
                       type: string
                     ownerUID:
                       description: |-
-                        ownerUID is the UID of the resource that wrote this record. A record with
-                        another UID was copied or restored, and is ignored.
+                        ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                        from another resource, and is ignored.
                       maxLength: 64
                       type: string
                     server:
-                      description: server is the TerdutServer, as <namespace>/<name>.
+                      description: server identifies the TerdutServer, as <namespace>/<name>.
                       maxLength: 317
                       type: string
                     teamID:
-                      description: teamID is the server-side ID of the team.
+                      description: teamID is the ID of the previous team on the server.
                       format: int64
                       type: integer
                   required:
@@ -302,93 +309,95 @@ spec:
               observedGeneration:
                 default: -1
                 description: |-
-                  observedGeneration is the last generation that was applied to the server; -1
-                  before the first.
+                  observedGeneration is the last generation of the spec that the operator applied to the server. It is -1 until the
+                  first generation has been applied.
                 format: int64
                 type: integer
               pendingCreate:
                 description: |-
-                  pendingCreate is a create call whose result was not recorded yet.
+                  pendingCreate describes a create request to the server whose result has not been recorded yet.
 
-                  Deprecated: only version 0.1 wrote it.
+                  Deprecated: only operator version 0.1 wrote it.
                 properties:
                   id:
-                    description: id of the object once the server has answered.
+                    description: id is the ID of the created object. It is set once
+                      the server has responded.
                     format: int64
                     type: integer
                   name:
-                    description: name that the create call carries. It is never computed
-                      again.
+                    description: name is the name that is sent in the create request.
+                      Once stored, it is never recomputed.
                     maxLength: 400
                     type: string
                   ownerUID:
                     description: |-
-                      ownerUID is the UID of the resource that wrote this intent. One under
-                      another UID was copied or restored and counts for nothing.
+                      ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                      from another resource, and is ignored.
                     maxLength: 64
                     type: string
                   replaces:
-                    description: replaces is the ID of the object that the new one
-                      takes the place of.
+                    description: replaces is the ID of the object that the new object
+                      replaces.
                     format: int64
                     type: integer
                   rotate:
                     description: |-
-                      rotate is the value of the annotation terdut.ryuvia.com/rotate that the
-                      creation answers; only alert sources have it.
+                      rotate is the value of the terdut.ryuvia.com/rotate annotation that triggered the create request. It is only set
+                      for alert sources.
                     maxLength: 256
                     type: string
                 required:
                 - name
                 type: object
               reconciled:
-                description: |-
-                  reconciled is the last value of the annotation terdut.ryuvia.com/reconcile that
-                  was handled.
+                description: reconciled is the last value of the terdut.ryuvia.com/reconcile
+                  annotation that the operator has handled.
                 maxLength: 256
                 type: string
               remote:
-                description: remote is the object on the server that belongs to this
-                  resource.
+                description: remote identifies the object on terdut-server that this
+                  resource manages.
                 properties:
                   adopted:
                     description: |-
-                      adopted is true if the object existed before this resource.
+                      adopted is true if the object already existed on the server before this resource was created.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     type: boolean
                   askedName:
                     description: |-
-                      askedName is the name in the spec, if the server spells it differently.
+                      askedName is the name from the spec. It is set if the server returned the name with a different spelling.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     maxLength: 400
                     type: string
                   createdAt:
                     description: |-
-                      createdAt is when the server created the object. Together with the ID it
-                      identifies the object: a server that was restored from a backup reuses IDs.
+                      createdAt is when the server created the object. The ID alone does not identify the object, because a server that
+                      was restored from a backup reuses IDs, so the operator compares both.
                     format: date-time
                     type: string
                   id:
-                    description: id is the server-side ID of the object. An escalation
-                      policy has that of its team.
+                    description: id is the ID of the object on the server. For an
+                      escalation policy, it is the ID of the team.
                     format: int64
                     type: integer
                   name:
-                    description: name is the object's name as the server last returned
-                      it. An escalation policy has none, and records its TerdutTeam.
+                    description: |-
+                      name is the name of the object as the server last returned it. An escalation policy has no name, so this field
+                      contains the name of its TerdutTeam instead.
                     maxLength: 400
                     type: string
                   ownerUID:
                     description: |-
-                      ownerUID is the UID of the resource that wrote this record. A record with
-                      another UID was copied or restored, and is ignored.
+                      ownerUID is the UID of the resource that wrote this entry. An entry with a different UID was copied or restored
+                      from another resource, and is ignored.
                     maxLength: 64
                     type: string
                   server:
-                    description: server is the TerdutServer, as <namespace>/<name>.
-                      Records of version 0.1 lack it.
+                    description: |-
+                      server identifies the TerdutServer, as <namespace>/<name>. It is missing from entries that operator version 0.1
+                      wrote.
                     maxLength: 317
                     type: string
                   serverName:
@@ -409,11 +418,11 @@ spec:
                     description: |-
                       serverUID is the UID of the TerdutServer.
 
-                      Deprecated: only version 0.1 wrote it.
+                      Deprecated: only operator version 0.1 wrote it.
                     maxLength: 64
                     type: string
                   teamID:
-                    description: teamID is the server-side ID of the team that the
+                    description: teamID is the ID on the server of the team that the
                       object belongs to.
                     format: int64
                     type: integer
@@ -424,28 +433,28 @@ spec:
                 type: object
               retiring:
                 description: |-
-                  retiring are replaced objects on the server that are still to be deleted.
+                  retiring lists objects on the server that have been replaced and still have to be deleted.
 
-                  Deprecated: only version 0.1 wrote it.
+                  Deprecated: only operator version 0.1 wrote it.
                 items:
                   description: |-
-                    RetiringObject is a replaced object on the server that is still to be deleted.
+                    RetiringObject is an object on terdut-server that has been replaced and still has to be deleted.
 
-                    Deprecated: only version 0.1 wrote it.
+                    Deprecated: only operator version 0.1 wrote it.
                   properties:
                     createdAt:
-                      description: createdAt is its created_at as the server gave
-                        it (RFC 3339).
+                      description: createdAt is the creation time of the object as
+                        the server reported it, in RFC 3339 format.
                       maxLength: 64
                       type: string
                     deleteAfter:
                       description: |-
-                        deleteAfter is the time from which on it may be deleted; absent means at
-                        once.
+                        deleteAfter is the earliest time at which the object may be deleted. If it is not set, the object may be deleted
+                        immediately.
                       format: date-time
                       type: string
                     id:
-                      description: id is its server-side ID.
+                      description: id is the ID of the replaced object on the server.
                       format: int64
                       type: integer
                   required:
@@ -455,7 +464,7 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               teamID:
-                description: teamID is the server-side ID of the team.
+                description: teamID is the ID of the team on the server.
                 format: int64
                 type: integer
             type: object
