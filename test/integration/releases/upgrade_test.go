@@ -49,6 +49,7 @@ var steps = []struct {
 	{"no pod restarts", "0.1", upgrade.noPodRestarts},
 	{"no drift is reported", "0.1", upgrade.noDriftIsReported},
 	{"no warning is repeated as an Event", "0.5", upgrade.noWarningIsRepeated},
+	{"each reworded hint causes at most one Event", "0.9", upgrade.rewordedHintsAreReportedOnce},
 	{"revisions are kept", "0.4", upgrade.revisionsAreKept},
 	{"no unedited process counts as edited", "0.1", upgrade.noEditIsInvented},
 	{"edits with kubectl are named, until a rollback corrects them", "0.7", upgrade.editsAreNamed},

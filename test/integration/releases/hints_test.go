@@ -1,0 +1,56 @@
+//go:build integration
+
+package releases_test
+
+import (
+	"slices"
+
+	. "github.com/onsi/gomega"
+	eventsv1 "k8s.io/api/events/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"git.ryuvia.com/niklas/terdut-operator/api/conditiontext"
+	steward "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+)
+
+// rewordedHintsAreReportedOnce counts the warning Events of each Application after several reconciles. The operator
+// cannot recognize a stored hint whose wording has changed, so it may report that hint again, but only once.
+func (u upgrade) rewordedHintsAreReportedOnce() {
+	events := &eventsv1.EventList{}
+	u.Expect(u.Admin.List(u.t.Context(), events)).To(Succeed())
+	now := u.current()
+
+	totalReworded, totalEvents := 0, 0
+	for key, stored := range u.stored.Cluster.ofKind("Application") {
+		if now.Cluster[key] == nil {
+			continue
+		}
+		current := u.warnings(now.Cluster[key])
+		reworded := slices.DeleteFunc(u.warnings(stored), func(text string) bool { return slices.Contains(current, text) })
+
+		var reported []string
+		for _, event := range events.Items {
+			if event.Reason != steward.EventSpecWarning || event.Regarding.UID != stored.GetUID() {
+				continue
+			}
+			u.Expect(event.Series).To(BeNil(), "%s repeats the Event %q", key, event.Note)
+			u.Expect(reported).NotTo(ContainElement(event.Note), "%s repeats an Event", key)
+			reported = append(reported, event.Note)
+		}
+		u.Expect(len(reported)).To(BeNumerically("<=", len(reworded)),
+			"%s reported %q, but only these hints were reworded: %q", key, reported, reworded)
+		totalReworded += len(reworded)
+		totalEvents += len(reported)
+	}
+	u.t.Logf("%d reworded hints caused %d Events", totalReworded, totalEvents)
+}
+
+// warnings returns the warnings in all conditions of an Application.
+func (u upgrade) warnings(app *unstructured.Unstructured) []string {
+	var all []string
+	for _, condition := range u.application(app).Status.Conditions {
+		all = append(all, conditiontext.Warnings(condition.Message)...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
