@@ -79,7 +79,8 @@ func Shown(condition string, warnings []Warning) []Warning {
 	if len(sorted) <= maxShown {
 		return sorted
 	}
-	return append(sorted[:maxShown], Hint("%s has %d warnings: correct the first %d to see the others", condition, len(sorted), maxShown))
+	return append(sorted[:maxShown], Hint("the %s condition has %d warnings. Correct the first %d to see the others",
+		condition, len(sorted), maxShown))
 }
 
 // Append adds warnings to the end of a condition's message, most severe first.

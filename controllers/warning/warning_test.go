@@ -26,5 +26,6 @@ func TestMistakesDoNotHideALoss(t *testing.T) {
 	shown := warning.Shown("WorkloadReady", append(all, loss))
 	g.Expect(shown[0]).To(Equal(loss))
 	g.Expect(shown[1:10]).To(Equal(all[:9]))
-	g.Expect(shown[10:]).To(ConsistOf(warning.Hint("WorkloadReady has 11 warnings: correct the first 10 to see the others")))
+	g.Expect(shown[10:]).To(ConsistOf(
+		warning.Hint("the WorkloadReady condition has 11 warnings. Correct the first 10 to see the others")))
 }

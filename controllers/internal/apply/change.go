@@ -74,7 +74,8 @@ func (c *Change) Message() string {
 		text += " (" + c.Cause + ")"
 	}
 	if c.Action == Contested {
-		text += ", which is changed again and again and from now on corrected once per resync"
+		text += ", which keeps being changed by a user or another controller, so the operator now corrects it only " +
+			"once per resync interval"
 	}
 	separator := ": "
 	for i, drift := range c.Drift {
@@ -87,9 +88,9 @@ func (c *Change) Message() string {
 		case drift.Manager == "":
 			text += " (removed)"
 		case drift.Time.IsZero():
-			text += " (by " + drift.Manager + ")"
+			text += " (changed by " + drift.Manager + ")"
 		default:
-			text += " (by " + drift.Manager + " at " + drift.Time.UTC().Format(time.RFC3339) + ")"
+			text += " (changed by " + drift.Manager + " at " + drift.Time.UTC().Format(time.RFC3339) + ")"
 		}
 	}
 	return text
@@ -98,7 +99,8 @@ func (c *Change) Message() string {
 // DriftCorrected is the metric that counts drift corrections, by kind and by the field manager that caused the drift.
 var DriftCorrected = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "terdut_drift_corrected_total",
-	Help: "Corrections of children, by kind and by the field manager that had changed them; empty for a removal.",
+	Help: "Number of drift corrections, by kind and by the field manager that caused the drift. The manager is empty " +
+		"if a field was removed.",
 }, []string{"kind", "manager"})
 
 // Tell records the change as an Event on the owning custom resource. If the change corrected drift, Tell also

@@ -103,10 +103,11 @@ func TestMessage(t *testing.T) {
 	edited := Drift{Path: "spec.replicas", Manager: "kubectl-edit", Operation: "Update", Time: at}
 	for want, change := range map[string]Change{
 		"Created Service demo": {Kind: "Service", Name: "demo", Action: Created},
-		"Corrected Service demo: spec.replicas (by kubectl-edit at 2026-01-02T03:04:05Z), a (removed), b (by scaler)": {
+		"Corrected Service demo: spec.replicas (changed by kubectl-edit at 2026-01-02T03:04:05Z), a (removed), b (changed by scaler)": {
 			Kind: "Service", Name: "demo", Action: Corrected, Drift: []Drift{edited, {Path: "a"}, {Path: "b", Manager: "scaler"}},
 		},
-		"Contested Service demo, which is changed again and again and from now on corrected once per resync: a (removed)": {
+		"Contested Service demo, which keeps being changed by a user or another controller, " +
+			"so the operator now corrects it only once per resync interval: a (removed)": {
 			Kind: "Service", Name: "demo", Action: Contested, Drift: []Drift{{Path: "a"}},
 		},
 		"Updated Service demo: a (removed), a (removed), a (removed), a (removed) and 2 more": {

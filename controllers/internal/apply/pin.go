@@ -58,7 +58,7 @@ func (b *Batch) eachPinned(ctx context.Context, kinds []schema.GroupVersionKind,
 			err = client.IgnoreNotFound(do(child))
 		}
 		if err != nil && !NotServed(err) {
-			return fmt.Errorf("release %s %s: %w", kind.Kind, b.owner.GetName(), err)
+			return fmt.Errorf("unpin or delete %s %s: %w", kind.Kind, b.owner.GetName(), err)
 		}
 	}
 	return nil

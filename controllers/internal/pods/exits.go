@@ -14,7 +14,7 @@ import (
 // which may contain secrets.
 func Failure(pod *corev1.Pod) string {
 	if cause := InitFailure(pod); cause != "" {
-		return "has failed, because " + cause
+		return "has failed because " + cause
 	}
 	ending, logs := "", pod.Name
 	for i := range pod.Status.ContainerStatuses {
@@ -31,7 +31,7 @@ func Failure(pod *corev1.Pod) string {
 		ending = fmt.Sprintf(" with exit code %d (%s)", ended.ExitCode, cmp.Or(ended.Reason, "Error"))
 		logs = logSource(pod, s.Name)
 	}
-	return fmt.Sprintf("has failed%s: see kubectl -n %s logs %s", ending, pod.Namespace, logs)
+	return fmt.Sprintf("has failed%s. Check its logs with kubectl -n %s logs %s", ending, pod.Namespace, logs)
 }
 
 // InitFailure describes the failed init container in the pod of a Job. It returns an empty string if no init container
@@ -52,7 +52,7 @@ func InitFailure(pod *corev1.Pod) string {
 		case couldNotStart(ended):
 			return subject + " " + startAdvice(pod)
 		}
-		return fmt.Sprintf("%s exited with code %d: see kubectl -n %s logs %s",
+		return fmt.Sprintf("%s exited with code %d. Check its logs with kubectl -n %s logs %s",
 			subject, ended.ExitCode, pod.Namespace, logSource(pod, s.Name))
 	}
 	return ""
@@ -71,18 +71,18 @@ func exitProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 		return nil
 	}
 	subject := fmt.Sprintf("container %s of pod %s", s.Name, pod.Name)
-	how := fmt.Sprintf("exits with code %d", last.ExitCode)
+	how := fmt.Sprintf("exited with code %d", last.ExitCode)
 	switch container := containerNamed(pod, s.Name); {
 	case ranOutOfMemory(last):
 		return &problem{2, crashLooping, subject + " " + memoryAdvice(pod, s.Name)}
 	case couldNotStart(last):
 		return &problem{0, configInvalid, subject + " " + startAdvice(pod)}
 	case hasMissedStartup(pod, container.StartupProbe, last):
-		how = "was restarted, because it did not pass " + describeCheck(container, container.StartupProbe)
+		how = "was restarted because it did not pass " + describeCheck(container, container.StartupProbe)
 	case s.RestartCount == 0, s.RestartCount == 1 && last.ExitCode == 0:
 		return nil
 	}
-	return &problem{2, crashLooping, fmt.Sprintf("%s %s: see kubectl -n %s logs %s --previous",
+	return &problem{2, crashLooping, fmt.Sprintf("%s %s. Check its logs with kubectl -n %s logs %s --previous",
 		subject, how, pod.Namespace, logSource(pod, s.Name))}
 }
 
@@ -101,13 +101,14 @@ func couldNotStart(ended *corev1.ContainerStateTerminated) bool {
 func memoryAdvice(pod *corev1.Pod, container string) string {
 	limit := containerNamed(pod, container).Resources.Limits.Memory()
 	if limit.IsZero() {
-		return "ran out of memory (OOMKilled): request more memory for it"
+		return "ran out of memory (OOMKilled). Raise its memory request"
 	}
-	return fmt.Sprintf("ran out of memory (OOMKilled): give it more than its limit of %s", limit)
+	return fmt.Sprintf("ran out of memory (OOMKilled). Raise its memory limit of %s", limit)
 }
 
 func startAdvice(pod *corev1.Pod) string {
-	return fmt.Sprintf("could not be started: check its command and args, and see kubectl -n %s describe pod %s",
+	return fmt.Sprintf("could not be started. Check its command and args, and inspect the pod with kubectl -n %s "+
+		"describe pod %s",
 		pod.Namespace, pod.Name)
 }
 

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	outOfMemory = "ran out of memory (OOMKilled): give it more than its limit of 64Mi"
-	notStarted  = "could not be started: check its command and args, and see kubectl -n oncall describe pod terdut-0"
+	outOfMemory = "ran out of memory (OOMKilled). Raise its memory limit of 64Mi"
+	notStarted  = "could not be started. Check its command and args, and inspect the pod with kubectl -n oncall describe pod terdut-0"
 )
 
 // shopPod returns a pod that has been unready since 10:00. fields and state are YAML for the spec and status of its container.
@@ -29,8 +29,8 @@ containers: [{name: shop, ports: [{name: http, containerPort: 8080}], resources:
 func TestFailure(t *testing.T) {
 	g := NewWithT(t)
 	for _, c := range []struct{ ended, want string }{
-		{"null", "has failed: see kubectl -n oncall logs terdut-0"},
-		{"{exitCode: 3, reason: Error}", "has failed with exit code 3 (Error): see kubectl -n oncall logs terdut-0"},
+		{"null", "has failed. Check its logs with kubectl -n oncall logs terdut-0"},
+		{"{exitCode: 3, reason: Error}", "has failed with exit code 3 (Error). Check its logs with kubectl -n oncall logs terdut-0"},
 		{"{exitCode: 137, reason: OOMKilled}", outOfMemory},
 		{"{exitCode: 128, reason: StartError, message: container init was OOM-killed}", outOfMemory},
 		{"{exitCode: 128, reason: StartError}", notStarted},
@@ -44,7 +44,7 @@ func TestFailure(t *testing.T) {
 
 func TestFailureOfAnInitContainer(t *testing.T) {
 	g := NewWithT(t)
-	const because = "has failed, because init container setup "
+	const because = "has failed because init container setup "
 	failedPod := func(main, init string) *corev1.Pod {
 		pod := shopPod(t, "", "state: "+main)
 		pod.Spec.InitContainers = []corev1.Container{{Name: "setup", Resources: pod.Spec.Containers[0].Resources}}
@@ -53,7 +53,7 @@ func TestFailureOfAnInitContainer(t *testing.T) {
 		return &pod
 	}
 	for ended, want := range map[string]string{
-		"{exitCode: 3}":                       because + "exited with code 3: see kubectl -n oncall logs terdut-0 -c setup",
+		"{exitCode: 3}":                       because + "exited with code 3. Check its logs with kubectl -n oncall logs terdut-0 -c setup",
 		"{exitCode: 137, reason: OOMKilled}":  because + outOfMemory,
 		"{exitCode: 128, reason: StartError}": because + notStarted,
 	} {
@@ -74,7 +74,7 @@ func TestRestartsNameTheirCause(t *testing.T) {
 		startError = "{terminated: {exitCode: 128, reason: StartError}}"
 		crashes    = "CrashLooping: container shop of pod terdut-0 "
 		invalid    = "PodConfigInvalid: container shop of pod terdut-0 "
-		seeLog     = ": see kubectl -n oncall logs terdut-0 --previous"
+		seeLog     = ". Check its logs with kubectl -n oncall logs terdut-0 --previous"
 	)
 	ran := func(from, to string) string {
 		return "restartCount: 1, lastState: {terminated: {exitCode: 2, " +
@@ -87,10 +87,10 @@ func TestRestartsNameTheirCause(t *testing.T) {
 		{"state: {waiting: {reason: RunContainerError}}, lastState: " + startError, invalid + notStarted},
 		{"restartCount: 2, state: {waiting: {reason: CrashLoopBackOff}}, lastState: " + startError, invalid + notStarted},
 		{"state: {terminated: {exitCode: 2}}", ""},
-		{ran("10:00", "10:01"), crashes + "exits with code 2" + seeLog},
-		{ran("09:50", "10:00"), crashes + "exits with code 2" + seeLog},
-		{ran("10:00", "11:00"), crashes + "exits with code 2" + seeLog},
-		{ran("10:00", "10:10"), crashes + "was restarted, because it did not pass its health check, GET /live on port 8080" + seeLog},
+		{ran("10:00", "10:01"), crashes + "exited with code 2" + seeLog},
+		{ran("09:50", "10:00"), crashes + "exited with code 2" + seeLog},
+		{ran("10:00", "11:00"), crashes + "exited with code 2" + seeLog},
+		{ran("10:00", "10:10"), crashes + "was restarted because it did not pass its health check (GET /live on port 8080)" + seeLog},
 	} {
 		got := ""
 		if found := Problem([]corev1.Pod{shopPod(t, startup, c.state)}); found != nil {

@@ -83,13 +83,13 @@ func describeCheck(container *corev1.Container, probe *corev1.Probe) string {
 		return check
 	case probe.HTTPGet != nil:
 		path, _, _ := strings.Cut(probe.HTTPGet.Path, "?")
-		return fmt.Sprintf("%s, GET %s on port %s", check, status.Shorten(path), portNumber(container, probe.HTTPGet.Port))
+		return fmt.Sprintf("%s (GET %s on port %s)", check, status.Shorten(path), portNumber(container, probe.HTTPGet.Port))
 	case probe.TCPSocket != nil:
-		return fmt.Sprintf("%s, a connection to port %s", check, portNumber(container, probe.TCPSocket.Port))
+		return fmt.Sprintf("%s (a connection to port %s)", check, portNumber(container, probe.TCPSocket.Port))
 	case probe.GRPC != nil:
-		return fmt.Sprintf("%s, gRPC on port %d", check, probe.GRPC.Port)
+		return fmt.Sprintf("%s (gRPC on port %d)", check, probe.GRPC.Port)
 	}
-	return check + ", a command"
+	return check + " (a command)"
 }
 
 // portNumber resolves the port of a probe to its number. It returns the port's name if the container does not declare a

@@ -28,14 +28,14 @@ func TestSlowStartNamesItsCheckAndIsNoFailure(t *testing.T) {
 		got := unavailable(readyDeployment(2, down), []corev1.Pod{pod})
 		g.Expect(got.Reason).To(Equal(Starting))
 		g.Expect(got.Stalled).To(BeFalse())
-		g.Expect(got.Message).To(HavePrefix("0 of 2 pods are ready, and container shop has not passed its health check, %s: ", c.want))
+		g.Expect(got.Message).To(HavePrefix("0 of 2 pods are ready, and container shop has not passed its health check (%s). ", c.want))
 	}
 }
 
 func TestCheckThatFailsLaterIsNamed(t *testing.T) {
 	got := unavailable(readyDeployment(1, settled), []corev1.Pod{shopPod(t, healthz, runningSince("09:00"))})
 	NewWithT(t).Expect(got.Reason + ": " + got.Message).To(HavePrefix(
-		"PodNotReady: 0 of 1 pods are ready, and container shop fails its health check, GET /healthz on port 8080: "))
+		"PodNotReady: 0 of 1 pods are ready, and container shop fails its health check (GET /healthz on port 8080). "))
 }
 
 func TestCorrectedCheckIsNamed(t *testing.T) {

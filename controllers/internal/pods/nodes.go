@@ -55,10 +55,10 @@ func isOnLostNode(pod *corev1.Pod) bool {
 }
 
 func lostNode(name string) *problem {
-	return &problem{-1, NodeLost, fmt.Sprintf("node %s does not answer, and Jobs and pods with a volume wait for it. "+
-		"If it will not return, "+
-		"have the platform team power it off, and then delete the Node or run "+
-		"kubectl taint node %[1]s %s=nodeshutdown:NoExecute", name, corev1.TaintNodeOutOfService)}
+	return &problem{-1, NodeLost, fmt.Sprintf("node %s is not responding. Its Job pods and its pods with a volume "+
+		"are not replaced until it returns. If the node will not return, have the platform team power it off, and "+
+		"then delete the Node or run kubectl taint node %[1]s %s=nodeshutdown:NoExecute",
+		name, corev1.TaintNodeOutOfService)}
 }
 
 // ContainerStatus returns the status of the named container. It returns an empty status if the kubelet has not reported

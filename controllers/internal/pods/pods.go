@@ -176,7 +176,7 @@ func readiness(d *appsv1.Deployment) string {
 	if old == 0 {
 		return fmt.Sprintf("%d of %d pods are ready", ready, want)
 	}
-	return fmt.Sprintf("%d of %d new pods are ready, beside %d old", ready, want, old)
+	return fmt.Sprintf("%d of %d new pods are ready (old pods remaining: %d)", ready, want, old)
 }
 
 // HasSettled reports whether the last rollout of a Deployment has completed. If such a Deployment is short of ready
@@ -212,7 +212,8 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 	case d.Status.ObservedGeneration < d.Generation:
 		return Changed()
 	case rejection != "" && status.IsQuota(rejection):
-		return waiting(quotaExceeded, "the pods exceed a quota of the namespace: raise it, or lower the resources of the pods: %s", rejection)
+		return waiting(quotaExceeded, "the pods exceed a quota of the namespace. Raise the quota, or lower the "+
+			"resources of the pods. The API server reported: %s", rejection)
 	case rejection != "":
 		return waiting(applyFailed, "the cluster rejects the pods: %s", rejection)
 	case d.Status.AvailableReplicas >= want && RolledOut(d):
@@ -224,7 +225,8 @@ func unavailable(d *appsv1.Deployment, pods []corev1.Pod) *status.Error {
 		return found
 	}
 	if old := LastToEnd(pods); old != nil && AwaitsOldPods(d) {
-		return waiting(rolloutInProgress, "new pods start when pod %s has terminated; its grace period lasts until %s",
+		return waiting(rolloutInProgress, "the new pods will start when the old pod %s has terminated. Its grace "+
+			"period lasts until %s",
 			old.Name, old.DeletionTimestamp.UTC().Format(time.RFC3339))
 	}
 	return awaitedReadiness(d, relevant, lastEviction(pods, hash))
@@ -245,17 +247,17 @@ func awaitedReadiness(d *appsv1.Deployment, pods []corev1.Pod, evicted *corev1.P
 	if len(pods) > 0 && pods[0].Labels[hashLabel] != "" {
 		selector += "," + hashLabel + "=" + pods[0].Labels[hashLabel]
 	}
-	describe := fmt.Sprintf(": see kubectl -n %s describe pods -l %s", d.Namespace, selector)
+	describe := fmt.Sprintf(". For details, run kubectl -n %s describe pods -l %s", d.Namespace, selector)
 	switch unready := FindUnready(pods); {
 	case unready != nil:
-		problem.Message += fmt.Sprintf(", and %s: see kubectl -n %s logs -l %s -c %s",
+		problem.Message += fmt.Sprintf(", and %s. Check its logs with kubectl -n %s logs -l %s -c %s",
 			unready.Message, d.Namespace, selector, unready.Container)
 	case failsCheck:
 		problem.Message += ", and others fail their health check" + describe
 	case problem.Reason == notReady:
 		problem.Message += describe
 	case d.Status.ReadyReplicas > d.Status.AvailableReplicas && d.Spec.MinReadySeconds > 0:
-		problem.Message += fmt.Sprintf("; a pod counts once it has been ready for %ds", d.Spec.MinReadySeconds)
+		problem.Message += fmt.Sprintf(". A pod is counted only after it has been ready for %ds", d.Spec.MinReadySeconds)
 	}
 	return problem
 }
@@ -352,8 +354,8 @@ func containerProblem(pod *corev1.Pod, s *corev1.ContainerStatus) *problem {
 		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull",
 			"ImageInspectError", "RegistryUnavailable", "SignatureValidationFailed":
 			return &problem{1, imagePullFailed, fmt.Sprintf(
-				"the image of container %s cannot be pulled: check its name and the pull secrets, "+
-					"and see kubectl -n %s events --types=Warning", s.Name, pod.Namespace)}
+				"the image of container %s cannot be pulled. Check the image name and the pull secrets. For details, "+
+					"run kubectl -n %s events --types=Warning", s.Name, pod.Namespace)}
 		}
 	}
 	return exit

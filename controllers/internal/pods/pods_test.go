@@ -73,8 +73,8 @@ func TestAvailable(t *testing.T) {
 		"admission": {readyDeployment(1, condition(appsv1.DeploymentReplicaFailure, corev1.ConditionTrue,
 			`pods "terdut-x7" is forbidden: violates PodSecurity`)), nil, applyFailed, "rejects the pods"},
 		"ends without an error": {readyDeployment(1, down), []string{strings.Replace(crashed, "exitCode: 2", "exitCode: 0", 1)},
-			crashLooping, "exits with code 0"},
-		"crashes": {readyDeployment(1, down), []string{crashed}, crashLooping, "exits with code 2"},
+			crashLooping, "exited with code 0"},
+		"crashes": {readyDeployment(1, down), []string{crashed}, crashLooping, "exited with code 2"},
 		"no image": {readyDeployment(1, down), []string{"{containerStatuses: [{name: s, state: {waiting: {reason: ErrImagePull, message: signed-address}}}]}"},
 			imagePullFailed, "cannot be pulled"},
 		"no configuration": {readyDeployment(1, down), []string{crashed, `{containerStatuses: [{name: s, state: {waiting: {reason: CreateContainerConfigError, message: 'secret "x" not found'}}}]}`},
@@ -126,14 +126,14 @@ func TestSidecarIsNamed(t *testing.T) {
 		d.Status.Replicas = 2
 		d.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"app": "terdut"}}
 	})
-	const waiting = "0 of 1 new pods are ready, beside 1 old"
+	const waiting = "0 of 1 new pods are ready (old pods remaining: 1)"
 	for state, want := range map[string]string{
 		"name: nginx, state: {running: {}}": "RolloutInProgress: " + waiting +
-			", and sidecar nginx has not passed its health check: see kubectl -n oncall logs -l app=terdut -c nginx",
+			", and sidecar nginx has not passed its health check. Check its logs with kubectl -n oncall logs -l app=terdut -c nginx",
 		"name: nginx, restartCount: 2, lastState: {terminated: {exitCode: 1}}": "CrashLooping: container nginx of pod terdut-0 " +
-			"exits with code 1: see kubectl -n oncall logs terdut-0 -c nginx --previous",
-		"name: nginx, state: {waiting: {reason: ErrImagePull}}": "ImagePullFailed: the image of container nginx cannot be pulled: " +
-			"check its name and the pull secrets, and see kubectl -n oncall events --types=Warning",
+			"exited with code 1. Check its logs with kubectl -n oncall logs terdut-0 -c nginx --previous",
+		"name: nginx, state: {waiting: {reason: ErrImagePull}}": "ImagePullFailed: the image of container nginx cannot be pulled. " +
+			"Check the image name and the pull secrets. For details, run kubectl -n oncall events --types=Warning",
 		"name: nginx, ready: true, state: {running: {}}": "RolloutInProgress: " + waiting,
 		"name: wait, state: {running: {}}":               "RolloutInProgress: " + waiting,
 	} {

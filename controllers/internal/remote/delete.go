@@ -37,7 +37,8 @@ func Delete(ctx context.Context, w *status.Writer, self client.Object, k Kind) e
 			continue
 		}
 		if o == r.current && r.isAdoptionIncomplete() {
-			w.Warning("Orphaned", "%s %q (ID %d) stays on the server: this resource was never applied to it",
+			w.Warning("Orphaned", "%s %q (ID %d) was not deleted from the server, because this resource's spec was "+
+				"never applied to it",
 				r.desired.Noun, o.Name, o.ID)
 			continue
 		}

@@ -74,7 +74,7 @@ func Reconcile(ctx context.Context, w *status.Writer, self client.Object, k Kind
 
 // errUnsettled is the cause of the error that is returned when a reconcile reaches maxSteps. Giving that error a cause
 // ensures that it is retried with backoff.
-var errUnsettled = errors.New("does not come to rest")
+var errUnsettled = errors.New("the object does not reach the desired state")
 
 // converge runs one step at a time until there is nothing left to do on terdut-server. It returns an error if that
 // takes maxSteps steps or more.
@@ -95,7 +95,7 @@ func (r *reconciler) converge(ctx context.Context) error {
 		}
 	}
 	return status.Unknown(synced, "UnexpectedAnswer",
-		"%s %q is not as desired after %d changes that the server has accepted. "+status.CheckServer,
+		"%s %q still differs from the spec although the server accepted %d changes. "+status.CheckServer,
 		r.desired.Noun, r.desired.Name, maxSteps).Because(errUnsettled)
 }
 
@@ -324,8 +324,8 @@ func (r *reconciler) conflict() error {
 		who = "it belongs to a resource in another namespace"
 	}
 	return status.Stalled(synced, nameConflict,
-		"the server has another %s with the name %q, and %s: choose another name. "+
-			"To swap two names, give one of the resources a temporary name first",
+		"the server already has another %s with the name %q, and %s. Choose another name. To swap two names, give "+
+			"one of the resources a temporary name first",
 		r.desired.Noun, r.desired.Name, who)
 }
 
@@ -375,7 +375,8 @@ func (r *reconciler) adopt(ctx context.Context) error {
 	isNamesake := func(o Object) bool { return o.Name == r.sameName.Name && o.ID != r.sameName.ID }
 	if slices.ContainsFunc(r.objects, isNamesake) {
 		return status.Stalled(synced, nameConflict,
-			"the server has more than one %s with the name %q, so none is adopted: give each its own name, there and in its manifest",
+			"the server has more than one %s with the name %q, so the operator cannot tell which one to adopt. Give "+
+				"each a unique name, both on the server and in its manifest",
 			r.desired.Noun, r.desired.Name)
 	}
 	if err := r.Adopt(ctx, *r.sameName); err != nil {
@@ -404,7 +405,8 @@ func (r *reconciler) create(ctx context.Context) error {
 	r.objects, r.named = append(r.objects, o), name == r.desired.Name
 	if err == nil {
 		if r.state.Current != nil && r.w.IsApplied() {
-			r.w.Warning("DriftCorrected", "%s %q (ID %d) was missing on the server: created it again (ID %d)",
+			r.w.Warning("DriftCorrected", "%s %q (ID %d) was missing on the server, so the operator created it again "+
+				"(ID %d)",
 				r.desired.Noun, r.desired.Name, r.state.Current.ID, o.ID)
 		} else {
 			r.w.Event("Created", "created %s %q (ID %d)", r.desired.Noun, r.desired.Name, o.ID)
@@ -432,7 +434,7 @@ func (r *reconciler) deleteRetired(ctx context.Context) error {
 // The key of the old object keeps working until the grace period is over.
 func (r *reconciler) retire(ctx context.Context) error {
 	until := r.w.Now().Add(r.desired.Grace)
-	r.w.Event("Rotated", "replaces %s %q (ID %d), whose key works until %s",
+	r.w.Event("Rotated", "replacing %s %q (ID %d) to rotate its key. The old key works until %s",
 		r.desired.Noun, r.desired.Name, r.current.ID, until.UTC().Format(time.RFC3339))
 	r.state.Retiring, r.state.DeleteAfter, r.state.Current = r.state.Current, until, nil
 	r.Store(r.state)
@@ -475,10 +477,11 @@ func (r *reconciler) update(ctx context.Context) error {
 	}
 	switch {
 	case r.w.IsApplied() && !before.Respelled:
-		r.w.Warning("DriftCorrected", "somebody changed %s %q on the server: restored %s",
+		r.w.Warning("DriftCorrected", "%s %q was changed directly on the server, so the operator restored these "+
+			"fields: %s",
 			r.desired.Noun, r.desired.Name, strings.Join(fields, ", "))
 	case r.current.ID != before.ID:
-		r.w.Event("Updated", "updated %s of %s %q by replacing it (ID %d, before %d)",
+		r.w.Event("Updated", "updated %s of %s %q by replacing it (new ID %d, previous ID %d)",
 			strings.Join(fields, ", "), r.desired.Noun, r.desired.Name, r.current.ID, before.ID)
 	default:
 		r.w.Event("Updated", "updated %s of %s %q", strings.Join(fields, ", "), r.desired.Noun, r.desired.Name)

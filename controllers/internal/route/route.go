@@ -138,7 +138,7 @@ func Render(r *Route) runtime.ApplyConfiguration {
 // reasons without a message.
 var advice = map[string]string{
 	"NoMatchingParent":           "check the name of the listener, or ask the platform team whether its certificate is missing",
-	"NotAllowedByListeners":      "the allowedRoutes of the listener must admit this namespace",
+	"NotAllowedByListeners":      "the listener's allowedRoutes must allow routes from this namespace",
 	"NoMatchingListenerHostname": "choose a host name that the listener serves",
 }
 
@@ -164,7 +164,8 @@ func parentsOf(httpRoute *unstructured.Unstructured) []parent {
 func NotAccepted(object *unstructured.Unstructured) string {
 	parents := parentsOf(object)
 	if len(parents) == 0 {
-		return "no controller has accepted the HTTPRoute yet: check that the Gateway exists and that its controller runs" +
+		return "no controller has accepted the HTTPRoute yet. Check that the Gateway exists and that its controller " +
+			"is running" +
 			phrase.NormalAtFirst
 	}
 	problem := ""
@@ -176,9 +177,10 @@ func NotAccepted(object *unstructured.Unstructured) string {
 				continue
 			}
 			accepted = false
-			problem = "its controller has not reported " + want + " yet" + phrase.NormalAtFirst
+			problem = "the Gateway's controller has not reported the " + want + " condition yet" + phrase.NormalAtFirst
 			if c != nil && c.Status != metav1.ConditionTrue {
-				problem = status.Shorten(c.Reason + ": " + cmp.Or(c.Message, advice[c.Reason], "see the log of its controller"))
+				problem = status.Shorten(c.Reason + ": " + cmp.Or(c.Message, advice[c.Reason],
+					"see the logs of the Gateway's controller"))
 			}
 			break
 		}

@@ -30,7 +30,8 @@ func (w *Writer) setObservedConditions(known []*Error, good []metav1.Condition) 
 		for _, t := range w.dependents[e.Condition] {
 			if !fails(t) && meta.FindStatusCondition(good, t) == nil && meta.FindStatusCondition(*conditions, t) != nil {
 				w.set(metav1.Condition{
-					Type: t, Status: metav1.ConditionUnknown, Reason: e.Reason, Message: "see the condition " + e.Condition,
+					Type: t, Status: metav1.ConditionUnknown, Reason: e.Reason,
+					Message: "cannot be checked because of the problem in the " + e.Condition + " condition",
 				})
 			}
 		}
@@ -105,7 +106,7 @@ func (w *Writer) summary(known []*Error) []metav1.Condition {
 // condition.
 func (w *Writer) markPaused() string {
 	conditions, _, _ := w.obj.StatusFields()
-	message := fmt.Sprintf("the annotation %s/paused stops all changes: remove it to go on", w.Domain)
+	message := fmt.Sprintf("reconciliation is paused by the %s/paused annotation. Remove the annotation to resume", w.Domain)
 	w.set(True(paused, paused, message))
 	meta.RemoveStatusCondition(conditions, reconciling)
 	return message

@@ -106,7 +106,8 @@ func Refused(err error, condition, what string) error {
 	case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsBadRequest(err),
 		// Server-side apply reports two list items with the same key as an internal error (HTTP 500) with this text.
 		strings.Contains(err.Error(), "failed to create typed patch object"):
-		rejection := Waiting(condition, "ApplyFailed", "the API server refuses %s: %s", what, Shorten(err.Error())).Because(err)
+		rejection := Waiting(condition, "ApplyFailed", "the API server rejected %s: %s",
+			what, Shorten(err.Error())).Because(err)
 		if IsQuota(err.Error()) {
 			rejection.Reason = "QuotaExceeded"
 		}

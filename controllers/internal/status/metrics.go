@@ -20,7 +20,7 @@ type Metrics struct {
 }
 
 var conditionGauge = prometheus.NewDesc("terdut_operator_condition_timestamp_seconds",
-	"Conditions of the resources of the operator, and since when each has had its status.",
+	"Time of the last status transition of each condition of the operator's custom resources.",
 	[]string{"kind", "namespace", "name", "condition", "status", "reason"}, nil)
 
 // Describe implements prometheus.Collector.

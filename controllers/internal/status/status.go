@@ -135,7 +135,8 @@ type Writer struct {
 
 // For returns a Writer for one reconcile of obj. Call it right after reading obj, before modifying it.
 func (r *Reporter) For(obj Object) *Writer {
-	w := &Writer{Reporter: r, obj: obj, saved: clone(obj), success: True(ready, ready, "everything is as the spec asks")}
+	w := &Writer{Reporter: r, obj: obj, saved: clone(obj), success: True(ready, ready,
+		"the actual state matches the spec")}
 	conditions, _, _ := obj.StatusFields()
 	w.wasReady = w.IsApplied() && meta.IsStatusConditionTrue(*conditions, ready)
 	return w
@@ -387,7 +388,7 @@ func (w *Writer) explain(err error) (known []*Error, other error) {
 	lasting := w.lastingFailure(w.obj.GetUID(), other)
 	switch {
 	case w.Deleting() && other != nil && !apierrors.IsConflict(other):
-		e := Unknown(ready, "ApplyFailed", "the clean-up fails: %s", Shorten(other.Error())).Because(other)
+		e := Unknown(ready, "ApplyFailed", "the cleanup before deletion failed: %s", Shorten(other.Error())).Because(other)
 		return append(known, e), nil
 	case lasting != "":
 		e := Waiting(ready, "ApplyFailed", "the operator keeps failing to apply the spec: %s", lasting)

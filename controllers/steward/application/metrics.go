@@ -15,13 +15,15 @@ import (
 type Metrics struct{ Client client.Reader }
 
 var infoGauge = prometheus.NewDesc("steward_application_info",
-	"What an Application is, always 1.", []string{"namespace", "name", "team", "tier", "phase"}, nil)
+	"The team, tier and phase of an Application, as labels. The value is always 1.",
+	[]string{"namespace", "name", "team", "tier", "phase"}, nil)
 
 var (
 	drillSuccessGauge = prometheus.NewDesc("steward_restore_drill_last_success_timestamp_seconds",
-		"When the last restore drill that passed had started, or 0 if none has.", []string{"namespace", "name"}, nil)
+		"Start time of the last successful restore drill, or 0 if no drill has succeeded.",
+		[]string{"namespace", "name"}, nil)
 	drillDurationGauge = prometheus.NewDesc("steward_restore_drill_duration_seconds",
-		"How long the last restore drill took, with its result.", []string{"namespace", "name", "result"}, nil)
+		"Duration of the last restore drill, labeled with its result.", []string{"namespace", "name", "result"}, nil)
 )
 
 // Describe implements prometheus.Collector.

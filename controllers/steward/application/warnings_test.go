@@ -33,6 +33,6 @@ jobs: [{name: tidy, schedule: '@daily', args: [$(LAST)]}]`, references.String())
 
 	g := NewWithT(t)
 	g.Expect(warnings["WorkersReady"]).To(HaveLen(11))
-	g.Expect(warnings["WorkersReady"][10]).To(HavePrefix("WorkersReady has 6001 warnings"))
+	g.Expect(warnings["WorkersReady"][10]).To(HavePrefix("the WorkersReady condition has 6001 warnings"))
 	g.Expect(warnings["JobsReady"]).To(ConsistOf(ContainSubstring("$(LAST)")))
 }

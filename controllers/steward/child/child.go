@@ -141,9 +141,10 @@ func (c *Child) CheckSchedule(field, schedule string) {
 	switch parsed, err := cron.ParseStandard(schedule); {
 	case err != nil:
 		c.SkipApply = status.Stalled("", v1alpha1.ReasonInvalid,
-			"spec.%s.schedule is not valid: %v. Write a range that wraps around as two, such as 22-23,0-6", field, err)
+			"spec.%s.schedule is not valid: %v. If a range wraps around, split it into two ranges, such as 22-23,0-6",
+			field, err)
 	case parsed.Next(beforeLeapDay).IsZero():
 		c.Warnings = append(c.Warnings, warning.Hint(
-			"spec.%s.schedule matches no date, so it never runs: check its day and month", field))
+			"spec.%s.schedule does not match any date, so it never runs. Check its day and month", field))
 	}
 }

@@ -53,7 +53,7 @@ func TestChildWaitsForWhatItNeeds(t *testing.T) {
 	g := NewWithT(t)
 	files := []kinds.Ref{kinds.ConfigMap.Named("files")}
 	failure := errors.New("refused")
-	waits := status.Waiting("", v1alpha1.ReasonProgressing, "Deployment shop waits for ConfigMap files")
+	waits := status.Waiting("", v1alpha1.ReasonProgressing, "Deployment shop is waiting for ConfigMap files")
 	own := spec.Progressing("the migration")
 	for name, c := range map[string]struct {
 		child child.Child
@@ -83,7 +83,7 @@ func TestCheckSchedule(t *testing.T) {
 	g.Expect(check("0 0 29 2 *")).To(BeZero())
 	g.Expect(check("0 0 30 2 *")).To(Equal(child.Child{
 		Warnings: []warning.Warning{
-			warning.Hint("spec.jobs[tidy].schedule matches no date, so it never runs: check its day and month"),
+			warning.Hint("spec.jobs[tidy].schedule does not match any date, so it never runs. Check its day and month"),
 		},
 	}))
 	g.Expect(check("0 22-6 * * *").SkipApply).To(HaveField("Message", HavePrefix("spec.jobs[tidy].schedule is not valid")))

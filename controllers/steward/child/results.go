@@ -63,7 +63,7 @@ func (rs Results) CheckNeeds(c Child) Result {
 		case need.Conflict && !need.Ours:
 			return Result{Child: c, Err: need.Err, Conflict: true}
 		case !need.Ours, need.Err != nil && slices.Contains(c.After, ref):
-			out.Err = status.Waiting("", v1alpha1.ReasonProgressing, "%s waits for %s", c.Ref, ref)
+			out.Err = status.Waiting("", v1alpha1.ReasonProgressing, "%s is waiting for %s", c.Ref, ref)
 		}
 	}
 	if c.SkipApply != nil {

@@ -72,7 +72,7 @@ var (
 	})
 
 	RedisFailover = child("databases.spotahome.com/v1", "RedisFailover", Kind{
-		Provider: "the Redis operator of Freshworks", Form: Unstructured,
+		Provider: "the Freshworks Redis operator", Form: Unstructured,
 		RestartsOn: []string{"spec.redis.resources", "spec.redis.command", "spec.redis.image"},
 	})
 	RabbitmqCluster = child("rabbitmq.com/v1beta1", "RabbitmqCluster", Kind{
@@ -87,7 +87,7 @@ var (
 	AlertmanagerConfig = child("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", Kind{Provider: prometheusOperator})
 
 	AlertSource = child("terdut.ryuvia.com/v1alpha1", "TerdutAlertSource", Kind{
-		Provider: "module terdut of this operator", Form: Unstructured,
+		Provider: "the terdut module of this operator", Form: Unstructured,
 	})
 
 	Secret       = kind("v1", "Secret", Kind{})

@@ -95,8 +95,8 @@ func AwaitedRun(cronJob *batchv1.CronJob, now time.Time) Run {
 		return Run{Recheck: left}
 	}
 	return Run{Problem: status.Waiting("", v1alpha1.ReasonJobNotStarted,
-		"CronJob %s has not started the run of %s, perhaps because a quota or a policy rejects it: "+
-			"see kubectl -n %s describe cronjob %[1]s",
+		"CronJob %s has not started the run scheduled for %s, possibly because a quota or an admission policy "+
+			"rejects its Job. For details, run kubectl -n %s describe cronjob %[1]s",
 		cronJob.Name, due.UTC().Format(time.RFC3339), cronJob.Namespace)}
 }
 
@@ -110,7 +110,7 @@ func WhyNotStarted(attempts []corev1.Pod, now time.Time) *status.Error {
 	if sidecar == nil || now.Sub(sidecar.Started) <= PodTimeout {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonProgressing, "%s: see kubectl -n %s logs job/%s -c %s",
+	return status.Waiting("", v1alpha1.ReasonProgressing, "%s. Check its logs with kubectl -n %s logs job/%s -c %s",
 		sidecar.Message, attempts[0].Namespace, attempts[0].Labels[batchv1.JobNameLabel], sidecar.Container)
 }
 

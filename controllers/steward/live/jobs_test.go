@@ -62,7 +62,7 @@ func TestRunIsOverdueAfterTwoMinutes(t *testing.T) {
 	late := due.Add(2 * time.Minute)
 	g.Expect(live.AwaitedRun(cronJob, due)).To(Equal(live.Run{Recheck: 2 * time.Minute}))
 	g.Expect(live.AwaitedRun(cronJob, late).Problem).To(
-		HaveField("Message", HavePrefix("CronJob tidy has not started the run of 2026-01-02T03:00:00Z")))
+		HaveField("Message", HavePrefix("CronJob tidy has not started the run scheduled for 2026-01-02T03:00:00Z")))
 	cronJob.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: apply.FieldManager, Time: &metav1.Time{Time: late}}}
 	g.Expect(live.AwaitedRun(cronJob, late)).To(Equal(live.Run{Recheck: 2 * time.Minute}), "it was just resumed")
 	cronJob.Spec.Schedule = "invalid"
@@ -104,5 +104,5 @@ status: {initContainerStatuses: [{name: proxy, state: {running: {startedAt: "202
 	deadline := time.Date(2026, 1, 1, 0, 1, 0, 0, time.UTC)
 	g.Expect(live.WhyNotStarted(attempts, deadline)).To(BeNil())
 	g.Expect(live.WhyNotStarted(attempts, deadline.Add(time.Second))).To(
-		HaveField("Message", "sidecar proxy has not passed its health check: see kubectl -n prod logs job/tidy -c proxy"))
+		HaveField("Message", "sidecar proxy has not passed its health check. Check its logs with kubectl -n prod logs job/tidy -c proxy"))
 }

@@ -160,7 +160,7 @@ func (reader *Reader) readDeployment(
 		client.IgnoreNotFound(reader.Cached.Get(ctx, Key(app, name), service)),
 		reader.Cached.List(ctx, autoscalers, client.InNamespace(app.Namespace), client.MatchingFields{ByTarget: name}),
 	); err != nil {
-		return fmt.Errorf("read what surrounds Deployment %s: %w", name, err)
+		return fmt.Errorf("read the Service and autoscalers of Deployment %s: %w", name, err)
 	}
 	existing.Deployment = snap.OwnedDeployment(name)
 	if IsChild(app, service) {

@@ -16,8 +16,9 @@ type Watches = optional.Watches[*kinds.Kind]
 func (reader *Reader) Unavailable(ref kinds.Ref) error {
 	if reader.Watches.IsRefused(ref.Kind) || ref.Kind.Provider == "" {
 		return status.Waiting("", v1alpha1.ReasonDependencyNotInstalled,
-			"%s cannot be applied, because the operator has no rights for this kind: ask the platform team to update its role", ref)
+			"%s cannot be applied because the operator lacks permissions for this kind. Ask the platform team to "+
+				"update the operator's role", ref)
 	}
 	return status.Waiting("", v1alpha1.ReasonDependencyNotInstalled,
-		"%s needs %s, which is not installed: ask the platform team", ref, ref.Kind.Provider)
+		"%s needs %s, which is not installed. Ask the platform team to install it", ref, ref.Kind.Provider)
 }

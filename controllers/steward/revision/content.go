@@ -69,7 +69,7 @@ func Decode(app string, data []byte) (*Content, error) {
 	}
 	for i := range content.Processes {
 		if p := &content.Processes[i]; !p.IsComplete() {
-			return nil, fmt.Errorf("the revision has no pods for %s", p.Name)
+			return nil, fmt.Errorf("the revision has no pod template for %s", p.Name)
 		}
 	}
 	return content, nil

@@ -54,6 +54,7 @@ func (choice *Choice) HowToSkipMigration(app *v1alpha1.Application, snap *live.S
 	if targetRevision == 0 {
 		return ""
 	}
-	return fmt.Sprintf(". This image has served before. If it works with today's schema, return to it without a migration: "+
-		"kubectl terdut rollback -n %s application/%s --to %d", app.Namespace, app.Name, targetRevision)
+	return fmt.Sprintf(". This image has run successfully before. If it works with the current schema, you can roll "+
+		"back to it without a migration by running kubectl terdut rollback -n %s application/%s --to %d",
+		app.Namespace, app.Name, targetRevision)
 }

@@ -54,18 +54,19 @@ func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snaps
 	if choice.Refusal == "" && choice.RollbackTo == choice.Applied.Number && choice.awaitsAcceptance(app) {
 		choice.Refusal = checkStart(app, snap, choice.recordOf(app, snap, choice.Applied))
 	}
-	cause := "whose rollout has failed. Correct the spec, or try again with " + spec.RetryCommand(app)
+	cause := "whose rollout has failed. Correct the spec, or retry the rollout with " + spec.RetryCommand(app)
 	if choice.isRequestedRollback(app) {
-		cause = fmt.Sprintf("as requested. Correct the spec, or deploy revision %d again with "+
+		cause = fmt.Sprintf("because a rollback was requested. Correct the spec, or deploy revision %d again with "+
 			"kubectl terdut rollback --cancel -n %s application/%s", choice.Wanted.Number, app.Namespace, app.Name)
 	}
 	switch {
 	case choice.Refusal != "":
 		choice.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused,
-			"revision %d cannot run: %s. It should replace revision %d, %s",
+			"the rollback is rejected because revision %d cannot run: %s. Revision %[1]d was meant to run instead of "+
+				"revision %[3]d, %[4]s",
 			choice.RollbackTo, choice.Refusal, choice.Wanted.Number, cause)
 	case snap.Migration.Running():
-		choice.Held = spec.Progressing("the migration to end, before revision %d returns", choice.RollbackTo)
+		choice.Held = spec.Progressing("the migration to finish before rolling back to revision %d", choice.RollbackTo)
 	default:
 		id := cmp.Or(choice.appliedID(choice.RollbackTo), snap.Revisions.History.Find(choice.RollbackTo).ID)
 		choice.Run = revision.Key{Number: choice.RollbackTo, ID: id}
@@ -111,9 +112,9 @@ func checkSameDatabase(app *v1alpha1.Application, snap *live.Snapshot, number in
 // SwitchRefusal returns the message that rejects a rollback to a revision with a different database. Such a rollback is
 // allowed only if a user names the revision explicitly, and the message lists the user's options.
 func SwitchRefusal(app *v1alpha1.Application, targetRevision int64, old, current string) string {
-	return fmt.Sprintf("it has the database of Secret %s, and the service has moved to Secret %s. "+
-		"To stay there, put a working image into the manifest. To go back without the rows written since, "+
-		"put the old database into the manifest, or run kubectl terdut rollback -n %s application/%s --to %d",
+	return fmt.Sprintf("the revision uses the old database (Secret %s), not the current one (Secret %s). To keep the "+
+		"current one, set a working image in the manifest. To go back without newer rows, set the old database in "+
+		"the manifest, or run kubectl terdut rollback -n %s application/%s --to %d",
 		old, current, app.Namespace, app.Name, targetRevision)
 }
 
@@ -124,11 +125,11 @@ func (choice *Choice) checkRollback(app *v1alpha1.Application, snap *live.Snapsh
 	record := history.Find(number)
 	switch {
 	case !history.Has(number):
-		return "it is not recorded"
+		return "the revision is not in the revision history"
 	case !record.WasRolledOut():
-		return "no rollout of it is recorded"
+		return "there is no record that the revision was ever rolled out"
 	case snap.Revisions.Content == nil:
-		return "its record cannot be read"
+		return "the stored ControllerRevision cannot be read"
 	}
 	return checkStart(app, snap, record)
 }
@@ -142,7 +143,7 @@ func checkStart(app *v1alpha1.Application, snap *live.Snapshot, record *revision
 	case lacksData(app, snap, record) != "":
 		return lacksData(app, snap, record)
 	case record.Files != "" && !snap.Existing.Has(kinds.ConfigMap.Named(record.Files)):
-		return fmt.Sprintf("its files in ConfigMap %s are gone", record.Files)
+		return fmt.Sprintf("ConfigMap %s, which contained the revision's files, no longer exists", record.Files)
 	}
 	for i := range snap.Revisions.Content.Processes {
 		process := fromRecord(app, snap, &snap.Revisions.Content.Processes[i])
@@ -163,9 +164,9 @@ func checkStart(app *v1alpha1.Application, snap *live.Snapshot, record *revision
 func lacksData(app *v1alpha1.Application, snap *live.Snapshot, record *revision.Record) string {
 	switch {
 	case lacksDatabase(snap, record):
-		return "the database that it ran on is gone or was replaced"
+		return "the database that the revision used has been deleted or replaced"
 	case lacksVolume(app, snap, record):
-		return "the volume that it ran on is gone or was replaced"
+		return "the volume that the revision used has been deleted or replaced"
 	}
 	return ""
 }
@@ -192,9 +193,9 @@ func lacksService(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Us
 	for _, use := range uses {
 		switch {
 		case use.Ref == kinds.Secret.Named(cache.ManagedSecret) && !snap.Existing.Has(kinds.Service.Named(cache.Name)):
-			return "its cache is gone"
+			return "the cache that the revision used no longer exists"
 		case use.Ref == kinds.Secret.Named(queue.ManagedSecret) && snap.Queue == nil:
-			return "its queue is gone"
+			return "the queue that the revision used no longer exists"
 		}
 	}
 	if problem := cmp.Or(guard.MissingData(app, snap), guard.CheckUses(app, snap, uses)); problem != nil {

@@ -12,14 +12,14 @@ import (
 
 func TestRollbackIsRefused(t *testing.T) {
 	for want, change := range map[string]func(*cluster){
-		"it is not recorded":           func(f *cluster) { f.Snap.Revisions.History = f.Snap.Revisions.History[1:] },
-		"no rollout of it is recorded": func(f *cluster) { f.Snap.Revisions.History[0].Turn = 0 },
-		"its record cannot be read":    func(f *cluster) { clear(f.contents) },
-		"its queue is gone":            func(f *cluster) { f.Snap.Queue = nil },
+		"the revision is not in the revision history":              func(f *cluster) { f.Snap.Revisions.History = f.Snap.Revisions.History[1:] },
+		"there is no record that the revision was ever rolled out": func(f *cluster) { f.Snap.Revisions.History[0].Turn = 0 },
+		"the stored ControllerRevision cannot be read":             func(f *cluster) { clear(f.contents) },
+		"the queue that the revision used no longer exists":        func(f *cluster) { f.Snap.Queue = nil },
 
-		"its files in ConfigMap a are gone":                   func(f *cluster) { f.Snap.Revisions.History[0].Files = "a" },
-		"the database that it ran on is gone or was replaced": func(f *cluster) { f.Snap.Database.UID = "second" },
-		"the volume that it ran on is gone or was replaced":   func(f *cluster) { f.Snap.Revisions.History[0].Volume = "a" },
+		"ConfigMap a, which contained the revision's files, no longer exists": func(f *cluster) { f.Snap.Revisions.History[0].Files = "a" },
+		"the database that the revision used has been deleted or replaced":    func(f *cluster) { f.Snap.Database.UID = "second" },
+		"the volume that the revision used has been deleted or replaced":      func(f *cluster) { f.Snap.Revisions.History[0].Volume = "a" },
 	} {
 		t.Run(want, func(t *testing.T) {
 			f := serving(t, "queue: {}")
@@ -45,7 +45,7 @@ func TestFailedRolloutIsRolledBackByPolicy(t *testing.T) {
 	f.record()
 	f.Expect(f.image()).To(Equal("shop:2"))
 	f.Expect(f.choose().HowToRollBack(f.App, f.Snap)).To(Equal(
-		". To return to revision 1: kubectl terdut rollback -n prod application/shop"))
+		". To return to revision 1, run kubectl terdut rollback -n prod application/shop"))
 
 	f.Edit("rollout: {onFailure: Rollback}")
 	f.deploy()

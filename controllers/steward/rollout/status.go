@@ -77,7 +77,7 @@ func (choice *Choice) RollbackProblem(app *v1alpha1.Application) error {
 // a rollback is already in progress.
 func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapshot) string {
 	if choice.Refusal != "" {
-		return fmt.Sprintf(". The rollback to revision %d is refused: %s", choice.RollbackTo, choice.Refusal)
+		return fmt.Sprintf(". The rollback to revision %d is rejected: %s", choice.RollbackTo, choice.Refusal)
 	}
 	last := snap.Revisions.History.LastServed().Number
 	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {
@@ -85,10 +85,11 @@ func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapsh
 	}
 	if choice.advisesRollback(app, snap) {
 		if rejection := checkSameDatabase(app, snap, last); rejection != "" {
-			return fmt.Sprintf(". A rollback to revision %d is refused: %s", last, rejection)
+			return fmt.Sprintf(". A rollback to revision %d would be rejected: %s", last, rejection)
 		}
 	}
-	return fmt.Sprintf(". To return to revision %d: kubectl terdut rollback -n %s application/%s", last, app.Namespace, app.Name)
+	return fmt.Sprintf(". To return to revision %d, run kubectl terdut rollback -n %s application/%s",
+		last, app.Namespace, app.Name)
 }
 
 // advisesRollback reports whether the status should consider suggesting a rollback. This is the case if the rollout of

@@ -37,7 +37,7 @@ func SandboxStop(app *v1alpha1.Application) string {
 	if !isInSandbox || !app.Spec.Suspended || app.Annotations[tendv1alpha1.AnnotationStopped] == "" {
 		return ""
 	}
-	return fmt.Sprintf("the sandbox is suspended: see kubectl terdut status tapp/%s", sandbox)
+	return fmt.Sprintf("the sandbox is suspended. For details, run kubectl terdut status tapp/%s", sandbox)
 }
 
 // ResumeAdvice returns a message that tells the user how to resume a suspended Application.

@@ -24,7 +24,7 @@ func (p Process) CheckImage() *status.Error {
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonInvalid,
-		"spec.%s.image is not an image reference: write it as registry.example.com/name:tag, with the name in lower case",
+		"spec.%s.image is not an image reference. Use the form registry.example.com/name:tag, with the name in lower case",
 		p.FieldOf(p.Workload.Image == p.Application.Spec.Workload.Image))
 }
 
@@ -35,13 +35,13 @@ func (p Process) CheckSidecars() *status.Error {
 	for _, s := range p.Sidecars {
 		if s.Name == p.Name || s.Name == WaitContainer {
 			return status.Stalled("", v1alpha1.ReasonInvalid,
-				"spec.%s: the operator gives this name to another container: choose another", s.Field)
+				"spec.%s has a name that the operator uses for another container in the pod. Choose another name", s.Field)
 		}
 		for _, port := range s.Ports {
 			if HasPort(taken, port.Name) || HasPortNumber(taken, port.ContainerPort) {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
-					"spec.%s.ports[%s] has the name or number of another port of the pod: "+
-						"list each port once, where it is listened on",
+					"spec.%s.ports[%s] has the same name or number as another port in the pod. List each port only "+
+						"once, under the container that listens on it",
 					s.Field, port.Name)
 			}
 			taken = append(taken, port)
@@ -78,7 +78,7 @@ func (p Process) CheckMounts() *status.Error {
 		for i := 1; i < len(paths); i++ {
 			if paths[i] == paths[i-1] {
 				return status.Stalled("", v1alpha1.ReasonInvalid,
-					"spec.%s mounts %s twice: keep it in one of volume.paths, scratch, files and secretFiles",
+					"spec.%s mounts %s twice. List the path in only one of volume.paths, scratch, files and secretFiles",
 					container.FieldOf(!container.IsSidecar), paths[i])
 			}
 		}

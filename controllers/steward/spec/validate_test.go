@@ -53,11 +53,11 @@ func TestValidValuesPass(t *testing.T) {
 // These values have an effect, but hardly the intended one.
 func TestDoubtfulValuesWarn(t *testing.T) {
 	for _, c := range []struct{ spec, child, want string }{
-		{withJob("schedule: '0 0 30 2 *'"), tidy, "spec.jobs[tidy].schedule matches no date"},
+		{withJob("schedule: '0 0 30 2 *'"), tidy, "spec.jobs[tidy].schedule does not match any date"},
 		{"workload: {files: {/etc/a: " + strings.Repeat("x", 300<<10) + "}}", stewardtest.Workload, "spec.workload.files has 300 KiB"},
 		{withJob("schedule: '@daily', env: [{name: A, value: " + strings.Repeat("x", 70<<10) + "}]"),
 			stewardtest.Workload, "jobs[tidy].env has 70 KiB"},
-		{"database: {backup: {schedule: '0 0 31 4,6 *'}}", backups, "spec.database.backup.schedule matches no date"},
+		{"database: {backup: {schedule: '0 0 31 4,6 *'}}", backups, "spec.database.backup.schedule does not match any date"},
 		{"workload: {resources: {requests: {cpu: 4}, limits: {cpu: 2}}}",
 			stewardtest.Workload, "spec.workload.resources.requests.cpu is above its limit, and is lowered to 2"},
 		{withJob("schedule: '@daily', resources: {requests: {memory: 512m}}"),
@@ -75,8 +75,8 @@ func TestDoubtfulValuesWarn(t *testing.T) {
 func TestConflictsWithinAPod(t *testing.T) {
 	g := NewWithT(t)
 	for sidecar, want := range map[string]string{
-		"name: wait": "spec.workload.sidecars[wait]: the operator gives this name",
-		"name: a, ports: [{name: b, containerPort: 80}]": "spec.workload.sidecars[a].ports[b] has the name or number",
+		"name: wait": "spec.workload.sidecars[wait] has a name that the operator uses",
+		"name: a, ports: [{name: b, containerPort: 80}]": "spec.workload.sidecars[a].ports[b] has the same name or number",
 		"name: a, image: 'A:'":                           "spec.workload.sidecars[a].image is not an image reference",
 	} {
 		app := shop(t, "workload: {ports: [{name: http, containerPort: 80}], sidecars: [{"+sidecar+"}]}")

@@ -55,7 +55,8 @@ func orphanPods(ctx context.Context, w *status.Writer, old *appsv1.Deployment) e
 	if err := apply.Delete(ctx, w.Client, old, apply.IfUnchanged(old), orphan); err != nil {
 		return err
 	}
-	w.Event(v1alpha1.EventAdopted, "adopts the pods of Deployment %s, and replaces that", old.Name)
+	w.Event(v1alpha1.EventAdopted, "deleted the existing Deployment %s to replace it. Its pods keep running and are "+
+		"adopted by the new Deployment", old.Name)
 	return nil
 }
 

@@ -63,7 +63,7 @@ func cannotAdopt(app *v1alpha1.Application, snap *live.Snapshot, old adoptee) *s
 	// Wait for the rollout to finish. Otherwise old pods without the operator's label would be orphaned and never
 	// replaced.
 	case !pods.RolledOut(old.Deployment):
-		return spec.Progressing("the rollout of %s to end, before it is adopted", kinds.Deployment.Named(app.Name))
+		return spec.Progressing("the rollout of %s to finish before adopting it", kinds.Deployment.Named(app.Name))
 	}
 	return guard.CannotStart(app, snap, spec.WorkloadOf(app))
 }
@@ -76,16 +76,16 @@ func notAdopted(ref kinds.Ref, obstacle string) *status.Error {
 // delete it after the adoption. Otherwise it returns "".
 func otherManager(metadata metav1.ObjectMeta) string {
 	o := &metav1.PartialObjectMetadata{ObjectMeta: metadata}
-	const release = "%s manages it: release it there, and then remove %s"
+	const release = "%s manages it. Stop managing the object with %[1]s without deleting it, and then remove %s"
 	switch owner := metav1.GetControllerOf(o); {
 	case owner != nil:
-		return fmt.Sprintf("%s %s controls it: choose another name for this Application", owner.Kind, owner.Name)
+		return fmt.Sprintf("%s %s controls it. Choose another name for this Application", owner.Kind, owner.Name)
 	case apply.HelmRelease(o) != "":
-		return fmt.Sprintf(release, "Helm", "the annotation meta.helm.sh/release-name")
+		return fmt.Sprintf(release, "Helm", "the meta.helm.sh/release-name annotation")
 	case o.GetAnnotations()[annotationArgoCD] != "":
-		return fmt.Sprintf(release, "Argo CD", "the annotation "+annotationArgoCD)
+		return fmt.Sprintf(release, "Argo CD", "the "+annotationArgoCD+" annotation")
 	case o.GetLabels()[labelFlux] != "":
-		return fmt.Sprintf(release, "Flux", "the label "+labelFlux)
+		return fmt.Sprintf(release, "Flux", "the "+labelFlux+" label")
 	}
 	return ""
 }
@@ -95,9 +95,11 @@ func otherManager(metadata metav1.ObjectMeta) string {
 func deploymentObstacle(app *v1alpha1.Application, old *appsv1.Deployment) string {
 	switch replicas := ptr.Deref(old.Spec.Replicas, 1); {
 	case old.Spec.Template.Labels[v1alpha1.LabelApplication] != app.Name:
-		return fmt.Sprintf("its pods lack the label %s=%s: add it to its pod template", v1alpha1.LabelApplication, app.Name)
+		return fmt.Sprintf("its pods lack the label %s=%s. Add this label to the Deployment's pod template",
+			v1alpha1.LabelApplication, app.Name)
 	case replicas > spec.Effective(app).Replicas:
-		return fmt.Sprintf("it has %s and would keep %d: raise spec.workload.replicas, or scale it down",
+		return fmt.Sprintf("it has %s, but the Application would keep only %d. Raise spec.workload.replicas, or "+
+			"scale the Deployment down",
 			status.Count(replicas, "pod", "pods"), spec.Effective(app).Replicas)
 	}
 	return ""
@@ -112,7 +114,8 @@ func serviceObstacle(app *v1alpha1.Application, old adoptee) string {
 		}
 	}
 	if !maps.Equal(old.Service.Spec.Selector, spec.Selector(app.Name)) {
-		return fmt.Sprintf("it does not select the new pods: make %s=%s its only selector", v1alpha1.LabelApplication, app.Name)
+		return fmt.Sprintf("it would not select the new pods. Make %s=%s the Service's only selector",
+			v1alpha1.LabelApplication, app.Name)
 	}
 	return ""
 }
@@ -128,22 +131,26 @@ func portObstacle(app *v1alpha1.Application, port corev1.ServicePort, old *appsv
 	same := slices.IndexFunc(ours, func(p v1alpha1.Port) bool { return p.ContainerPort == port.Port })
 	switch {
 	case cmp.Or(port.Protocol, corev1.ProtocolTCP) != corev1.ProtocolTCP:
-		return "is not TCP: move it to another Service"
+		return "is not TCP. Move that port to another Service"
 	case target < 0:
-		return fmt.Sprintf("targets %s: add that to spec.workload.ports", port.TargetPort.String())
+		return fmt.Sprintf("targets port %s, which is not in the spec. Add the target port to spec.workload.ports",
+			port.TargetPort.String())
 	case port.Name == "":
-		return "has no name: give it one"
+		return "has no name. Give the port a name in the Service"
 	case same < 0 && spec.HasPort(ours, port.Name):
-		return fmt.Sprintf("has the name %q, as another port of the spec does: "+
-			"let it target a number, and rename the port in the spec", port.Name)
+		return fmt.Sprintf("is named %q, and a different port in the spec has the same name. Set the targetPort in "+
+			"the Service to a number, and rename the port in the spec", port.Name)
 	case same < 0:
 		return ""
 	case same != target:
-		return "would reach another port of the pods: remove this number from spec.workload.ports"
+		return "would forward to a different container port after the adoption. Remove this port number from " +
+			"spec.workload.ports"
 	case port.Name != ours[same].Name:
-		return fmt.Sprintf("has the name %q: use that in spec.workload.ports", port.Name)
+		return fmt.Sprintf("is named %q, which differs from its name in the spec. Use the Service's port name in "+
+			"spec.workload.ports", port.Name)
 	case old != nil && !hasContainerPort(old, port.Name):
-		return fmt.Sprintf("would target the name %q, which the old pods lack: name that port in their template", port.Name)
+		return fmt.Sprintf("would target the port name %q, which the old pods do not define. Give the container port "+
+			"this name in the old Deployment's pod template", port.Name)
 	}
 	return ""
 }

@@ -27,17 +27,17 @@ service:
 		"a port of the spec":     {port("name: web, port: 8080, targetPort: 8080"), ""},
 		"another number":         {port("name: http, port: 80, targetPort: 8080"), ""},
 		"a target by name":       {port("name: http, port: 80, targetPort: web"), ""},
-		"an unknown target":      {port("name: http, port: 80, targetPort: http"), "its port 80 targets http"},
+		"an unknown target":      {port("name: http, port: 80, targetPort: http"), "its port 80 targets port http"},
 		"no name":                {port("port: 80, targetPort: 8080"), "has no name"},
 		"a name of the spec":     {port("name: web, port: 80, targetPort: 8080"), "rename the port in the spec"},
-		"another name":           {port("name: http, port: 8080, targetPort: 8080"), "use that in spec.workload.ports"},
-		"crossed ports":          {port("name: admin, port: 81, targetPort: 8080"), "another port of the pods"},
-		"unnamed in the old pod": {port("name: admin, port: 81, targetPort: 81"), "the old pods lack"},
+		"another name":           {port("name: http, port: 8080, targetPort: 8080"), "Use the Service's port name in spec.workload.ports"},
+		"crossed ports":          {port("name: admin, port: 81, targetPort: 8080"), "a different container port"},
+		"unnamed in the old pod": {port("name: admin, port: 81, targetPort: 81"), "the old pods do not define"},
 		"UDP":                    {port("name: web, port: 8080, targetPort: 8080, protocol: UDP"), "is not TCP"},
 
-		"the old selector": {"service: {spec: {selector: {app: shop}}}", "its only selector"},
+		"the old selector": {"service: {spec: {selector: {app: shop}}}", "the Service's only selector"},
 		"no label":         {"deployment: {spec: {template: {metadata: {labels: null}}}}", "lack the label"},
-		"more pods":        {"deployment: {spec: {replicas: 8}}", "it has 8 pods and would keep 2"},
+		"more pods":        {"deployment: {spec: {replicas: 8}}", "it has 8 pods, but the Application would keep only 2"},
 		"in a rollout":     {"deployment: {status: {replicas: 3}}", "the rollout of Deployment shop"},
 
 		"a controller": {

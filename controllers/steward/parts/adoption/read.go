@@ -36,7 +36,8 @@ func readAdoptee(
 	for _, ref := range workloadNeeds(app, snap) {
 		if taken, readErr := foreignObject(ctx, reader, app, ref); taken != nil || readErr != nil {
 			return old, status.Conflict("", v1alpha1.ReasonNameConflict,
-				"nothing is adopted while %s belongs to another owner: let the old pods use one of another name, and delete it",
+				"the adoption is blocked because %s belongs to another owner. Change the old pods to use an object "+
+					"with a different name, and then delete %[1]s",
 				ref), readErr
 		}
 	}

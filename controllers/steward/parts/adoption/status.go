@@ -14,14 +14,14 @@ import (
 func NameConflict(
 	ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, ref kinds.Ref,
 ) error {
-	advice := "delete or rename it, or choose another name for this Application"
+	advice := "Delete or rename it, or choose another name for this Application"
 	if ref == kinds.Deployment.Named(app.Name) || ref == kinds.Service.Named(app.Name) {
 		if isRequested(app) {
 			return progress(ctx, reader, app, snap)
 		}
-		advice += ". If it serves, adopt it instead: see docs/services/adopt.md"
+		advice += ". If it is serving traffic, adopt it instead, as described in docs/services/adopt.md"
 	}
-	return status.Conflict("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner: %s", ref, advice)
+	return status.Conflict("", v1alpha1.ReasonNameConflict, "%s exists and belongs to another owner. %s", ref, advice)
 }
 
 // progress returns the problem to report while the adoption of a Deployment or Service is blocked or in progress.
@@ -34,8 +34,10 @@ func progress(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicatio
 		return status.RetryAfter(obstacle, status.PollInterval)
 	case old.Deployment != nil:
 		return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-			"Deployment %s is being adopted: its pods serve until a rollout has replaced them", app.Name), stepInterval)
+			"Deployment %s is being adopted. Its pods keep serving until a rollout has replaced them",
+			app.Name), stepInterval)
 	}
 	return status.RetryAfter(status.Waiting("", v1alpha1.ReasonProgressing,
-		"Service %s is adopted, with its address and ports, once the new Deployment exists", app.Name), status.PollInterval)
+		"Service %s will be adopted as soon as the new Deployment exists. It keeps its address and ports",
+		app.Name), status.PollInterval)
 }

@@ -86,7 +86,8 @@ func Hold(
 		c := &children[slices.IndexFunc(children, func(c child.Child) bool { return c.Ref == p.Ref })]
 		if StaysStopped(app, snap, choice, p) && c.Stop == "" {
 			c.SkipApply = cmp.Or(c.SkipApply, c.NotReady, status.Waiting("", v1alpha1.ReasonProgressing,
-				"%s stays stopped until revision %d can start, because the spec no longer names its database, Secret %s",
+				"%s stays stopped until revision %d can start, because the spec no longer refers to the database "+
+					"that it used (Secret %s)",
 				p.Ref, choice.Wanted.Number, spec.RecordedDatabaseSecret(&p.Earlier.Process)))
 		}
 		if m.due && !snap.Settled {
@@ -126,11 +127,12 @@ func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.
 	switch {
 	// The chosen revision changed after the facts were read, so they describe a different cutover.
 	case facts.move != m:
-		problem = spec.Progressing("the change to the database of Secret %s", m.to)
+		problem = spec.Progressing("the cutover to the new database (Secret %s)", m.to)
 	case facts.unready != nil:
-		problem = spec.Progressing("Cluster %s to be ready, before the pods move to it", facts.unready.Name)
+		problem = spec.Progressing("Cluster %s to be ready before the pods are switched to that database",
+			facts.unready.Name)
 		if provider := spec.Provider(m.to); provider != app.Name && facts.unready.Annotations[cnpg.AnnotationHibernation] == "on" {
-			problem.Message += ". It is hibernated: resume Application " + provider
+			problem.Message += ". The Cluster is hibernated. To start it, resume Application " + provider
 		}
 		// Poll slowly, because the service is still up and this wait can last for hours.
 		if !facts.marked {
@@ -142,15 +144,18 @@ func obstacle(app *v1alpha1.Application, m move, facts *Facts) (problem *status.
 		problem.After = status.PollInterval
 		return problem
 	case len(facts.running) > 0:
-		problem = spec.Progressing("%s to stop, so that no pods write to two databases", facts.running[0])
+		problem = spec.Progressing("%s to stop before the database cutover, so that the old and the new database are "+
+			"not written to at the same time", facts.running[0])
 	case facts.pod != "":
-		problem = spec.Progressing("pod %s to end, which has the database of Secret %s", facts.pod, m.from)
+		problem = spec.Progressing("pod %s to terminate, because it still uses the old database (Secret %s)",
+			facts.pod, m.from)
 	case len(facts.runs) > 0:
-		problem = spec.Progressing("Job %s to be deleted, which has the database of Secret %s", facts.runs[0].Name, m.from)
+		problem = spec.Progressing("Job %s to be deleted, because it still uses the old database (Secret %s)",
+			facts.runs[0].Name, m.from)
 	// Wait until the old-database annotation is set. Without it, the status could not report a pod that remains on the
 	// old database after the cutover.
 	case !facts.marked:
-		problem = spec.Progressing("the change to the database of Secret %s", m.to)
+		problem = spec.Progressing("the cutover to the new database (Secret %s)", m.to)
 	default:
 		return nil
 	}
@@ -167,7 +172,7 @@ func warnings(app *v1alpha1.Application, m move, facts *Facts) (all []warning.Wa
 	}
 	switch {
 	case facts.isBlocked():
-		all = append(all, warning.Hint("the switch waits for %s", facts.blocker(app)))
+		all = append(all, warning.Hint("the database cutover is waiting for %s", facts.blocker(app)))
 	case facts.hasForeignPods():
 		subject, remedy := facts.describeForeignPods(app)
 		all = append(all, warning.Data(
@@ -208,7 +213,8 @@ func (facts *Facts) isBlocked() bool {
 // "waiting for".
 func (facts *Facts) blocker(app *v1alpha1.Application) string {
 	subject, remedy := facts.describeForeignPods(app)
-	return fmt.Sprintf("%s to end, which has the database of Secret %s. Nothing is stopped until then. To switch now: %s",
+	return fmt.Sprintf("%s to finish, because it still uses the old database (Secret %s). The Application's pods "+
+		"keep running until then. To start the cutover now: %s",
 		subject, facts.move.from, remedy)
 }
 

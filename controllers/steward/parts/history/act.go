@@ -29,7 +29,8 @@ const maxRecordBytes = 1 << 20
 // ErrResultUnrecorded means that the result of an earlier revision's migration could not be written to its
 // ControllerRevision. The reconcile must stop before it changes any child, because the migration Job is the only other
 // place that has the result.
-var ErrResultUnrecorded = errors.New("record the result of an earlier migration, or delete its Job to go on without it")
+var ErrResultUnrecorded = errors.New("cannot record the result of an earlier migration (delete its Job to continue " +
+	"without the result)")
 
 // Write creates or updates the ControllerRevisions for records. Call it before any other child is changed.
 //
@@ -52,7 +53,7 @@ func Write(
 		case err != nil && records[i].Overtaken && !apierrors.IsForbidden(err):
 			errs = errors.Join(errs, fmt.Errorf("%w: %w", ErrResultUnrecorded, err))
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err), apierrors.IsRequestEntityTooLargeError(err):
-			warnNotRecorded(snap, "the API server refuses it: "+status.Shorten(err.Error()))
+			warnNotRecorded(snap, "the API server rejected it: "+status.Shorten(err.Error()))
 		case err != nil:
 			errs = errors.Join(errs, err)
 		}
@@ -78,7 +79,7 @@ func createRecord(
 	case err != nil:
 		return fmt.Errorf("encode revision %d: %w", record.Number, err)
 	case len(data) > maxRecordBytes:
-		warnNotRecorded(snap, "its processes take more than 1 MiB: move large values from env into files")
+		warnNotRecorded(snap, "its process definitions are larger than 1 MiB. Move large values from env into files")
 		return nil
 	case !isNew(app, snap):
 		// Check that the cached Application is current. An outdated spec would be recorded as a new revision.
@@ -97,7 +98,8 @@ func createRecord(
 	}
 	other, readErr := reader.Get(ctx, app, ref, reader.API)
 	if other != nil && (!live.IsChild(app, other) || revision.KeyOf(other.GetAnnotations()).Number != record.Number) {
-		warnNotRecorded(snap, fmt.Sprintf("%s exists and is not ours: delete it", ref))
+		warnNotRecorded(snap, fmt.Sprintf("%s already exists and was not created for this revision. Delete that object",
+			ref))
 		return nil
 	}
 	return cmp.Or(readErr, err)

@@ -16,7 +16,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/rollout"
 )
 
-const missingPermissions = "the operator has no rights for ControllerRevisions: ask the platform team to update its role"
+const missingPermissions = "the operator lacks permissions for ControllerRevisions. Ask the platform team to update " +
+	"the operator's role"
 
 // Read adds the Application's cached ControllerRevisions to the snapshot. It finds them by label, because a
 // ControllerRevision that was restored from a backup has no owner reference.
@@ -113,5 +114,5 @@ func isNew(app *v1alpha1.Application, snap *live.Snapshot) bool {
 // warnNotRecorded sets a warning that the current revision is not stored, so that a rollback cannot return to it. The
 // warning does not block rollouts.
 func warnNotRecorded(snap *live.Snapshot, why string) {
-	snap.Revisions.Warning = "this revision is not recorded, and no rollback can return to it, because " + why
+	snap.Revisions.Warning = "a later rollback cannot return to this revision. The revision is not recorded because " + why
 }

@@ -161,7 +161,8 @@ func judgePods(attempt *live.Migration, jobPods []corev1.Pod, now time.Time) {
 		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing, "its Job is suspended")
 	case job.Status.Active == 0 && job.Status.StartTime != nil && now.Sub(job.Status.StartTime.Time) > live.PodTimeout:
 		attempt.Stuck = status.Waiting("", v1alpha1.ReasonProgressing,
-			"it has no pod, perhaps because a quota or a policy rejects it: see kubectl -n %s describe job %s",
+			"its Job has no pod, possibly because a quota or an admission policy rejects the pod. For details, run "+
+				"kubectl -n %s describe job %s",
 			job.Namespace, job.Name)
 	}
 }

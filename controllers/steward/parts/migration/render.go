@@ -65,22 +65,23 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		job.After = nil
 		job.SkipApply = nil
 	case attempt.Leftover != "":
-		job.SkipApply = spec.Progressing("pod %s of the previous migration to end", attempt.Leftover)
+		job.SkipApply = spec.Progressing("pod %s of the previous migration to terminate", attempt.Leftover)
 		job.SkipApply.After = recheckInterval
 	case attempt.Running():
-		job.SkipApply = spec.Progressing("the previous migration to end: see kubectl -n %s logs job/%s", app.Namespace, p.Name)
+		job.SkipApply = spec.Progressing("the previous migration to finish. Check its logs with kubectl -n %s logs job/%s",
+			app.Namespace, p.Name)
 		job.SkipApply.After = recheckInterval
 	case app.Spec.Suspended:
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
 	case rollout.HasRecordedFailure(snap, id) && !rollout.AsksForAttempt(app, snap):
-		job.SkipApply = failureProblem(app, snap, choice, "has failed, and its Job is gone")
+		job.SkipApply = failureProblem(app, snap, choice, "has failed, and its Job no longer exists")
 		if obstacle := guard.CannotStart(app, snap, spec.WorkloadOf(app)); obstacle != nil && obstacle.Stalled {
 			// Report this problem instead, because a retry cannot work until it is fixed.
 			job.SkipApply = obstacle
 		}
 	// A Deployment of another owner has the workload's name, and its pods may use the same database.
 	case snap.Foreign.Has(kinds.Deployment.Named(app.Name)):
-		job.SkipApply = spec.Progressing("the name conflict of %s to end", kinds.Deployment.Named(app.Name))
+		job.SkipApply = spec.Progressing("the name conflict of %s to be resolved", kinds.Deployment.Named(app.Name))
 	// Also wait until the workload could start. Before that, the revision has no ControllerRevision in which to store
 	// the migration's result.
 	default:
@@ -155,7 +156,7 @@ func awaitProviders(app *v1alpha1.Application, snap *live.Snapshot) *status.Erro
 		for _, service := range spec.DataServices(provider) {
 			isUsed := service.Managed && spec.MigrationSecrets(app).Has(service.Secret)
 			if isUsed && !spec.IsObservedReady(provider, service.Condition) {
-				return spec.Progressing("the %s of Application %s to be ready: see its condition %s",
+				return spec.Progressing("the %s of Application %s to be ready. See the %s condition of that Application",
 					service.Block, provider.Name, service.Condition)
 			}
 		}

@@ -79,9 +79,9 @@ func TestWhenAMigrationStarts(t *testing.T) {
 		{nil, ""},
 		{[]event{edit("suspended: true")}, "the migration starts when the Application is resumed"},
 		{[]event{starts, edit("suspended: true")}, ""},
-		{[]event{starts, newImage}, "waiting for the previous migration to end: see kubectl -n prod logs job/shop-migration"},
-		{[]event{orphanedPod}, "waiting for pod old of the previous migration to end"},
-		{[]event{nameIsTaken}, "waiting for the name conflict of Deployment shop to end"},
+		{[]event{starts, newImage}, "waiting for the previous migration to finish. Check its logs with kubectl -n prod logs job/shop-migration"},
+		{[]event{orphanedPod}, "waiting for pod old of the previous migration to terminate"},
+		{[]event{nameIsTaken}, "waiting for the name conflict of Deployment shop to be resolved"},
 	} {
 		f := after(t, c.events...)
 		f.Expect(skipMessage(f)).To(Equal(c.want))
@@ -103,7 +103,8 @@ func TestMigrationWaitsForASharedDatabase(t *testing.T) {
 	other := stewardtest.New(t, "database: {}").App
 	other.Name = "other"
 	f.Snap.Providers = []*v1alpha1.Application{other}
-	f.Expect(skipMessage(f)).To(Equal("waiting for the database of Application other to be ready: see its condition DatabaseReady"))
+	f.Expect(skipMessage(f)).To(Equal(
+		"waiting for the database of Application other to be ready. See the DatabaseReady condition of that Application"))
 
 	other.Status.Conditions = []metav1.Condition{
 		{Type: v1alpha1.ConditionDatabaseReady, Status: metav1.ConditionTrue, ObservedGeneration: 1},

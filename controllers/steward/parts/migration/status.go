@@ -43,7 +43,7 @@ func Status(
 		return "the migration for " + app.Spec.Workload.Image + " succeeded for an earlier revision", nil
 	case app.Spec.Suspended:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended,
-			"the migration has not succeeded, which matters when the Application is resumed")
+			"the migration has not succeeded. The new version cannot start without it when the Application is resumed")
 	case choice.RollbackTo != 0:
 		return "", choice.RollbackProblem(app)
 	case attempt.Stuck != nil:
@@ -51,7 +51,8 @@ func Status(
 		if err != nil {
 			return "", err
 		}
-		problem := status.Waiting("", attempt.Stuck.Reason, "the migration does not start: %s. %s", attempt.Stuck.Message, advice)
+		problem := status.Waiting("", attempt.Stuck.Reason, "the migration cannot start: %s. %s",
+			attempt.Stuck.Message, advice)
 		return "", status.RetryAfter(problem, status.PollInterval)
 	}
 	why, err := whyFailed(ctx, reader, app, snap)
@@ -64,9 +65,11 @@ func Status(
 // revertWarning returns the warning that the spec was reverted to an older image, and that the release continues
 // although the migration of that image failed.
 func revertWarning(app *v1alpha1.Application, snap *live.Snapshot) warning.Warning {
-	text := "the revert goes ahead although its migration has exited with an error, so the schema may not fit this version"
+	text := "the older image is rolled out although its migration exited with an error, so the schema may not match " +
+		"this version"
 	if snap.Migration.Tolerated {
-		text += fmt.Sprintf(": see kubectl -n %s logs job/%s", app.Namespace, spec.MigrationJob(app).Name)
+		text += fmt.Sprintf(". Check the migration's logs with kubectl -n %s logs job/%s",
+			app.Namespace, spec.MigrationJob(app).Name)
 	}
 	return warning.Hint("%s. %s", text, howToRepeat(app))
 }
@@ -78,12 +81,15 @@ func howToRepeat(app *v1alpha1.Application) string {
 	switch {
 	// "kubectl terdut run" uses the workload's settings, so it cannot reproduce a migration that has its own.
 	case own.Image != "", len(own.Env) > 0, len(own.Sidecars) > 0:
-		return "To repeat it with its own image, env and sidecars, change spec.migration.timeout"
+		return "To repeat the migration with its own image, env and sidecars, change spec.migration.timeout to any " +
+			"other value"
 	case len(own.Command) > 0:
-		return fmt.Sprintf("To repeat it, fill in its command and args: kubectl terdut run -n %s %s -- COMMAND",
+		return fmt.Sprintf("To repeat the migration, replace COMMAND with its command and args in kubectl terdut run "+
+			"-n %s %s -- COMMAND",
 			app.Namespace, app.Name)
 	}
-	return fmt.Sprintf("To repeat it, fill in its args: kubectl terdut run -n %s %s --keep-entrypoint -- ARGS",
+	return fmt.Sprintf("To repeat the migration, replace ARGS with its args in kubectl terdut run -n %s %s "+
+		"--keep-entrypoint -- ARGS",
 		app.Namespace, app.Name)
 }
 
@@ -95,8 +101,9 @@ func stuckAdvice(ctx context.Context, reader *live.Reader, app *v1alpha1.Applica
 	members, err := live.ListPods(ctx, app, reader.API, map[string]string{v1alpha1.LabelVolume: spec.Volume(app).Name})
 	for i := range members {
 		if pod := &members[i]; pod.Spec.NodeName != "" && !pods.HasEnded(pod) {
-			return fmt.Sprintf("It must run on node %s, which has the volume, so more nodes do not help: "+
-				"if that node is full, lower the requests in spec.migration.resources", pod.Spec.NodeName), nil
+			return fmt.Sprintf("The migration must run on node %s, where the volume is attached, so adding nodes "+
+				"does not help. If that node is full, lower the requests in spec.migration.resources",
+				pod.Spec.NodeName), nil
 		}
 	}
 	return HowToRetry(app), err
@@ -119,13 +126,14 @@ func runningProblem(app *v1alpha1.Application, snap *live.Snapshot) error {
 	switch attempt := snap.Migration; {
 	case attempt.NodeLost != nil:
 		problem = status.Waiting("", attempt.NodeLost.Reason,
-			"the migration may still run on its node: %s", attempt.NodeLost.Message)
+			"the migration may still be running: %s", attempt.NodeLost.Message)
 	case attempt.Leftover != "":
 		problem = status.Waiting("", v1alpha1.ReasonProgressing,
-			"waiting for pod %s of the deleted migration to end", attempt.Leftover)
+			"waiting for pod %s of the deleted migration Job to terminate", attempt.Leftover)
 	case attempt.Hangs != "":
-		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed, "the migration was stopped, but its pod does not terminate: "+
-			"see kubectl -n %s describe pod %s, and ask the platform team about its node", app.Namespace, attempt.Hangs)
+		problem = status.Stalled("", v1alpha1.ReasonMigrationFailed,
+			"the migration was stopped, but its pod does not terminate. Inspect the pod with kubectl -n %s describe "+
+				"pod %s, and ask the platform team to check its node", app.Namespace, attempt.Hangs)
 	default:
 		problem = status.Waiting("", v1alpha1.ReasonMigrationInProgress,
 			"the migration is running: see kubectl -n %s logs job/%s",
@@ -142,11 +150,12 @@ func whyFailed(ctx context.Context, reader *live.Reader, app *v1alpha1.Applicati
 	}
 	if hasTimedOut(&attempt) {
 		timeout := time.Duration(ptr.Deref(attempt.Job.Spec.ActiveDeadlineSeconds, 0)) * time.Second
-		return fmt.Sprintf("was stopped after %s: raise spec.migration.timeout, or find what blocks it", timeout), nil
+		return fmt.Sprintf("timed out after %s. Raise spec.migration.timeout, or find out what blocks the migration",
+			timeout), nil
 	}
 	jobPods, err := listPods(ctx, reader, app, attempt.Job)
 	if len(jobPods) == 0 {
-		return "has failed, and its pod is gone", err
+		return "has failed, and its pod no longer exists", err
 	}
 	last := slices.MaxFunc(jobPods, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
 	return pods.Failure(&last), nil

@@ -74,8 +74,9 @@ func completeRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob
 	switch err := apply.PatchStatusFrom(ctx, w.Client, cronJob, recorded); {
 	case apierrors.IsForbidden(err):
 		w.Warning(v1alpha1.EventSpecWarning,
-			"the run of CronJob %s has succeeded beside an injected container, but will count as failed, "+
-				"because the operator may not patch cronjobs/status: ask the platform team to update its role", cronJob.Name)
+			"the run of CronJob %s succeeded, but an injected container keeps its pod running. The run will count as "+
+				"failed because the operator lacks permission to patch cronjobs/status. Ask the platform team to "+
+				"update the operator's role", cronJob.Name)
 		return nil
 	case client.IgnoreNotFound(err) != nil:
 		return fmt.Errorf("record the success of CronJob %s: %w", cronJob.Name, err)
@@ -100,7 +101,8 @@ func replaceRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob,
 		return err
 	}
 	change := apply.Change{
-		Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it never started, and its CronJob has changed",
+		Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "the Job never started, and its CronJob has " +
+			"changed since it was created",
 	}
 	change.Tell(w)
 	return nil
@@ -112,7 +114,7 @@ func failRun(ctx context.Context, w *status.Writer, job *batchv1.Job) error {
 	expired := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"activeDeadlineSeconds":1}}`))
 	//nolint:forbidigo // only the name of the Job is known, so there is no version to lock
 	if err := w.Client.Patch(ctx, job, expired); client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("end Job %s: %w", job.Name, err)
+		return fmt.Errorf("stop Job %s: %w", job.Name, err)
 	}
 	return nil
 }

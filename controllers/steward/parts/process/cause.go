@@ -61,7 +61,7 @@ func restartCause(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process
 	}
 	before := deployment.Spec.Template.Annotations
 	if current := defaults.Of(before); current != defaults.Of(template.Annotations) && defaults.NewerRequested(app, current) {
-		return "restart for newer defaults"
+		return "restart to apply newer defaults"
 	}
 	if before[v1alpha1.AnnotationSecretsHash] == template.Annotations[v1alpha1.AnnotationSecretsHash] {
 		return ""
@@ -72,5 +72,5 @@ func restartCause(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process
 			sources.Insert(ref.String())
 		}
 	}
-	return "restart for a changed value in " + strings.Join(sets.List(sources), " or ")
+	return "restart because a value changed in " + strings.Join(sets.List(sources), " or ")
 }

@@ -99,7 +99,7 @@ func waitForLastPod(existing live.Pods, p spec.Process) *status.Error {
 	if existing.Draining == "" || (existing.Deployment != nil && !existing.IsScaledToZero()) {
 		return nil
 	}
-	problem := spec.Progressing("pod %s to end, before %s starts another", existing.Draining, p.Ref)
+	problem := spec.Progressing("pod %s to terminate before %s starts a new pod", existing.Draining, p.Ref)
 	problem.After = status.PollInterval
 	return problem
 }

@@ -44,12 +44,12 @@ func editWarnings(app *v1alpha1.Application, existing live.Pods, p spec.Process,
 	added := apply.AddedWithKubectl(c.Object, existing.Object(), undoMark)
 	if p.Earlier != nil && len(p.Earlier.KeptEdits) > 0 {
 		added = slices.DeleteFunc(added, func(field string) bool { return slices.Contains(p.Earlier.KeptEdits, field) })
-		all = append(all, warning.Hint("%s has edits from before the operator's upgrade: %s. "+
-			"The next release corrects them, and so does kubectl terdut rollback -n %s application/%s",
+		all = append(all, warning.Hint("%s contains manual edits that were made before the operator was upgraded: "+
+			"%s. To revert them, deploy a new release or run kubectl terdut rollback -n %s application/%s",
 			p.Ref, listFields(p.Earlier.KeptEdits), app.Namespace, app.Name))
 	}
 	if len(added) > 0 {
-		all = append(all, warning.Hint("%s %s: %s. Put that into the manifest, or remove it with %s",
+		all = append(all, warning.Hint("%s %s: %s. Add these fields to the manifest, or remove them with %s",
 			p.Ref, phrase.AddedWithKubectl, listFields(added), editCommand(app, p.Ref)))
 	}
 	return all
@@ -57,7 +57,7 @@ func editWarnings(app *v1alpha1.Application, existing live.Pods, p spec.Process,
 
 // PausedNotice returns a message that explains that a Deployment is paused and how to resume it.
 func PausedNotice(d *appsv1.Deployment) string {
-	return fmt.Sprintf("Deployment %s %s: run kubectl -n %s rollout resume deployment/%s",
+	return fmt.Sprintf("Deployment %s %s. To resume the rollout, run kubectl -n %s rollout resume deployment/%s",
 		d.Name, phrase.DeploymentPaused, d.Namespace, d.Name)
 }
 
@@ -69,9 +69,10 @@ func UncorrectedWarnings(ref kinds.Ref, drift []string, isBlocked bool) []warnin
 	if len(drift) == 0 {
 		return nil
 	}
-	next := "It was edited again and again, so it is corrected once per resync: stop what edits it"
+	next := "The object is being edited repeatedly, so the operator corrects it only once per resync interval. Stop " +
+		"the user or controller that edits it"
 	if isBlocked {
-		next = "They are corrected as soon as it can be updated"
+		next = "The operator corrects these fields as soon as it can update the object"
 	}
 	return []warning.Warning{warning.Hint("%s %s: %s. %s", ref, phrase.EditsNotCorrected, listFields(drift), next)}
 }

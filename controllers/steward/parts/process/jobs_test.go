@@ -34,5 +34,6 @@ func TestSuspendedJobThatHasFailed(t *testing.T) {
 	f.Expect(process.JobsStatus(f.App, f.Snap, rep)).Error().To(MatchError(ContainSubstring("the last run of CronJob shop-b")))
 
 	hasFailed("shop-a", "suspend: false")
-	f.Expect(process.JobsStatus(f.App, f.Snap, rep)).Error().To(MatchError(ContainSubstring("keeps resuming CronJob shop-a")))
+	f.Expect(process.JobsStatus(f.App, f.Snap, rep)).Error().To(MatchError(ContainSubstring(
+		"CronJob shop-a should be suspended, but a user or another controller keeps resuming it")))
 }

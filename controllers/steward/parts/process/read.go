@@ -136,7 +136,8 @@ func readActiveRun(
 	hasNoPod := len(pods) == 0 && job.Status.Active+job.Status.Failed+job.Status.Succeeded == 0
 	if started := job.Status.StartTime; started != nil && hasNoPod && now.Sub(started.Time) > live.PodTimeout {
 		run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted,
-			"the run of CronJob %s has no pod, perhaps because a quota or a policy rejects it: see kubectl -n %s describe job %s",
+			"the run of CronJob %s has no pod, possibly because a quota or an admission policy rejects the pod. For "+
+				"details, run kubectl -n %s describe job %s",
 			cronJob.Name, cronJob.Namespace, job.Name)
 	}
 	run.Outdated = run.Problem != nil && job.UID == active.UID && hasEarlierTemplate(job, cronJob)
@@ -157,7 +158,7 @@ func judgeRun(cronJob *batchv1.CronJob, pods []corev1.Pod, now time.Time) live.R
 	i := slices.IndexFunc(pods, live.ContainerStarted)
 	if i < 0 {
 		if problem := live.WhyNotStarted(pods, now); problem != nil {
-			run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted, "the run of CronJob %s does not start: %s",
+			run.Problem = status.Waiting("", v1alpha1.ReasonJobNotStarted, "the run of CronJob %s cannot start: %s",
 				cronJob.Name, problem.Message)
 		}
 		return run

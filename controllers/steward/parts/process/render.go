@@ -162,7 +162,8 @@ func heldChild(
 func checkEarlierUses(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, p spec.Process) *status.Error {
 	problem := guard.CheckUses(app, snap, p.Earlier.Uses)
 	if problem != nil && (p.Workload == nil || guard.CheckUses(app, snap, p.Uses()) == nil) {
-		problem.Message += fmt.Sprintf(". That is needed by revision %d, which still runs", choice.Run.Number)
+		problem.Message += fmt.Sprintf(". This requirement comes from revision %d, which is still running",
+			choice.Run.Number)
 	}
 	return problem
 }

@@ -23,7 +23,8 @@ func ReplacementNotes(app *v1alpha1.Application) (notes []warning.Warning) {
 func credentialNotes(app *v1alpha1.Application, p spec.Process) (notes []warning.Warning) {
 	for _, r := range replacements(app, p) {
 		if !r.isFixedURL() {
-			notes = append(notes, warning.Hint("spec.%s.env[%s] is used instead of the value from spec.%s: unless you want that, %s",
+			notes = append(notes, warning.Hint("spec.%s.env[%s] overrides the value from spec.%s. If this is not "+
+				"intended, %s",
 				p.Field, r.Name, r.service.Block, howToRestore(p, r.Name)))
 		}
 	}
@@ -38,8 +39,8 @@ func generatedKeyNotes(app *v1alpha1.Application, p spec.Process) (notes []warni
 		}
 		e := p.Workload.Env[i]
 		if !isInherited(app, p, e) && !comesFrom(e, spec.KeySecret(app, key).Name, []string{key.Name}) {
-			notes = append(notes, warning.Hint("spec.%s.env[%s] is used instead of the key from spec.workload.generate: "+
-				"unless you want that, %s", p.Field, key.Name, howToRestore(p, key.Name)))
+			notes = append(notes, warning.Hint("spec.%s.env[%s] overrides the key from spec.workload.generate. If "+
+				"this is not intended, %s", p.Field, key.Name, howToRestore(p, key.Name)))
 		}
 	}
 	return notes

@@ -208,10 +208,11 @@ func scalingWarnings(app *v1alpha1.Application, snap *live.Snapshot, choice *rol
 		return nil
 	case p.IsWorkload():
 		return []warning.Warning{warning.Hint(
-			"the Deployment was scaled to 0, which is undone: set spec.suspended to stop the pods")}
+			"the Deployment was scaled to 0, but the operator scales it up again. To stop the pods, set spec.suspended")}
 	}
 	return []warning.Warning{warning.Hint(
-		"Deployment %s was scaled to 0, which is undone: to stop its pods, replace spec.%s by replicas: 0",
+		"Deployment %s was scaled to 0, but the operator scales it up again. To stop its pods, replace spec.%s with "+
+			"replicas: 0",
 		p.Name, scalingField(p))}
 }
 
@@ -239,10 +240,11 @@ func missingMetricsWarnings(app *v1alpha1.Application, snap *live.Snapshot, p sp
 	if fault == nil || !isWanted || untilMetricsWarning(fault, snap.Now) > 0 {
 		return nil
 	}
-	text := fmt.Sprintf("the autoscaler of %s cannot measure its load (%s), and so adds no pods: see kubectl -n %s describe hpa %s",
+	text := fmt.Sprintf("the autoscaler of %s cannot measure the load (%s), so it does not add pods. For details, "+
+		"run kubectl -n %s describe hpa %s",
 		p.Ref, fault.Reason, app.Namespace, cmp.Or(existing.Autoscaler, p.Name))
 	if existing.Autoscaler == "" {
-		text += ". It needs metrics-server, and requests in every container, including injected ones"
+		text += ". The autoscaler needs metrics-server, and resource requests in every container, including injected ones"
 	}
 	return []warning.Warning{warning.Hint("%s", text)}
 }
@@ -265,8 +267,8 @@ func SinglePodWarning(app *v1alpha1.Application, p spec.Process, target *revisio
 	if most <= 1 {
 		return ""
 	}
-	return fmt.Sprintf("%s is limited to 1 pod instead of %d, because it ran alone in revision %d: "+
-		"for more pods, put that version into the manifest", p.Ref, most, target.Number)
+	return fmt.Sprintf("%s is limited to 1 pod instead of %d because it ran as a single pod in revision %d. To run "+
+		"more pods, change the manifest to that version", p.Ref, most, target.Number)
 }
 
 // kedaWarnings returns a warning if a Deployment was scaled externally and the operator lacks permission to list
@@ -275,8 +277,9 @@ func kedaWarnings(existing live.Pods) []warning.Warning {
 	if !existing.ScaledObjectsHidden {
 		return nil
 	}
-	return []warning.Warning{warning.Hint("the scaling of Deployment %s is undone even if KEDA has paused it, "+
-		"because the operator may not list scaledobjects: ask the platform team to update its role", existing.Deployment.Name)}
+	return []warning.Warning{warning.Hint("the operator reverts external scaling of Deployment %s, even by a paused "+
+		"KEDA ScaledObject, because it lacks permission to list scaledobjects. Ask the platform team to update the "+
+		"operator's role", existing.Deployment.Name)}
 }
 
 // scalingField returns the path of a process's scaling field, relative to the spec.

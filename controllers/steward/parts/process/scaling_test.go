@@ -19,7 +19,7 @@ func TestAutoscalerThatCannotMeasure(t *testing.T) {
 		age                      time.Duration
 		want                     string
 	}{
-		"ours":         {scaling, "", "FailedGetResourceMetric", time.Hour, "describe hpa shop. It needs metrics-server"},
+		"ours":         {scaling, "", "FailedGetResourceMetric", time.Hour, "describe hpa shop. The autoscaler needs metrics-server"},
 		"another":      {"", "keda-hpa-shop", "FailedGetExternalMetric", time.Hour, "describe hpa keda-hpa-shop"},
 		"at its start": {scaling, "", "FailedGetResourceMetric", time.Minute, ""},
 		"at zero pods": {"", "keda-hpa-shop", "ScalingDisabled", time.Hour, ""},

@@ -48,19 +48,19 @@ func TestSourcesOfSidecarsAreUses(t *testing.T) {
 
 func TestInvalidSidecarsBlockTheirProcess(t *testing.T) {
 	for _, c := range []struct{ spec, want string }{
-		{"workload: {sidecars: [{name: shop, image: a}]}", "spec.workload.sidecars[shop]: the operator gives this name"},
-		{"workload: {sidecars: [{name: wait, image: a}]}", "spec.workload.sidecars[wait]: the operator gives this name"},
+		{"workload: {sidecars: [{name: shop, image: a}]}", "spec.workload.sidecars[shop] has a name that the operator uses"},
+		{"workload: {sidecars: [{name: wait, image: a}]}", "spec.workload.sidecars[wait] has a name that the operator uses"},
 		{
 			"workload: {sidecars: [{name: a, image: 'a:1:2'}]}",
 			"spec.workload.sidecars[a].image is not an image reference",
 		},
 		{
 			withSidecar("ports: [{name: http, containerPort: 81}]"),
-			"sidecars[proxy].ports[http] has the name or number of another port",
+			"sidecars[proxy].ports[http] has the same name or number as another port",
 		},
 		{
 			withSidecar("ports: [{name: web, containerPort: 80}]"),
-			"sidecars[proxy].ports[web] has the name or number of another port",
+			"sidecars[proxy].ports[web] has the same name or number as another port",
 		},
 		{withSidecar("files: {/a: b}, secretFiles: {/a/: b}"), "spec.workload.sidecars[proxy] mounts /a twice"},
 		{

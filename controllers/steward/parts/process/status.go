@@ -50,7 +50,8 @@ func WorkersStatus(
 		states = append(states, ref.Name+": "+message)
 	}
 	if len(states) > 0 && app.Spec.Suspended {
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the workers have no pods")
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "the workers are stopped because the Application is "+
+			"suspended")
 	}
 	return strings.Join(states, "; "), nil
 }
@@ -85,7 +86,8 @@ func JobsStatus(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Repo
 	case len(scheduled)+len(suspended) == 0:
 		return "", nil
 	case app.Spec.Suspended:
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "no job is started")
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "scheduled jobs do not run while the Application is "+
+			"suspended")
 	case len(scheduled) == 0:
 		return "", status.Waiting("", v1alpha1.ReasonSuspended, "suspended: %s", strings.Join(suspended, ", "))
 	case len(suspended) == 0:
@@ -102,7 +104,8 @@ func suspensionProblem(cronJob *batchv1.CronJob, stop child.Stop) *status.Error 
 	}
 	switch {
 	case stop != "" && !live.IsStopped(cronJob):
-		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "somebody keeps resuming CronJob %s", cronJob.Name)
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
+			"CronJob %s should be suspended, but a user or another controller keeps resuming it", cronJob.Name)
 	case stop.EndsPods() && len(cronJob.Status.Active) > 0:
 		return status.Waiting("", v1alpha1.ReasonProgressing, "the run of CronJob %s is being stopped", cronJob.Name)
 	}

@@ -142,10 +142,12 @@ func placementWarnings(app *v1alpha1.Application, p spec.Process) (warnings []wa
 	switch {
 	case p.IsWorkload() && app.Spec.Tier == v1alpha1.TierCritical && p.Workload.Replicas == nil:
 		warnings = append(warnings,
-			warning.Hint("spec.volume leaves tier critical with one pod, which is down while it is replaced or its node is: "+
-				advice+". To accept that, set spec.workload.replicas to 1"))
+			warning.Hint("because of spec.volume, the workload runs only one pod although its tier is critical. The "+
+				"service is down while that pod is replaced or its node is down. To avoid this, "+
+				advice+". To accept the downtime, set spec.workload.replicas to 1"))
 	case p.Kind == kinds.Deployment && !p.IsWorkload() && most > fewPods:
-		warnings = append(warnings, warning.Hint("all of the up to %d pods of spec.%s must fit on the node of spec.volume: %s",
+		warnings = append(warnings, warning.Hint("up to %d pods of spec.%s must fit on one node, because spec.volume "+
+			"can be attached to only one node. To spread the pods, %s",
 			most, p.Field, advice))
 	}
 	if !maps.Equal(p.Workload.NodeSelector, app.Spec.Workload.NodeSelector) {

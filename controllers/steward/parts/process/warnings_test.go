@@ -62,16 +62,16 @@ func TestTraps(t *testing.T) {
 			"spec.workload.healthCheck.command refers to $(REDIS_HOST)",
 		},
 
-		{"tier: critical\nworkload: {}" + volume, "spec.volume leaves tier critical with one pod"},
+		{"tier: critical\nworkload: {}" + volume, "because of spec.volume, the workload runs only one pod"},
 		{"tier: critical\nworkload: {}\nworkers: [{name: a, replicas: 20}]" + shared, ""},
 		{"tier: critical\nworkload: {replicas: 1}" + volume, ""},
 		{
 			"workload: {}\nworkers: [{name: a, replicas: 20}]" + volume,
-			"all of the up to 20 pods of spec.workers[a] must fit",
+			"up to 20 pods of spec.workers[a] must fit",
 		},
 		{
 			"workload: {}\nworkers: [{name: a, scaling: {maxReplicas: 8}}]" + volume,
-			"all of the up to 8 pods of spec.workers[a] must fit",
+			"up to 8 pods of spec.workers[a] must fit",
 		},
 		{
 			"workload: {}\nworkers: [{name: a, nodeSelector: {gpu: a}}]" + volume,
