@@ -319,8 +319,8 @@ func NewManager(cfg *rest.Config, options ctrl.Options) (ctrl.Manager, error) {
 // ManagerOptions returns the manager options that [Register] requires. The caller still has to configure bind addresses
 // and leader election. If no namespaces are given, all namespaces are watched.
 //
-// For the built-in kinds that the operator applies, the cache only contains objects with the operator's label. A
-// controller must therefore read from the API server before it concludes that an object does not exist.
+// For most built-in kinds that the operator applies, the cache only contains objects with the operator's label. A
+// controller must therefore read from the API server before it concludes that an object does not exist. Namespaces,
 // HorizontalPodAutoscalers and the custom resources of third-party operators are cached regardless of their labels.
 //
 // The objects that the operator creates keep their managedFields in the cache, because drift detection uses them.

@@ -55,12 +55,12 @@ func (c *NamespaceCheck) Split(ctx context.Context) (readable, unreadable []stri
 	return readable, unreadable, nil
 }
 
-// AwaitChange checks the namespaces periodically, and returns an error when the list of unreadable namespaces differs
-// from skipped. The operator must then restart to rebuild its caches. AwaitChange returns nil when the context is
-// canceled.
+// AwaitChange checks the namespaces periodically. The skipped parameter lists the namespaces that were unreadable at
+// startup. AwaitChange returns an error when the list of unreadable namespaces changes, and the operator must then
+// restart to rebuild its caches. It returns nil when the context is canceled.
 //
-// A restart is also needed when a namespace becomes unreadable. Some caches only start later, for example when a
-// replica becomes the leader, and they would never sync.
+// A restart is needed even if the only change is that a watched namespace has become unreadable. Some caches only start
+// later, for example when a replica becomes the leader, and they would never sync.
 func (c *NamespaceCheck) AwaitChange(ctx context.Context, skipped []string) error {
 	for {
 		select {

@@ -52,9 +52,9 @@ func trimRevision(o any) (any, error) {
 // labelSets contains the label maps of recently cached objects, keyed by a hash of the labels.
 var labelSets = lru.New(4096)
 
-// intern returns a shared map with the same labels as set. This saves memory, because the objects that the operator
-// creates for one custom resource usually have identical labels. Sharing is safe because cached objects are never
-// modified.
+// intern returns a shared map that is equal to the given label map. This saves memory, because the objects that the
+// operator creates for one custom resource usually have identical labels. Sharing is safe because cached objects are
+// never modified.
 func intern(set map[string]string) map[string]string {
 	key := sha256.Sum256([]byte(labels.Set(set).String()))
 	if known, found := labelSets.Get(key); found {

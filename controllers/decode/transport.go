@@ -29,10 +29,10 @@ const typedAccept = runtime.ContentTypeJSON + ", */*"
 var resourcePath = regexp.MustCompile(`/apis/([^/]+)/([^/]+)/(?:namespaces/[^/]+/)?([^/]+)(?:/([^/]+))?(?:/status)?$`)
 
 // Config returns a copy of a REST configuration whose typed clients and caches tolerate undecodable values in the
-// scheme's custom resources. Each object from which fields are omitted is logged. Responses to unstructured clients are
-// not modified.
+// scheme's custom resources. Such values are omitted, and each affected object is logged. Responses to unstructured
+// clients are not modified.
 //
-// The repair is done on the HTTP responses, because controller-runtime does not support a custom decoder. An
+// The values are removed from the HTTP responses, because controller-runtime does not support a custom decoder. An
 // UnmarshalJSON method on the API types would also work, but every program that imports those types would then receive
 // incomplete objects.
 func Config(config *rest.Config, scheme *runtime.Scheme, log logr.Logger) *rest.Config {

@@ -65,8 +65,8 @@ type Change struct {
 	// Mistake is the error message for a value in the spec that the operator rejects as invalid. It is empty if there
 	// is no such value.
 	Mistake string `json:"-"`
-	// Object is the child as the operator would render it after the change. It is nil if the child is no longer
-	// rendered.
+	// Object is the child as the operator would render it after the change. It is nil if the child is not rendered, for
+	// example because it is deleted.
 	Object *unstructured.Unstructured `json:"-"`
 }
 

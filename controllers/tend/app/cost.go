@@ -79,7 +79,7 @@ func (r *CostReconciler) update(ctx context.Context, app *v1alpha1.App, class *v
 		costs, err := r.readDay(ctx, class.Spec.Cost.URL, day, now)
 		ledger.Record(day, costs, err)
 		if err != nil && ledger.Unknown != nil {
-			// OpenCost failed to return today's costs, so do not query it for earlier days.
+			// The query failed and today's cost is unknown. Assume that OpenCost is down, and skip the earlier days.
 			break
 		}
 	}

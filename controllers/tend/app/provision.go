@@ -17,9 +17,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// provision applies the quotas, network policies, data ConfigMap and pull Secret of the sandbox. It only grants access
-// to Argo CD and the owner if all of those were applied successfully and blocked is false. The caller sets blocked if
-// an earlier step failed. Former owners are removed and unused objects are deleted regardless of such failures.
+// provision applies the quotas, network policies, data ConfigMap and pull Secret of the sandbox. The blocked parameter
+// is true if an earlier step of the reconcile failed. Argo CD and the owner are only granted access if neither an
+// earlier step nor one of these objects failed. Former owners are removed and unused objects are deleted regardless of
+// such failures.
 func (r *Reconciler) provision(ctx context.Context, w *status.Writer, box sandbox.Sandbox, blocked bool) (found status.Findings) {
 	// A limit that is too high does not block access, because the AppClass's limit is used instead.
 	found.Add(sandbox.CheckCaps(box.App, box.Class))

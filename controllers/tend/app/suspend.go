@@ -212,8 +212,8 @@ func (r *Reconciler) patchWorkload(ctx context.Context, w *sandbox.Workload, bef
 			return err
 		}
 	}
-	// Do not give up fields of an object that a controller owns. The steward module patches an Application's objects
-	// under the same field manager, and those fields must remain owned.
+	// Only give up fields of the objects that a suspension can stop. The other objects include the Deployments of an
+	// Application, which the steward module patches under the same field manager. Their fields must remain owned.
 	if !w.CanStop(after) {
 		return nil
 	}

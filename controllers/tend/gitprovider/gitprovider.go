@@ -21,7 +21,8 @@ type Repository interface {
 	File(ctx context.Context, ref, path string) (File, error)
 	// Branch returns the SHA and the message of the latest commit on a branch.
 	Branch(ctx context.Context, name string) (sha, message string, err error)
-	// Commit creates a new branch with one commit, and returns the commit's SHA. It fails if the branch already exists.
+	// Commit creates a new branch with one commit, and returns the commit's SHA. It returns a [Refused] error if the
+	// branch already exists.
 	Commit(ctx context.Context, commit Commit) (sha string, err error)
 	// DeleteBranch deletes a branch.
 	DeleteBranch(ctx context.Context, name string) error

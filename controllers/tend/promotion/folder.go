@@ -89,7 +89,8 @@ func (f Folder) Production() *v1alpha1.Production {
 	return production
 }
 
-// belongsTo reports whether the App described by next may propose changes to the folder. One of these must be true:
+// belongsTo reports whether an App may propose changes to the folder. The next parameter is the evidence of that App's
+// new promotion. One of these must be true:
 //   - The folder is empty.
 //   - The folder was last promoted by the same App, or by an App with the same name and owner.
 //   - The folder deploys the same image, ignoring the tag and digest.
@@ -124,9 +125,10 @@ func OtherFiles(p *v1alpha1.Promotion, changed []string) (inFolder, outside []st
 	return inFolder, outside
 }
 
-// IsRebased reports whether head is the result of applying the proposed change to a newer base. This happens if the
-// manifest on the base branch was edited during the review. In that case head must contain the proposed evidence file,
-// and its manifest must differ from the base's only in the promoted image.
+// IsRebased reports whether the head folder is the result of applying the proposed change to a newer version of the
+// base branch, which the base folder represents. This happens if the manifest on the base branch was edited during the
+// review. The head folder must then contain the proposed evidence file, and its manifest must differ from the base
+// folder's only in the promoted image.
 func IsRebased(p *v1alpha1.Promotion, proposed, base, head Folder) bool {
 	var err error
 	want := maps.Clone(proposed)

@@ -168,8 +168,8 @@ func DescribeOthers(pull gitprovider.PullRequest, verdict Verdict) string {
 	return "other files than were proposed: " + status.Shorten(strings.Join(names, ", "))
 }
 
-// Decide records the outcome of a pull request in p. It returns an error if the pull request is still open and either
-// contains changes that the operator did not propose or has a merge conflict.
+// Decide records the outcome of a pull request in the given Promotion. It returns an error if the pull request is still
+// open and either contains changes that the operator did not propose or has a merge conflict.
 func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict) error {
 	p.URL, p.Decision, p.DecidedBy, p.DecidedAt = cmp.Or(p.URL, pull.URL), "", pull.MergedBy, nil
 	switch {

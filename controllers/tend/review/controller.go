@@ -265,8 +265,8 @@ func (p *promoter) finalize(ctx context.Context) error {
 	}
 	defer end()
 	if err = p.withdraw(ctx); err != nil {
-		// A status.Error means that the AppClass or its token Secret is missing. Retrying would not help, so give up
-		// immediately.
+		// A status.Error means that the AppClass, its Git settings or its token Secret is missing. Retrying would not
+		// help, so give up immediately.
 		_, isMisconfigured := errors.AsType[*status.Error](err)
 		if !isMisconfigured && time.Since(p.app.DeletionTimestamp.Time) < withdrawalGrace {
 			return status.Later(withdrawalRetry)

@@ -40,9 +40,9 @@ func lower(own, highest string) string {
 	return own
 }
 
-// exceeds reports whether the quantity own is greater than the quantity highest. It returns false if either is empty,
-// which means that no limit is set. Both must be valid quantities, which the CRD's validation guarantees for values
-// from a spec.
+// exceeds reports whether the first quantity is greater than the second. It returns false if either is empty, which
+// means that no limit is set. Both must be valid quantities, which the CRD's validation guarantees for values from a
+// spec.
 func exceeds(own, highest string) bool {
 	if own == "" || highest == "" {
 		return false

@@ -62,7 +62,8 @@ func (w *Workload) Stop(o *unstructured.Unstructured) {
 // Start reverts the changes that [Workload.Stop] made to an object. In two cases it only removes Stop's annotation and
 // leaves the spec unchanged:
 //   - The object is already running, because a user or a GitOps tool started it.
-//   - A user has set the stopped value with server-side apply, which means that the object should stay stopped.
+//   - A user has set the stopped value with server-side apply, which means that the object should stay stopped. This
+//     does not apply if the user's manifest also contains Stop's annotation.
 func (w *Workload) Start(o *unstructured.Unstructured) {
 	replicas, err := strconv.ParseInt(o.GetAnnotations()[v1alpha1.AnnotationStopped], 10, 32)
 	if err != nil {

@@ -162,7 +162,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 	if pull.Merged {
 		pull.State = gitprovider.Merged
 		// The head in Gitea's response keeps following the branch after the merge, so look up the commit that was the
-		// head before.
+		// head while the pull request was still open.
 		pull.Head.SHA, err = r.recordedHead(ctx, number)
 	}
 	return gitprovider.PullRequest{
