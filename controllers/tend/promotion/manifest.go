@@ -61,7 +61,7 @@ func imagesOf(manifest string) ([]*yaml.Node, error) {
 }
 
 func unusable(why string) error {
-	return refuse(v1alpha1.ReasonRepositoryRefused, "application.yaml in the repository cannot be changed, because %s: mend it", why)
+	return reject(v1alpha1.ReasonRepositoryRefused, "application.yaml in the repository cannot be changed, because %s: mend it", why)
 }
 
 // child returns the value of a key in a YAML mapping. It returns an empty node if the key does not exist.

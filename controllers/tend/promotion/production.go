@@ -179,7 +179,7 @@ func checkPromotable(source, production values) error {
 	if len(problems) == 0 {
 		return nil
 	}
-	return refuse(v1alpha1.ReasonNotPromotable, "the Application cannot go to production; %s", strings.Join(problems, "; "))
+	return reject(v1alpha1.ReasonNotPromotable, "the Application cannot go to production; %s", strings.Join(problems, "; "))
 }
 
 // references maps each kind of external object that an Application can refer to, such as a Secret, to a pattern for the

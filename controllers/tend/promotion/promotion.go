@@ -35,8 +35,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/tend/gitprovider"
 )
 
-// refuse returns an error that explains, in the Promotion condition, why a promotion cannot proceed.
-func refuse(reason, format string, args ...any) error {
+// reject returns an error that explains, in the Promotion condition, why a promotion cannot proceed.
+func reject(reason, format string, args ...any) error {
 	return status.Waiting(v1alpha1.ConditionPromotion, reason, format, args...)
 }
 
@@ -87,7 +87,7 @@ func answersChanged(app *v1alpha1.App) bool {
 // CheckClass returns an error if the AppClass does not configure a Git repository, which promotions require.
 func CheckClass(class *v1alpha1.AppClass) error {
 	if class.Spec.Git == nil {
-		return refuse(v1alpha1.ReasonNoRepository, "AppClass %s has no repository for production: ask the platform team", class.Name)
+		return reject(v1alpha1.ReasonNoRepository, "AppClass %s has no repository for production: ask the platform team", class.Name)
 	}
 	return nil
 }
@@ -127,17 +127,17 @@ func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, 
 				return &v1alpha1.Artifact{Image: image}, nil
 			}
 		}
-		return nil, refuse(v1alpha1.ReasonImageNotAllowed,
+		return nil, reject(v1alpha1.ReasonImageNotAllowed,
 			"spec.promotion.image is not from production.registries of AppClass %s (%s): remove it, or ask the platform team",
 			class.Name, cmp.Or(strings.Join(registries, ", "), "none"))
 	}
 	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionBuild); c != nil && c.Reason == v1alpha1.ReasonResultsMissing {
 		// The newest build lacks its results. Do not fall back to an older build, which the user did not intend to
 		// promote.
-		return nil, refuse(v1alpha1.ReasonNoBuild, "%s", c.Message)
+		return nil, reject(v1alpha1.ReasonNoBuild, "%s", c.Message)
 	}
 	if app.Status.SandboxArtifact == nil {
-		return nil, refuse(v1alpha1.ReasonNoBuild,
+		return nil, reject(v1alpha1.ReasonNoBuild,
 			"there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline, or set spec.promotion.image")
 	}
 	return app.Status.SandboxArtifact, nil
@@ -187,11 +187,11 @@ func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict
 	case pull.State == gitprovider.Closed:
 		p.Decision = v1alpha1.Closed
 	case !verdict.Intact:
-		return refuse(v1alpha1.ReasonEvidenceChanged,
+		return reject(v1alpha1.ReasonEvidenceChanged,
 			"the branch of %s has other changes than were proposed: remove them, or change spec.promotion.request", p.URL)
 	case verdict.Conflict:
-		return refuse(v1alpha1.ReasonMergeConflict,
-			"%s cannot be merged, because %s has changed on the base branch. %s", p.URL, p.Path, askAgain)
+		return reject(v1alpha1.ReasonMergeConflict,
+			"%s cannot be merged, because %s has changed on the base branch. %s", p.URL, p.Path, newRequestAdvice)
 	}
 	if p.Decision != "" && pull.EndedAt != nil {
 		p.DecidedAt = new(metav1.NewTime(pull.EndedAt.Truncate(time.Second)))
@@ -212,7 +212,7 @@ func AddWarning(p *v1alpha1.Promotion, remark string) {
 // Observe computes status.state and the Promotion condition of an App from its recorded promotion.
 func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 	p := ptr.Deref(app.Status.Promotion, v1alpha1.Promotion{})
-	wayOut := askAgain + " " + p.Warning
+	wayOut := newRequestAdvice + " " + p.Warning
 	switch {
 	case p.URL == "":
 		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProgressing, "there is no pull request yet")
@@ -223,7 +223,7 @@ func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 		return observeMerged(app)
 	case p.Decision == v1alpha1.EvidenceChanged:
 		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonEvidenceChanged,
-			"other changes were merged than were proposed: look at %s. %s", p.URL, askAgain)
+			"other changes were merged than were proposed: look at %s. %s", p.URL, newRequestAdvice)
 	case answersChanged(app):
 		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonAnswersChanged,
 			"%s has another purpose or other dataScopes than the spec, and is closed. %s", p.URL, wayOut)
@@ -242,17 +242,17 @@ func observeMerged(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 		switch {
 		case inGit.Image != p.Snapshot.Image:
 			return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProductionChanged,
-				"Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, askAgain)
+				"Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, newRequestAdvice)
 		case inGit.AnswersDigest != answersDigest(AnswersOf(app)) || answersChanged(app):
 			return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonAnswersChanged,
-				"%s was merged with another purpose or other dataScopes than the spec has. %s", inGit.Image, askAgain)
+				"%s was merged with another purpose or other dataScopes than the spec has. %s", inGit.Image, newRequestAdvice)
 		}
 	}
 	message := fmt.Sprintf("%s was merged by %s %s", p.Snapshot.Image, p.DecidedBy, p.Warning)
 	return v1alpha1.StatePromoted, status.True(v1alpha1.ConditionPromotion, v1alpha1.ReasonPromoted, strings.TrimSpace(message))
 }
 
-const askAgain = "Change spec.promotion.request to ask again"
+const newRequestAdvice = "Change spec.promotion.request to ask again"
 
 func notPromoted(reason, format string, args ...any) metav1.Condition {
 	return status.False(v1alpha1.ConditionPromotion, reason, strings.TrimSpace(fmt.Sprintf(format, args...)))

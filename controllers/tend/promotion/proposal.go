@@ -56,14 +56,14 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, contents Contents, bas
 	}
 	record, err := json.MarshalIndent(e, "", "  ")
 	if credential.Match(record) {
-		err = refuse(v1alpha1.ReasonNotPromotable, "the purpose, the request or a result of the build seems to contain a secret: remove it")
+		err = reject(v1alpha1.ReasonNotPromotable, "the purpose, the request or a result of the build seems to contain a secret: remove it")
 	}
 	manifest, manifestErr := manifestOf(source, class, base, e.Build.Image)
 	if err = cmp.Or(err, manifestErr); err != nil {
 		return nil, err
 	}
 	if !base.belongsTo(e) {
-		return nil, refuse(v1alpha1.ReasonFolderTaken,
+		return nil, reject(v1alpha1.ReasonFolderTaken,
 			"%s in the repository belongs to another service: choose another name for the App, or have the label %s: %s added to its %s",
 			Path(app, class.Spec.Git), v1alpha1.LabelApp, app.Name, ManifestFile)
 	}
@@ -120,7 +120,7 @@ func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, bas
 	}
 	production := forProduction(source, class)
 	if namespace := production.GetNamespace(); len(namespace) > validation.DNS1123LabelMaxLength {
-		return "", refuse(v1alpha1.ReasonNotPromotable,
+		return "", reject(v1alpha1.ReasonNotPromotable,
 			"namespace %s is longer than 63 characters: choose a shorter name for the App, "+
 				"or ask the platform team to shorten git.namespace",
 			namespace)
