@@ -146,7 +146,8 @@ var kindsByModule = map[string]map[string]client.ObjectList{
 func CheckModules(names []string) error {
 	for _, name := range names {
 		if modules[name] == nil {
-			return fmt.Errorf("no module %q: choose from %s", name, strings.Join(slices.Sorted(maps.Keys(modules)), ", "))
+			return fmt.Errorf("unknown module %q: choose from %s",
+				name, strings.Join(slices.Sorted(maps.Keys(modules)), ", "))
 		}
 	}
 	return nil
@@ -243,7 +244,8 @@ func registerSteward(ctx context.Context, mgr ctrl.Manager, o Options, allSecret
 
 func registerTend(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {
 	if len(o.Namespaces) > 0 {
-		return errors.New("its Apps are namespaces of their own: watch all namespaces")
+		return errors.New("each App has its own namespace, so this module must watch all namespaces. Remove " +
+			"--watch-namespaces")
 	}
 	c, live := mgr.GetClient(), mgr.GetAPIReader()
 	if err := export(&app.Metrics{Client: c}); err != nil {

@@ -36,7 +36,7 @@ func Upgrade(ctx context.Context, c client.Client, crds []*unstructured.Unstruct
 		// so the retry compares the versions again.
 		err := retry.RetryOnConflict(retry.DefaultRetry, func() error { return upgrade(ctx, c, bundled, create) })
 		if err != nil {
-			return fmt.Errorf("upgrade custom resource definition %s (turn this off by removing --crds-upgrade): %w",
+			return fmt.Errorf("upgrade CRD %s (remove --crds-upgrade to disable CRD upgrades): %w",
 				bundled.GetName(), err)
 		}
 	}

@@ -86,5 +86,5 @@ func TestForbidden(t *testing.T) {
 	_, err := upgradeFrom(t, newCRD("v0.9.0"), func(client.Client) error {
 		return apierrors.NewForbidden(schema.GroupResource{}, "x", nil)
 	})
-	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("removing --crds-upgrade"), ContainSubstring("forbidden"))))
+	NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("remove --crds-upgrade"), ContainSubstring("forbidden"))))
 }

@@ -89,9 +89,10 @@ func Run(ctx context.Context, c client.Client, o Options) error {
 		}
 	}
 	if o.DryRun {
-		printLine(o.Out, "%s would be released", status.Count(released, "object", "objects"))
+		printLine(o.Out, "the finalizers of %s would be removed", status.Count(released, "object", "objects"))
 	} else {
-		printLine(o.Out, "%s released; nothing was deleted on the terdut-servers", status.Count(released, "object", "objects"))
+		printLine(o.Out, "removed the finalizers of %s; nothing was deleted on the terdut-servers",
+			status.Count(released, "object", "objects"))
 	}
 	return errors.Join(errs...)
 }
@@ -106,7 +107,7 @@ func releaseKind(
 	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 	err = c.List(ctx, list, client.InNamespace(namespace))
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
-		printLine(o.Out, "no %s: its custom resource definition is not installed", kind.Kind)
+		printLine(o.Out, "skipped %s because its CRD is not installed", kind.Kind)
 		return 0, nil
 	}
 	if err != nil {
@@ -123,7 +124,7 @@ func releaseKind(
 		obj.SetGroupVersionKind(kind)
 		if !o.DryRun {
 			if err := removeFinalizer(ctx, c, obj, domain); err != nil {
-				errs = append(errs, fmt.Errorf("release %s: %w", name, err))
+				errs = append(errs, fmt.Errorf("remove the finalizer of %s: %w", name, err))
 				continue
 			}
 		}
@@ -159,7 +160,8 @@ func checkLease(ctx context.Context, c client.Client, o Options) error {
 	leases := &coordinationv1.LeaseList{}
 	err := c.List(ctx, leases)
 	if apierrors.IsForbidden(err) {
-		printLine(o.Out, "cannot list leases: make sure that no operator is running")
+		printLine(o.Out, "not permitted to list Leases, so a running operator cannot be detected. Make sure that no "+
+			"operator is running")
 		return nil
 	}
 	if err != nil {
@@ -167,8 +169,9 @@ func checkLease(ctx context.Context, c client.Client, o Options) error {
 	}
 	for i := range leases.Items {
 		if lease := &leases.Items[i]; strings.HasPrefix(lease.Name, o.Lease) && isHeld(&lease.Spec) {
-			return fmt.Errorf("an operator is running and would add the finalizers again: %s holds lease %s/%s: "+
-				"delete the custom resources and let it clean up, or stop it; use --force if it watches other namespaces",
+			return fmt.Errorf("an operator is running and would add the finalizers again (%s holds Lease %s/%s). "+
+				"Delete the custom resources and let the operator clean up, or stop the operator. Use --force if it "+
+				"only watches other namespaces",
 				*lease.Spec.HolderIdentity, lease.Namespace, lease.Name)
 		}
 	}

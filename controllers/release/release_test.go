@@ -64,9 +64,9 @@ func TestNamespaces(t *testing.T) {
 	c := newClient(interceptor.Funcs{List: asRealClient}, team("a"), elsewhere, sandbox)
 	var out strings.Builder
 	g.Expect(Run(t.Context(), c, Options{Namespaces: []string{"oncall"}, Out: &out})).To(Succeed())
-	g.Expect(out.String()).To(HavePrefix("TerdutTeam oncall/a\n1 object released"))
+	g.Expect(out.String()).To(HavePrefix("TerdutTeam oncall/a\nremoved the finalizers of 1 object;"))
 	g.Expect(Run(t.Context(), c, Options{Out: &out})).To(Succeed())
-	g.Expect(out.String()).To(ContainSubstring("idea\nTerdutTeam other/b\n2 objects released"))
+	g.Expect(out.String()).To(ContainSubstring("idea\nTerdutTeam other/b\nremoved the finalizers of 2 objects;"))
 }
 
 // TestConflict: a finalizer that somebody adds at the same time stays.
@@ -98,8 +98,8 @@ func TestError(t *testing.T) {
 		return c.Patch(ctx, obj, patch, opts...)
 	}}, team("a"), team("b"))
 	var out strings.Builder
-	g.Expect(Run(t.Context(), c, Options{Out: &out})).To(MatchError(ContainSubstring("release TerdutTeam oncall/a")))
-	g.Expect(out.String()).To(And(ContainSubstring("TerdutTeam oncall/b\n"), ContainSubstring("1 object released")))
+	g.Expect(Run(t.Context(), c, Options{Out: &out})).To(MatchError(ContainSubstring("remove the finalizer of TerdutTeam oncall/a")))
+	g.Expect(out.String()).To(And(ContainSubstring("TerdutTeam oncall/b\n"), ContainSubstring("removed the finalizers of 1 object;")))
 }
 
 func TestLease(t *testing.T) {
@@ -124,7 +124,7 @@ func TestLease(t *testing.T) {
 			}
 			err := Run(t.Context(), newClient(interceptor.Funcs{}, lease), Options{Lease: "terdut-operator", Force: test.force, Out: &strings.Builder{}})
 			if test.refused {
-				NewWithT(t).Expect(err).To(MatchError(ContainSubstring("pod holds lease terdut-system/terdut-operator")))
+				NewWithT(t).Expect(err).To(MatchError(ContainSubstring("pod holds Lease terdut-system/terdut-operator")))
 				return
 			}
 			NewWithT(t).Expect(err).NotTo(HaveOccurred())

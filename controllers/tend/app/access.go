@@ -64,13 +64,13 @@ func (r *Reconciler) revoke(ctx context.Context, w *status.Writer, box sandbox.S
 	switch {
 	case sandbox.Owner(box.App) == "":
 		found.Add(status.Stalled(v1alpha1.ConditionAccessReady, v1alpha1.ReasonOwnerUnknown,
-			"nobody may use the sandbox: set spec.owner.user"))
+			"the App has no owner, so no user has been given access to the sandbox. Set spec.owner.user"))
 	// All current owners are already in the RoleBinding, so grant does not add any subject.
 	case len(kept) == len(box.Subjects()):
 		return r.grant(ctx, w, box)
 	default:
 		found.SetCondition(status.False(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing,
-			"the owner gets rights when the rest of the sandbox is ready"))
+			"the owner will be given access when the rest of the sandbox is ready"))
 	}
 	if err == nil {
 		found.Add(r.apply(ctx, w, box.App, v1alpha1.ConditionAccessReady, box.Binding(kept)))

@@ -91,8 +91,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	// fails the CRD's validation and the API server would reject the patch that adds the finalizer.
 	case app.Spec.ClassRef.Name == "" && decode.Check(app) == nil:
 		return w.Finish(ctx, status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonClassNotFound,
-			"the App was stored by Tend, and has no class: set spec.classRef, and in the same update write each of spec.dataScopes "+
-				"as {name: ...}, as docs/start/differences.md#tend shows"))
+			"the App was created by Tend, the predecessor of this operator, and has no AppClass. Set spec.classRef, "+
+				"and in the same update rewrite each item of spec.dataScopes as {name: ...}. See "+
+				"docs/start/differences.md#tend"))
 	}
 	// Continue if the annotations cannot be updated, for example because they exceed the size limit. That failure must
 	// not prevent a suspension.
@@ -150,7 +151,7 @@ func (r *Reconciler) read(ctx context.Context, app *v1alpha1.App) (sandbox.Sandb
 	switch err := r.Client.Get(ctx, client.ObjectKey{Name: name}, class); {
 	case apierrors.IsNotFound(err):
 		return box, status.Waiting(v1alpha1.ConditionClassReady, v1alpha1.ReasonClassNotFound,
-			"AppClass %q does not exist: ask the platform team to create it, or to move the App to another class", name)
+			"AppClass %q does not exist. Ask the platform team to create it, or to move the App to another AppClass", name)
 	case err != nil:
 		return box, fmt.Errorf("read AppClass %s: %w", name, err)
 	}

@@ -96,8 +96,8 @@ func (r *Reconciler) finishProjectDeletion(ctx context.Context, app *v1alpha1.Ap
 	key := client.ObjectKeyFromObject(project)
 	if project.GetDeletionTimestamp().Before(&app.CreationTimestamp) {
 		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonProgressing,
-			"AppProject %s of an earlier App is being deleted: have the platform team delete its Argo CD Applications "+
-				"with --cascade=false, which keeps their data", key)
+			"AppProject %s belongs to an earlier App with the same name and is still being deleted. Ask the platform "+
+				"team to delete the project's Argo CD Applications with --cascade=false, which keeps their data", key)
 	}
 	err := apply.Patch(ctx, r.Client, project, func(o *unstructured.Unstructured) { controllerutil.RemoveFinalizer(o, argoFinalizer) })
 	if err != nil {

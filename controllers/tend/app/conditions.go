@@ -21,7 +21,7 @@ func ready(conditionType, message string) metav1.Condition {
 // cluster. The error causes a retry after status.PollInterval.
 func notInstalled(condition, what string) error {
 	return status.RetryAfter(status.Waiting(condition, v1alpha1.ReasonDependencyNotInstalled,
-		"the AppClass needs %s, which is not installed: ask the platform team", what), status.PollInterval)
+		"the AppClass needs %s, which is not installed. Ask the platform team to install it", what), status.PollInterval)
 }
 
 // warnOwner records the same warning Event twice. The Event on the App is for the platform team. The Event on the

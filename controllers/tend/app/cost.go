@@ -48,7 +48,7 @@ func (r *CostReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.
 		err = w.SaveConditions(ctx, r.update(ctx, app, class)...)
 	case apierrors.IsNotFound(err) && before != nil:
 		err = w.SaveConditions(ctx, status.False(v1alpha1.ConditionCostKnown, v1alpha1.ReasonClassNotFound,
-			"costs are not read without the AppClass, so the budget is not enforced"))
+			"the AppClass does not exist, so costs are not read and the budget is not enforced"))
 	default:
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -109,6 +109,7 @@ func (r *CostReconciler) readDay(ctx context.Context, server string, day, now ti
 func (r *CostReconciler) warn(app *v1alpha1.App, before *v1alpha1.CostStatus) {
 	cost, none := app.Status.CostStatus, v1alpha1.CostStatus{}
 	if percent := budget.Crossed(ptr.Deref(before, none), ptr.Deref(cost, none)); percent > 0 {
-		warnOwner(r.Status, app, v1alpha1.EventBudgetWarning, "%d %% of the budget of %s for %s are spent", percent, cost.Limit, cost.Month)
+		warnOwner(r.Status, app, v1alpha1.EventBudgetWarning, "the sandbox has spent %d%% of its budget of %s for %s",
+			percent, cost.Limit, cost.Month)
 	}
 }

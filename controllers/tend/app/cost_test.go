@@ -115,8 +115,9 @@ func (b *costFixture) expectReconcile(at, want string) {
 		}
 	}
 	for len(b.recorder.Events) > 0 {
-		if words := strings.Fields(<-b.recorder.Events); words[1] == v1alpha1.EventBudgetWarning && !strings.HasSuffix(got, words[2]+"%") {
-			got += " " + words[2] + "%" // one Event for the platform team, and one for the owner
+		rest, isWarning := strings.CutPrefix(<-b.recorder.Events, "Warning "+v1alpha1.EventBudgetWarning+" the sandbox has spent ")
+		if percent, _, _ := strings.Cut(rest, " "); isWarning && !strings.HasSuffix(got, percent) {
+			got += " " + percent // one Event for the platform team, and one for the owner
 		}
 	}
 	if got != want {

@@ -43,7 +43,8 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	}
 	if promotion.NeedsWithdrawal(app) {
 		return status.Waiting(v1alpha1.ConditionReady, v1alpha1.ReasonProgressing,
-			"branch %s is being withdrawn", app.Status.Promotion.Branch)
+			"waiting for the promotion's pull request to be closed and for branch %s to be deleted",
+			app.Status.Promotion.Branch)
 	}
 	if !deletes {
 		w.Event(v1alpha1.EventRetained, "kept Namespace %s with its policies and quota", box.Name())
@@ -71,7 +72,7 @@ func (r *Reconciler) deleteNamespace(ctx context.Context, w *status.Writer, box 
 		if err = apply.Delete(ctx, r.Client, live); err != nil {
 			return err
 		}
-		w.Event(v1alpha1.EventNamespaceGone, "deletes Namespace %s, as spec.deletionPolicy says", live.Name)
+		w.Event(v1alpha1.EventNamespaceGone, "deleting Namespace %s because spec.deletionPolicy is Delete", live.Name)
 	}
 	// Delete pods with a long termination grace period now, with a shorter one. The namespace controller starts a few
 	// seconds later, and would grant each pod its full grace period.

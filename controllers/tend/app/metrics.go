@@ -17,10 +17,12 @@ import (
 type Metrics struct{ Client client.Reader }
 
 var (
-	infoGauge   = prometheus.NewDesc("tend_app_info", "What an App is, always 1.", []string{"name", "class", "owner", "state", "cost"}, nil)
-	budgetGauge = prometheus.NewDesc("tend_app_budget_ratio", "The part of its monthly budget that an App has spent.",
+	infoGauge = prometheus.NewDesc("tend_app_info", "Information about an App. The value is always 1.",
+		[]string{"name", "class", "owner", "state", "cost"}, nil)
+	budgetGauge = prometheus.NewDesc("tend_app_budget_ratio", "Fraction of its monthly budget that an App has spent.",
 		[]string{"name", "owner"}, nil)
-	expiryGauge = prometheus.NewDesc("tend_app_expiry_timestamp_seconds", "When an App is suspended.", []string{"name", "owner"}, nil)
+	expiryGauge = prometheus.NewDesc("tend_app_expiry_timestamp_seconds",
+		"Unix time at which an App expires and is suspended.", []string{"name", "owner"}, nil)
 )
 
 // Describe implements prometheus.Collector.

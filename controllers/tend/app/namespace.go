@@ -26,8 +26,8 @@ func (r *Reconciler) readNamespace(ctx context.Context, box sandbox.Sandbox) (*c
 		return nil, fmt.Errorf("read Namespace %s: %w", name, err)
 	case live.Annotations[v1alpha1.AnnotationApp] != sandbox.Reference(box.App):
 		return nil, status.Conflict(v1alpha1.ConditionNamespaceReady, v1alpha1.ReasonNamespaceTaken,
-			"Namespace %s exists and does not belong to this App: choose another name for the App, "+
-				"or have the platform team delete it, or hand it over with the annotation %s=%s",
+			"Namespace %s already exists and does not belong to this App. Choose another name for the App, or ask "+
+				"the platform team to delete the namespace or to assign it to this App with the annotation %s=%s",
 			name, v1alpha1.AnnotationApp, sandbox.Reference(box.App))
 	case live.DeletionTimestamp != nil:
 		return nil, terminating(live)

@@ -31,7 +31,8 @@ func (r *Reconciler) apply(
 		}
 		change, err := batch.Apply(ctx, object, seen)
 		if errors.Is(err, apply.ErrNotOwned) {
-			return status.Conflict(condition, v1alpha1.ReasonNameConflict, "%s: delete that object", status.Shorten(err.Error()))
+			return status.Conflict(condition, v1alpha1.ReasonNameConflict, "%s. Delete the conflicting object",
+				status.Shorten(err.Error()))
 		} else if err != nil {
 			return status.Refused(err, condition, "an object of the sandbox")
 		}

@@ -130,7 +130,8 @@ func (r *Reconciler) observeRoutes(ctx context.Context, box sandbox.Sandbox) (un
 		switch err = r.Live.List(ctx, ingresses, client.InNamespace(box.Name())); {
 		case apierrors.IsForbidden(err):
 			unchecked = warning.Hint(
-				"Ingresses are not checked, because the operator may not list them: ask the platform team to update its role")
+				"the hostnames of Ingresses are not checked, because the operator is not permitted to list " +
+					"Ingresses. Ask the platform team to update the operator's role")
 		case err != nil:
 			return unchecked, fmt.Errorf("list Ingress: %w", err)
 		}

@@ -83,7 +83,7 @@ func (r *Reconciler) readEnforced(ctx context.Context, desired *corev1ac.Resourc
 	for name, limit := range *desired.Spec.Hard {
 		if inForce, found := quota.Status.Hard[name]; !found || inForce.Cmp(limit) != 0 {
 			return nil, status.RetryAfter(status.Waiting(v1alpha1.ConditionCapsEnforced, v1alpha1.ReasonProgressing,
-				"ResourceQuota %s is not in force yet", key.Name), status.PollInterval)
+				"waiting for Kubernetes to enforce ResourceQuota %s", key.Name), status.PollInterval)
 		}
 	}
 	return quota, nil

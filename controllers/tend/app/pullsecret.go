@@ -29,7 +29,7 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 	source := &corev1.Secret{}
 	if err := r.Live.Get(ctx, from, source); apierrors.IsNotFound(err) {
 		return status.Waiting(v1alpha1.ConditionAccessReady, v1alpha1.ReasonSecretNotFound,
-			"AppClass %s names Secret %s for pulling images, which does not exist: ask the platform team",
+			"AppClass %s refers to the image pull Secret %s, which does not exist. Ask the platform team to create it",
 			box.Class.Name, from)
 	} else if err != nil {
 		return fmt.Errorf("read Secret %s: %w", from, err)
@@ -42,14 +42,15 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 		_, err = apply.Secret(ctx, r.Client, nil, want)
 	case err == nil && replica.Labels[v1alpha1.LabelGeneratedBy] != v1alpha1.GeneratedBy:
 		return status.Conflict(v1alpha1.ConditionAccessReady, v1alpha1.ReasonNameConflict,
-			"Secret %s in the sandbox has the name of the pull secret of AppClass %s: rename it", from.Name, box.Class.Name)
+			"Secret %s in the sandbox has the same name as the image pull Secret of AppClass %s. Rename the Secret "+
+				"in the sandbox", from.Name, box.Class.Name)
 	case err == nil:
 		// Keep the type of the existing copy, because the type of a Secret is immutable.
 		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type))
 	}
 	if err != nil {
 		return status.Refused(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err),
-			v1alpha1.ConditionAccessReady, "the pull secret")
+			v1alpha1.ConditionAccessReady, "the image pull Secret")
 	}
 	return r.usePullSecret(ctx, box, from.Name, true)
 }

@@ -77,7 +77,7 @@ func TestProjectOfAnEarlierAppStays(t *testing.T) {
 	project.SetFinalizers([]string{argoFinalizer})
 	project.SetDeletionTimestamp(new(metav1.Unix(100, 0)))
 	r := newReconciler(fake.NewClientBuilder().Build())
-	g.Expect(r.finishProjectDeletion(t.Context(), app, project)).To(MatchError(ContainSubstring("of an earlier App")))
+	g.Expect(r.finishProjectDeletion(t.Context(), app, project)).To(MatchError(ContainSubstring("belongs to an earlier App")))
 	g.Expect(project.GetFinalizers()).To(ConsistOf(argoFinalizer))
 }
 
@@ -92,7 +92,7 @@ func TestQuotaBeforeAccess(t *testing.T) {
 	r, box := newReconciler(c), sandbox.Sandbox{App: app, Class: &v1alpha1.AppClass{Spec: v1alpha1.AppClassSpec{Caps: caps}}}
 	provision := func() error { return r.provision(t.Context(), r.Status.For(app), box, false).Err }
 	quota, binding := &corev1.ResourceQuota{}, &rbacv1.RoleBinding{}
-	g.Expect(provision()).To(MatchError("Progressing: ResourceQuota tend-caps is not in force yet"))
+	g.Expect(provision()).To(MatchError("Progressing: waiting for Kubernetes to enforce ResourceQuota tend-caps"))
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-owner"}, binding)).To(MatchError(ContainSubstring("not found")))
 
 	g.Expect(c.Get(t.Context(), client.ObjectKey{Namespace: "tend-app-idea", Name: "tend-caps"}, quota)).To(Succeed())

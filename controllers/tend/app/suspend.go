@@ -28,7 +28,8 @@ func warnOfExpiry(w *status.Writer, app *v1alpha1.App) {
 	due := sandbox.WarningDue(expiry, now)
 	if due != 0 && (app.Status.ExpiryWarning == 0 || due < app.Status.ExpiryWarning) {
 		warnOwner(w.Reporter, app, v1alpha1.EventExpiresSoon,
-			"the sandbox is suspended on %s: set a later spec.expiry to keep it", expiry.UTC().Format(time.DateOnly))
+			"the sandbox expires on %s and will then be suspended. To keep it running, set a later spec.expiry",
+			expiry.UTC().Format(time.DateOnly))
 	}
 	app.Status.ExpiryWarning = due
 	if expiry != nil && now.Before(expiry.Time) {
@@ -50,11 +51,12 @@ func (r *Reconciler) suspendOrResume(ctx context.Context, w *status.Writer, box 
 	}
 	found.Add(r.verifyPause(ctx, box))
 	if c := meta.FindStatusCondition(box.App.Status.Conditions, v1alpha1.ConditionRunning); c == nil || c.Reason != box.Stop {
-		warnOwner(r.Status, box.App, v1alpha1.EventSuspended, "everything in the sandbox is stopped: %s", box.Stop)
+		warnOwner(r.Status, box.App, v1alpha1.EventSuspended, "suspended the sandbox, which stops all of its "+
+			"workloads (reason: %s)", box.Stop)
 	}
 	message := box.StopMessage()
 	if len(overdue) > 0 {
-		message += "; these pods are deleted, but their nodes have not stopped them: " + status.Shorten(strings.Join(overdue, ", "))
+		message += "; these pods were deleted, but their nodes have not stopped them yet: " + status.Shorten(strings.Join(overdue, ", "))
 	}
 	if box.Stop == v1alpha1.ReasonRequested {
 		found.SetCondition(status.False(v1alpha1.ConditionRunning, box.Stop, message))
@@ -131,7 +133,7 @@ func (r *Reconciler) stopAll(ctx context.Context, box sandbox.Sandbox, age time.
 	pods, inSandbox := &corev1.PodList{}, client.InNamespace(box.Name())
 	jobs, err := list(ctx, r.Live, sandbox.JobKind, inSandbox)
 	if err = errors.Join(err, r.Live.List(ctx, pods, inSandbox)); err != nil {
-		return nil, fmt.Errorf("find what runs in the sandbox: %w", err)
+		return nil, fmt.Errorf("list the Jobs and pods in the sandbox: %w", err)
 	}
 	exempt := sandbox.Exempt(jobs, pods.Items, age)
 	stopping := slices.DeleteFunc(pods.Items, func(pod corev1.Pod) bool { return exempt.Has(pod.UID) })
@@ -181,7 +183,7 @@ func (r *Reconciler) resume(ctx context.Context, w *status.Writer, box sandbox.S
 		return err
 	}
 	box.App.Status.Suspension = nil
-	w.Event(v1alpha1.EventResumed, "what ran before was started again")
+	w.Event(v1alpha1.EventResumed, "resumed the sandbox and restarted the workloads that the suspension had stopped")
 	return nil
 }
 

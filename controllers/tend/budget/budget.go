@@ -157,13 +157,16 @@ func Condition(cost *v1alpha1.CostStatus, missing error) metav1.Condition {
 	switch {
 	case cost.State == v1alpha1.CostUnknown:
 		return status.False(known, v1alpha1.ReasonTelemetryMissing,
-			"nothing is enforced while costs are unknown: "+status.Shorten(missing.Error()))
+			"the budget is not enforced while costs are unknown: "+status.Shorten(missing.Error()))
 	case cost.State == v1alpha1.CostExceeded && !believable(cost):
 		return status.False(known, v1alpha1.ReasonPricingSuspect, fmt.Sprintf(
-			"the budget is spent by days that cost more than %d times the usual, or in fewer than %d days: look at the prices of OpenCost",
+			"the budget is exceeded but not enforced, because the costs may be wrong. Either some days cost more "+
+				"than %d times the usual amount, or fewer than %d days have costs to compare. Check the prices in "+
+				"OpenCost",
 			plausible, leastDays))
 	case missing != nil:
-		return status.False(known, v1alpha1.ReasonTelemetryMissing, "only the days that are known count: "+status.Shorten(missing.Error()))
+		return status.False(known, v1alpha1.ReasonTelemetryMissing,
+			"some costs are missing, so only the days with known costs count toward the budget: "+status.Shorten(missing.Error()))
 	}
 	return status.True(known, v1alpha1.ReasonReady, "costs are read from OpenCost")
 }

@@ -61,7 +61,7 @@ func (l *Ledger) Record(day time.Time, costs map[string]float64, err error) {
 	// Report an invalid amount as a Gap. Setting Unknown would disable budget enforcement for as long as OpenCost
 	// reports that amount.
 	case found && !isCost(amount):
-		l.Gap = fmt.Errorf("%s: OpenCost reports a cost of %.4g for %s, which cannot be right", date, amount, l.Namespace)
+		l.Gap = fmt.Errorf("%s: OpenCost reports an implausible cost of %.4g for namespace %s", date, amount, l.Namespace)
 	case found:
 		entry := v1alpha1.Day{Date: date, Amount: money(amount), Closed: closed}
 		if closed {
@@ -78,7 +78,8 @@ func (l *Ledger) Record(day time.Time, costs map[string]float64, err error) {
 	case err != nil:
 		l.Unknown = err
 	case !closed && age >= DataDelay:
-		l.Unknown = fmt.Errorf("OpenCost has no costs of %s today: nothing runs there, or its data is missing", l.Namespace)
+		l.Unknown = fmt.Errorf("OpenCost reports no costs for namespace %s today. Either nothing is running there, "+
+			"or OpenCost is missing data", l.Namespace)
 	}
 }
 

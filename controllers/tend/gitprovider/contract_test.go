@@ -73,7 +73,7 @@ func TestRealGitea(t *testing.T) {
 	_, err := c.File(ctx, "main", "apps")
 	c.Expect(err).To(MatchError(ContainSubstring("decode contents/apps")))
 	c.Expect(server.Rename(ctx, name, "moved")).To(Succeed())
-	c.Expect(c.PullRequest(ctx, 1)).Error().To(And(refused, MatchError(ContainSubstring("it has moved to /api/v1/repos/platform/moved/"))))
+	c.Expect(c.PullRequest(ctx, 1)).Error().To(And(refused, MatchError(ContainSubstring("redirected to /api/v1/repos/platform/moved/"))))
 }
 
 // giteaReviews checks who is asked for a review, and that a push makes approvals stale.

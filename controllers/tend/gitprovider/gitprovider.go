@@ -125,7 +125,7 @@ type Refused struct {
 
 // Error implements the error interface.
 func (r *Refused) Error() string {
-	return fmt.Sprintf("refused with status %d: %s", r.Status, r.Message)
+	return fmt.Sprintf("rejected with status %d: %s", r.Status, r.Message)
 }
 
 // Status returns the HTTP status code with which the Git server rejected a request. It returns 0 if err is not a

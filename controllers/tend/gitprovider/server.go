@@ -20,7 +20,7 @@ const (
 )
 
 // errNoResponse is the error for a request to a Git server that timed out.
-var errNoResponse = errors.New("no answer")
+var errNoResponse = errors.New("no response")
 
 // server contains the state that all accounts on one Git host share. The sessions limit how many workers a slow server
 // can occupy. The circuit breaker makes requests fail immediately while the server is unresponsive, so that callers do

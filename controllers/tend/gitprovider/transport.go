@@ -65,7 +65,7 @@ func (c *Clients) For(address, token string, ca []byte) (*http.Client, error) {
 			private := http.DefaultTransport.(*http.Transport).Clone()
 			t.next, private.TLSClientConfig = private, &tls.Config{RootCAs: x509.NewCertPool()}
 			if !private.TLSClientConfig.RootCAs.AppendCertsFromPEM(ca) {
-				return nil, errors.New("ca.crt has no certificate in PEM format")
+				return nil, errors.New("ca.crt does not contain a certificate in PEM format")
 			}
 		}
 		t.next = logging.Changes("Git server", t.next)
@@ -164,7 +164,7 @@ func (t *transport) failure(result bufferedResponse) error {
 	message = fmt.Sprintf("%.500s", strings.ReplaceAll(message, t.token, "***"))
 	switch {
 	case result.status < http.StatusBadRequest:
-		return &Refused{result.status, "it has moved to " + result.header.Get("Location")}
+		return &Refused{result.status, "redirected to " + result.header.Get("Location")}
 	case result.status == http.StatusTooManyRequests, result.status == http.StatusForbidden && strings.Contains(message, "rate limit"):
 		t.limitedUntil.Store(t.now().Unix() + t.retryAfter(result.header))
 		return t.limited()
@@ -185,5 +185,6 @@ func (t *transport) retryAfter(header http.Header) int64 {
 }
 
 func (t *transport) limited() error {
-	return fmt.Errorf("the rate limit is reached until %s", time.Unix(t.limitedUntil.Load(), 0).UTC().Format(time.RFC3339))
+	return fmt.Errorf("the Git server's rate limit is exceeded, so requests are paused until %s",
+		time.Unix(t.limitedUntil.Load(), 0).UTC().Format(time.RFC3339))
 }

@@ -50,7 +50,7 @@ func TestPrivateCA(t *testing.T) {
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw})
 	g.Expect(must(clients.For(server.URL, "s3cret", nil)).Get(server.URL)).Error().To(MatchError(ContainSubstring("unknown authority")))
 	g.Expect(must(clients.For(server.URL, "s3cret", ca)).Get(server.URL)).Error().To(MatchError(HaveSuffix("status 403: [*** has expired]")))
-	g.Expect(clients.For(server.URL, "s3cret", []byte("text"))).Error().To(MatchError(ContainSubstring("no certificate")))
+	g.Expect(clients.For(server.URL, "s3cret", []byte("text"))).Error().To(MatchError(ContainSubstring("does not contain a certificate")))
 }
 
 func TestExpiredTokenOnGitLab(t *testing.T) {

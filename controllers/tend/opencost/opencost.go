@@ -94,11 +94,11 @@ func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (
 	address := strings.TrimRight(server, "/") + "/allocation?" + query.Encode()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, http.NoBody)
 	if err != nil {
-		return nil, fmt.Errorf("ask OpenCost: %w", err)
+		return nil, fmt.Errorf("query OpenCost: %w", err)
 	}
 	response, err := c.HTTP.Do(request)
 	if err != nil {
-		return nil, fmt.Errorf("ask OpenCost: %w", err)
+		return nil, fmt.Errorf("query OpenCost: %w", err)
 	}
 	// An error from Close does not matter, because the body has already been read.
 	defer func() { _ = response.Body.Close() }()
@@ -113,11 +113,11 @@ func (c *Cache) read(ctx context.Context, server string, begin, end time.Time) (
 	err = json.NewDecoder(io.LimitReader(response.Body, maxResponseSize)).Decode(&body)
 	switch {
 	case response.StatusCode != http.StatusOK:
-		return nil, fmt.Errorf("OpenCost answers %s: %.200s", response.Status, body.Message)
+		return nil, fmt.Errorf("OpenCost responded with %s: %.200s", response.Status, body.Message)
 	case err != nil:
-		return nil, fmt.Errorf("read the answer of OpenCost: %w", err)
+		return nil, fmt.Errorf("read the response from OpenCost: %w", err)
 	case body.Code != http.StatusOK:
-		return nil, fmt.Errorf("OpenCost answers with code %d: %.200s", body.Code, body.Message)
+		return nil, fmt.Errorf("OpenCost responded with code %d: %.200s", body.Code, body.Message)
 	}
 	costs := map[string]float64{}
 	for _, set := range body.Data {

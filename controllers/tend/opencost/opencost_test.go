@@ -35,12 +35,12 @@ func TestAnswers(t *testing.T) {
 		"empty":              {`{"code":200,"data":[]}`, ErrNoCosts.Error()},
 		"null":               {`{"code":200,"data":[null]}`, ErrNoCosts.Error()},
 		"only zeros":         {`{"code":200,"data":[{"a":{"totalCost":0},"b":{"totalCost":0}}]}`, ErrNoCosts.Error()},
-		"an error inside":    {`{"code":500,"message":"no Prometheus"}`, "OpenCost answers with code 500: no Prometheus"},
-		"an error":           {`500 {"code":500,"message":"no Prometheus"}`, "OpenCost answers 500 Internal Server Error: no Prometheus"},
-		"an error as text":   {`400 bad window`, "OpenCost answers 400 Bad Request: "},
-		"something else":     {`<html>`, "read the answer of OpenCost: invalid character '<' looking for beginning of value"},
+		"an error inside":    {`{"code":500,"message":"no Prometheus"}`, "OpenCost responded with code 500: no Prometheus"},
+		"an error":           {`500 {"code":500,"message":"no Prometheus"}`, "OpenCost responded with 500 Internal Server Error: no Prometheus"},
+		"an error as text":   {`400 bad window`, "OpenCost responded with 400 Bad Request: "},
+		"something else":     {`<html>`, "read the response from OpenCost: invalid character '<' looking for beginning of value"},
 		"two sets of a day":  {`{"code":200,"data":[{"a":{"totalCost":1}},{"a":{"totalCost":2}}]}`, "map[a:3]"},
-		"a proxy's 200 page": {``, "read the answer of OpenCost: EOF"},
+		"a proxy's 200 page": {``, "read the response from OpenCost: EOF"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			address, _ := server(t, c.response)

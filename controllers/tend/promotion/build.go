@@ -63,7 +63,7 @@ func LatestBuild(runs []Run, pipelines []string, known *v1alpha1.Artifact) (*v1a
 		// ResultsMissing blocks promotions, so an unrelated run must not hide it.
 		case problem == nil || problem.Reason == reason || reason == v1alpha1.ReasonResultsMissing:
 			problem = new(status.False(v1alpha1.ConditionBuild, reason,
-				fmt.Sprintf("PipelineRun %s does not count: %s", run.Metadata.Name, why)))
+				fmt.Sprintf("PipelineRun %s is not accepted as a build because %s", run.Metadata.Name, why)))
 		}
 	}
 	return known, problem
@@ -135,17 +135,19 @@ func (r Run) check(pipelines []string) (reason, why string) {
 	missing := slices.DeleteFunc(required, func(name string) bool { return r.result(name) != "" })
 	switch pipeline := r.pipeline(); {
 	case pipeline == "":
-		return v1alpha1.ReasonRunIgnored, "its pipeline is embedded: use a pipelineRef that the AppClass allows"
+		return v1alpha1.ReasonRunIgnored, "its pipeline is embedded. Use a pipelineRef that the AppClass allows"
 	case !slices.Contains(pipelines, pipeline):
 		return v1alpha1.ReasonRunIgnored,
-			fmt.Sprintf("build.pipelines of the AppClass lacks %q", credential.ReplaceAllString(pipeline, "***"))
+			fmt.Sprintf("its pipeline %q is not listed in the AppClass's build.pipelines",
+				credential.ReplaceAllString(pipeline, "***"))
 	case !meta.IsStatusConditionTrue(r.Status.Conditions, "Succeeded"):
-		return v1alpha1.ReasonRunIgnored, "it has failed"
+		return v1alpha1.ReasonRunIgnored, "it failed"
 	case len(missing) > 0:
 		return v1alpha1.ReasonResultsMissing,
-			fmt.Sprintf("it needs the results %s, as texts of at most %d characters", strings.Join(missing, ", "), maxResult)
+			fmt.Sprintf("it lacks the results %s. Each result must be a string of at most %d characters",
+				strings.Join(missing, ", "), maxResult)
 	case !pinned.MatchString(r.result("image")):
-		return v1alpha1.ReasonResultsMissing, "its result image must have the form name@sha256:digest"
+		return v1alpha1.ReasonResultsMissing, "its image result does not have the form name@sha256:digest"
 	}
 	return "", ""
 }

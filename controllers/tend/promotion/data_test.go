@@ -93,6 +93,6 @@ func TestLongestWarningFits(t *testing.T) {
 	accepted := f.app.Status.Promotion
 	accepted.Warning = p.Warning
 	f.Expect(Decide(accepted, gitprovider.PullRequest{State: gitprovider.Merged}, Verdict{Intact: true, OtherFiles: long})).To(Succeed())
-	f.Expect(accepted.Warning).To(ContainSubstring("other files than were proposed"))
+	f.Expect(accepted.Warning).To(ContainSubstring("files that were not proposed"))
 	f.Expect(len([]rune(accepted.Warning))).To(BeNumerically("<=", 512))
 }

@@ -17,8 +17,9 @@ func checkExpiry(app *v1alpha1.App, now time.Time) error {
 	rejected := phrase.PromotionRejected(app.Spec.Promotion.Request, app.Spec.Promotion.Image)
 	switch {
 	case !now.Before(sandbox.Expiry(app).Time):
-		return reject(v1alpha1.ReasonExpired, "%s, because the App has expired: set a later spec.expiry, or ask the platform team "+
-			"for a waiver (a date in the annotation %s). Then change spec.promotion.request", rejected, v1alpha1.AnnotationResume)
+		return reject(v1alpha1.ReasonExpired, "%s, because the App has expired. Set a later spec.expiry, or ask the "+
+			"platform team for a waiver (a date in the %s annotation). Then change spec.promotion.request",
+			rejected, v1alpha1.AnnotationResume)
 	case WasRefusedAsExpired(app):
 		return reject(v1alpha1.ReasonExpired, "%s while the App was expired. %s", rejected, newRequestAdvice)
 	}

@@ -30,7 +30,7 @@ func WithImage(manifest, image string) (string, error) {
 	}
 	manifest = strings.Join(lines, "")
 	if changed, _ := imagesOf(manifest); len(changed) < len(nodes) || changed[0].Value != image {
-		return "", unusable("spec.workload.image is not a plain text on one line")
+		return "", unusable("spec.workload.image is not a plain string on one line")
 	}
 	return manifest, nil
 }
@@ -40,7 +40,7 @@ func WithImage(manifest, image string) (string, error) {
 func imagesOf(manifest string) ([]*yaml.Node, error) {
 	var document struct{ Spec yaml.Node }
 	if err := yaml.Unmarshal([]byte(manifest), &document); err != nil {
-		return nil, unusable("it is no YAML")
+		return nil, unusable("it is not valid YAML")
 	}
 	spec := &document.Spec
 	nodes := []*yaml.Node{child(child(spec, "workload"), "image")}
@@ -61,7 +61,8 @@ func imagesOf(manifest string) ([]*yaml.Node, error) {
 }
 
 func unusable(why string) error {
-	return reject(v1alpha1.ReasonRepositoryRefused, "application.yaml in the repository cannot be changed, because %s: mend it", why)
+	return reject(v1alpha1.ReasonRepositoryRefused, "the image in the repository's application.yaml cannot be "+
+		"updated, because %s. Correct the file on the base branch", why)
 }
 
 // child returns the value of a key in a YAML mapping. It returns an empty node if the key does not exist.

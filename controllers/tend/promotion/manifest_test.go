@@ -18,11 +18,11 @@ func TestWithImage(t *testing.T) {
 			"spec: {workload: {sidecars: [{image: a}, {image: b}], image: a}, jobs: [{image: b, sidecars: [{image: a}]}]}",
 			"spec: {workload: {sidecars: [{image: " + image + "}, {image: b}], image: " + image + "}, " +
 				"jobs: [{image: b, sidecars: [{image: " + image + "}]}]}"},
-		"on the next line": {"spec:\n  workload:\n    image: >-\n      example.com/app:1\n", "RepositoryRefused: application.yaml in the repository cannot be changed, because spec.workload.image is not a plain text on one line: mend it"},
-		"an alias":         {"image: &app example.com/app:1\nspec: {workload: {image: *app}}", "RepositoryRefused: application.yaml in the repository cannot be changed, because spec.workload.image is not a plain text on one line: mend it"},
-		"no image":         {"spec: {workload: {}}", "RepositoryRefused: application.yaml in the repository cannot be changed, because its first document has no spec.workload.image: mend it"},
-		"no YAML":          {"a: b: c", "RepositoryRefused: application.yaml in the repository cannot be changed, because it is no YAML: mend it"},
-		"empty":            {"", "RepositoryRefused: application.yaml in the repository cannot be changed, because its first document has no spec.workload.image: mend it"},
+		"on the next line": {"spec:\n  workload:\n    image: >-\n      example.com/app:1\n", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because spec.workload.image is not a plain string on one line. Correct the file on the base branch"},
+		"an alias":         {"image: &app example.com/app:1\nspec: {workload: {image: *app}}", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because spec.workload.image is not a plain string on one line. Correct the file on the base branch"},
+		"no image":         {"spec: {workload: {}}", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because its first document has no spec.workload.image. Correct the file on the base branch"},
+		"no YAML":          {"a: b: c", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because it is not valid YAML. Correct the file on the base branch"},
+		"empty":            {"", "RepositoryRefused: the image in the repository's application.yaml cannot be updated, because its first document has no spec.workload.image. Correct the file on the base branch"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got, err := WithImage(c.before, image)

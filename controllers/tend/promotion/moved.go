@@ -44,6 +44,6 @@ func MissingManifest(app *v1alpha1.App, base Folder) warning.Warning {
 	if !isMerged(app) || base[ManifestFile] != "" || base.Digest() == app.Status.Promotion.Digest {
 		return warning.Warning{}
 	}
-	return warning.Hint("the App's folder in Git has no %s: if it was moved, move it back before the next request, "+
-		"which would add a duplicate", ManifestFile)
+	return warning.Hint("the App's folder in Git does not contain %s. If the file was moved, move it back before the "+
+		"next promotion request, which would otherwise add a duplicate", ManifestFile)
 }

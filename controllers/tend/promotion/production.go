@@ -169,17 +169,19 @@ func checkPromotable(source, production values) error {
 		problems = append(problems, "add a workload")
 	}
 	if len(secret) > 0 {
-		problems = append(problems, "move what looks like a secret into a Secret: "+strings.Join(secret, ", "))
+		problems = append(problems, "move the values that look like secrets into a Secret: "+strings.Join(secret, ", "))
 	}
 	if len(bound) > 0 {
 		problems = append(problems,
-			"remove what works only in the sandbox, or ask the platform team for production.replacements: "+
+			"remove the values that only work in the sandbox, or ask the platform team to add "+
+				"production.replacements for them to the AppClass: "+
 				strings.Join(bound, ", "))
 	}
 	if len(problems) == 0 {
 		return nil
 	}
-	return reject(v1alpha1.ReasonNotPromotable, "the Application cannot go to production; %s", strings.Join(problems, "; "))
+	return reject(v1alpha1.ReasonNotPromotable, "the Application cannot be promoted to production. To fix this, %s",
+		strings.Join(problems, "; "))
 }
 
 // references maps each kind of external object that an Application can refer to, such as a Secret, to a pattern for the

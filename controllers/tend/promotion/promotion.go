@@ -87,7 +87,8 @@ func answersChanged(app *v1alpha1.App) bool {
 // CheckClass returns an error if the AppClass does not configure a Git repository, which promotions require.
 func CheckClass(class *v1alpha1.AppClass) error {
 	if class.Spec.Git == nil {
-		return reject(v1alpha1.ReasonNoRepository, "AppClass %s has no repository for production: ask the platform team", class.Name)
+		return reject(v1alpha1.ReasonNoRepository, "AppClass %s does not configure a Git repository for promotions. "+
+			"Ask the platform team to add one", class.Name)
 	}
 	return nil
 }
@@ -128,7 +129,8 @@ func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, 
 			}
 		}
 		return nil, reject(v1alpha1.ReasonImageNotAllowed,
-			"spec.promotion.image is not from production.registries of AppClass %s (%s): remove it, or ask the platform team",
+			"spec.promotion.image is not from a registry that AppClass %s allows (production.registries: %s). Remove "+
+				"spec.promotion.image, or ask the platform team to allow the registry",
 			class.Name, cmp.Or(strings.Join(registries, ", "), "none"))
 	}
 	if c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionBuild); c != nil && c.Reason == v1alpha1.ReasonResultsMissing {
@@ -138,7 +140,8 @@ func artifact(app *v1alpha1.App, class *v1alpha1.AppClass) (*v1alpha1.Artifact, 
 	}
 	if app.Status.SandboxArtifact == nil {
 		return nil, reject(v1alpha1.ReasonNoBuild,
-			"there is no successful build with the results image, attestation-digest, prompt-hash and model: run an allowed pipeline, or set spec.promotion.image")
+			"there is no successful build that reports the results image, attestation-digest, prompt-hash and model. "+
+				"Run a pipeline that the AppClass allows, or set spec.promotion.image")
 	}
 	return app.Status.SandboxArtifact, nil
 }
@@ -160,12 +163,12 @@ type Verdict struct {
 func DescribeOthers(pull gitprovider.PullRequest, verdict Verdict) string {
 	names := verdict.OtherFiles
 	if pull.Truncated {
-		names = append([]string{"some that the server does not list"}, names...)
+		names = append([]string{"some that the Git server does not list"}, names...)
 	}
 	if pull.State != gitprovider.Merged || !verdict.Intact || len(names) == 0 {
 		return ""
 	}
-	return "other files than were proposed: " + status.Shorten(strings.Join(names, ", "))
+	return "files that were not proposed: " + status.Shorten(strings.Join(names, ", "))
 }
 
 // Decide records the outcome of a pull request in the given Promotion. It returns an error if the pull request is still
@@ -188,7 +191,8 @@ func Decide(p *v1alpha1.Promotion, pull gitprovider.PullRequest, verdict Verdict
 		p.Decision = v1alpha1.Closed
 	case !verdict.Intact:
 		return reject(v1alpha1.ReasonEvidenceChanged,
-			"the branch of %s has other changes than were proposed: remove them, or change spec.promotion.request", p.URL)
+			"the branch of %s contains changes that the operator did not propose. Remove them, or change "+
+				"spec.promotion.request to open a new pull request", p.URL)
 	case verdict.Conflict:
 		return reject(v1alpha1.ReasonMergeConflict,
 			"%s cannot be merged, because %s has changed on the base branch. %s", p.URL, p.Path, newRequestAdvice)
@@ -218,15 +222,16 @@ func Observe(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 		return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProgressing, "there is no pull request yet")
 	case p.Decision == "":
 		return v1alpha1.StateInReview, notPromoted(v1alpha1.ReasonInReview,
-			"%s waits for a decision: %s %s", p.Snapshot.Image, p.URL, p.Warning)
+			"%s is waiting for review: %s %s", p.Snapshot.Image, p.URL, p.Warning)
 	case p.Decision == v1alpha1.Merged:
 		return observeMerged(app)
 	case p.Decision == v1alpha1.EvidenceChanged:
 		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonEvidenceChanged,
-			"other changes were merged than were proposed: look at %s. %s", p.URL, newRequestAdvice)
+			"the merged changes differ from those that the operator proposed. Review them in %s. %s",
+			p.URL, newRequestAdvice)
 	case answersChanged(app):
 		return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonAnswersChanged,
-			"%s has another purpose or other dataScopes than the spec, and is closed. %s", p.URL, wayOut)
+			"%s is closed, and the App's purpose or dataScopes have changed since it was opened. %s", p.URL, wayOut)
 	}
 	return v1alpha1.StateRejected, notPromoted(v1alpha1.ReasonRejected, "the pull request was closed: %s. %s", p.URL, wayOut)
 }
@@ -242,17 +247,19 @@ func observeMerged(app *v1alpha1.App) (v1alpha1.State, metav1.Condition) {
 		switch {
 		case inGit.Image != p.Snapshot.Image:
 			return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonProductionChanged,
-				"Git has %s, and not %s. %s", cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, newRequestAdvice)
+				"the base branch of the production repository contains %s instead of the promoted image %s. %s",
+				cmp.Or(inGit.Image, "no image"), p.Snapshot.Image, newRequestAdvice)
 		case inGit.AnswersDigest != answersDigest(AnswersOf(app)) || answersChanged(app):
 			return v1alpha1.StateSandbox, notPromoted(v1alpha1.ReasonAnswersChanged,
-				"%s was merged with another purpose or other dataScopes than the spec has. %s", inGit.Image, newRequestAdvice)
+				"%s was merged with a purpose or dataScopes that differ from the App's current spec. %s",
+				inGit.Image, newRequestAdvice)
 		}
 	}
 	message := fmt.Sprintf("%s was merged by %s %s", p.Snapshot.Image, p.DecidedBy, p.Warning)
 	return v1alpha1.StatePromoted, status.True(v1alpha1.ConditionPromotion, v1alpha1.ReasonPromoted, strings.TrimSpace(message))
 }
 
-const newRequestAdvice = "Change spec.promotion.request to ask again"
+const newRequestAdvice = "To request a new promotion, change spec.promotion.request"
 
 func notPromoted(reason, format string, args ...any) metav1.Condition {
 	return status.False(v1alpha1.ConditionPromotion, reason, strings.TrimSpace(fmt.Sprintf(format, args...)))

@@ -56,7 +56,8 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, contents Contents, bas
 	}
 	record, err := json.MarshalIndent(e, "", "  ")
 	if credential.Match(record) {
-		err = reject(v1alpha1.ReasonNotPromotable, "the purpose, the request or a result of the build seems to contain a secret: remove it")
+		err = reject(v1alpha1.ReasonNotPromotable, "spec.purpose, spec.promotion.request or a result of the build "+
+			"seems to contain a secret, which would be committed to Git. Remove the secret")
 	}
 	manifest, manifestErr := manifestOf(source, class, base, e.Build.Image)
 	if err = cmp.Or(err, manifestErr); err != nil {
@@ -64,7 +65,8 @@ func Propose(app *v1alpha1.App, class *v1alpha1.AppClass, contents Contents, bas
 	}
 	if !base.belongsTo(e) {
 		return nil, reject(v1alpha1.ReasonFolderTaken,
-			"%s in the repository belongs to another service: choose another name for the App, or have the label %s: %s added to its %s",
+			"the folder %s in the production repository belongs to another service. Choose another name for the App. "+
+				"Alternatively, assign the folder to this App by having the label \"%s: %s\" added to the folder's %s",
 			Path(app, class.Spec.Git), v1alpha1.LabelApp, app.Name, ManifestFile)
 	}
 	p := &Proposal{Title: fmt.Sprintf("Promote %s to production", app.Name), Folder: Folder{EvidenceFile: string(record) + "\n"}}
@@ -121,8 +123,8 @@ func manifestOf(source *unstructured.Unstructured, class *v1alpha1.AppClass, bas
 	production := forProduction(source, class)
 	if namespace := production.GetNamespace(); len(namespace) > validation.DNS1123LabelMaxLength {
 		return "", reject(v1alpha1.ReasonNotPromotable,
-			"namespace %s is longer than 63 characters: choose a shorter name for the App, "+
-				"or ask the platform team to shorten git.namespace",
+			"the production namespace %s would be longer than 63 characters. Choose a shorter name for the App, or "+
+				"ask the platform team to shorten git.namespace in the AppClass",
 			namespace)
 	}
 	text, err := yaml.Marshal(production)

@@ -39,7 +39,7 @@ func (p *promoter) readSandbox(ctx context.Context) (promotion.Contents, error) 
 		list := &unstructured.UnstructuredList{}
 		list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		if err = p.Live.List(ctx, list, client.InNamespace(v1alpha1.NamespaceName(p.app.Name))); err != nil && !apply.NotServed(err) {
-			return promotion.Contents{}, fmt.Errorf("list each %s of the sandbox: %w", kind.Kind, err)
+			return promotion.Contents{}, fmt.Errorf("list %s objects in the sandbox: %w", kind.Kind, err)
 		}
 		for i := range list.Items {
 			o := &list.Items[i]

@@ -250,7 +250,8 @@ func asCondition(err error) metav1.Condition {
 	if known, isKnown := errors.AsType[*status.Error](err); isKnown {
 		reason, message = known.Reason, known.Message
 	} else if gitprovider.Status(err) != 0 {
-		reason, message = v1alpha1.ReasonRepositoryRefused, message+": ask the platform team"
+		reason, message = v1alpha1.ReasonRepositoryRefused, message+"; ask the platform team to check the Git "+
+			"repository and the operator's access to it"
 	}
 	return status.False(v1alpha1.ConditionPromotion, reason, message)
 }

@@ -137,11 +137,11 @@ func TestDeletion(t *testing.T) {
 			w.expectReconcile("InReview InReview")
 			w.git.Down = false
 		},
-		"Warning PromotionClosed: remove branch .* connection refused": func(w *world) {
+		"Warning PromotionClosed: .* remove branch .* connection refused": func(w *world) {
 			w.git.Down = true
 			w.app.DeletionTimestamp.Time = time.Now().Add(-time.Minute)
 		},
-		"Warning PromotionClosed: remove branch .* has no repository": func(w *world) { w.class.Spec.Git = nil },
+		"Warning PromotionClosed: .* remove branch .* does not configure a Git repository": func(w *world) { w.class.Spec.Git = nil },
 	} {
 		w := newWorld(t)
 		w.reporter.Resync = time.Hour
@@ -188,7 +188,7 @@ func TestHangingServerHoldsFewWorkers(t *testing.T) {
 		synctest.Wait()
 		for _, w := range stuck {
 			w.expectReconcile("Sandbox Unreachable")
-			w.Expect(w.message()).To(HaveSuffix("no answer within 10s"))
+			w.Expect(w.message()).To(HaveSuffix("no response within 10s"))
 		}
 		healthy.Expect(sent.Load()).To(BeEquivalentTo(gitprovider.MaxSessions), "the circuit breaker is open")
 		healthy.merge(healthy.git.Pulls[0])

@@ -38,7 +38,7 @@ func TestMergeIsJudgedByItsResult(t *testing.T) {
 			w.merge(pull)
 			w.expectReconcile(promoted)
 			w.expectReconcile(promoted)
-			w.Expect(w.message()).To(HaveSuffix("differs from the sandbox) (with other files than were proposed: apps/shopping/more.yaml)"))
+			w.Expect(w.message()).To(HaveSuffix("differs from the sandbox) (with files that were not proposed: apps/shopping/more.yaml)"))
 			w.Expect(w.events).To(ContainElement(MatchRegexp("^Warning OtherFilesMerged: .*apps/shopping/more.yaml")))
 		},
 		"another file in the folder": func(w *world, pull *gitfake.Pull) {
@@ -80,13 +80,13 @@ func TestMergeIsJudgedByItsResult(t *testing.T) {
 			w.push("main", manifestPath, inProduction+edit+edit)
 			pull.Checking = true
 			w.reconcile()
-			w.Expect(w.message()).NotTo(ContainSubstring("other changes"))
+			w.Expect(w.message()).NotTo(ContainSubstring("did not propose"))
 		},
 		"a conflict": func(w *world, pull *gitfake.Pull) {
 			w.push("main", manifestPath, inProduction+edit)
 			w.expectReconcile("InReview MergeConflict")
 			w.Expect(w.message()).To(HaveSuffix(
-				"/1 cannot be merged, because apps/shop has changed on the base branch. Change spec.promotion.request to ask again"))
+				"/1 cannot be merged, because apps/shop has changed on the base branch. To request a new promotion, change spec.promotion.request"))
 			w.requestPromotion("2")
 			w.expectReconcile("InReview InReview")
 			w.Expect(pull.State).To(Equal("closed"))
@@ -110,5 +110,5 @@ func TestFilesBeyondTheDiffLimitOfGitLab(t *testing.T) {
 	w.expectReconcile("InReview EvidenceChanged")
 	w.merge(pull)
 	w.expectReconcile(promoted)
-	w.Expect(w.message()).To(HaveSuffix("other files than were proposed: some that the server does not list)"))
+	w.Expect(w.message()).To(HaveSuffix("files that were not proposed: some that the Git server does not list)"))
 }

@@ -110,7 +110,7 @@ func (r *pullRequest) withdraw(ctx context.Context) error {
 		if err := cmp.Or(closeErr, readErr); err != nil {
 			return err
 		}
-		r.w.Event(v1alpha1.EventPromotionClosed, "closed %s, which the App no longer asks for", r.pull.URL)
+		r.w.Event(v1alpha1.EventPromotionClosed, "closed %s because the App no longer requests this promotion", r.pull.URL)
 	}
 	if r.pull.State == gitprovider.Merged {
 		return nil
@@ -152,7 +152,7 @@ func (r *pullRequest) observe(ctx context.Context) error {
 	}
 	accepted.Number, accepted.ApprovedBy = r.number, sets.List(approvals)
 	if others := promotion.DescribeOthers(r.pull, verdict); others != "" {
-		r.w.Warning(v1alpha1.EventOtherFilesMerged, "%s was merged with %s: look at them", r.pull.URL, others)
+		r.w.Warning(v1alpha1.EventOtherFilesMerged, "%s was merged with %s. Review those files", r.pull.URL, others)
 	}
 	return promotion.Decide(accepted, r.pull, verdict)
 }
@@ -172,7 +172,8 @@ func (r *pullRequest) requestReview(ctx context.Context) error {
 	default:
 		promotion.AddWarning(r.accepted(), "(the operator could not request a review: ask "+group+" yourself)")
 		r.w.Warning(v1alpha1.EventReviewNotRequested,
-			"%s cannot be asked for a review, and may lack access: %s", group, status.Shorten(err.Error()))
+			"could not request a review from %s, which may lack access to the repository: %s",
+			group, status.Shorten(err.Error()))
 	}
 	return nil
 }

@@ -29,7 +29,8 @@ func (p *promoter) connect(ctx context.Context, repository string) (gitprovider.
 	token := strings.TrimSpace(string(secret.Data["token"]))
 	if token == "" {
 		return nil, status.Waiting(v1alpha1.ConditionPromotion, v1alpha1.ReasonSecretNotFound,
-			"Secret %s with the key token does not exist: ask the platform team", name)
+			"Secret %s does not exist, or its token key is missing or empty. Ask the platform team to store the Git "+
+				"token there", name)
 	}
 	account, err := p.Git.For(git.URL, token, secret.Data["ca.crt"])
 	if err != nil {

@@ -54,7 +54,8 @@ func (p *promoter) follow(ctx context.Context) error {
 	if promoted {
 		p.app.Status.Promotion.Request = next.Request
 		promotion.AddWarning(p.app.Status.Promotion, "(a later request opened no pull request, because Git has its image and answers)")
-		p.w.Event(v1alpha1.ReasonPromoted, "opened no pull request, because Git has %s with these answers", next.Snapshot.Image)
+		p.w.Event(v1alpha1.ReasonPromoted, "did not open a pull request, because the base branch already contains %s "+
+			"with the same purpose and data scopes", next.Snapshot.Image)
 		return nil
 	}
 	if err = p.supersede(ctx); err != nil {
@@ -127,7 +128,8 @@ func (p *promoter) supersede(ctx context.Context) error {
 func (p *promoter) warnNotClosed(err error) {
 	p.leftover = "(remove branch " + p.app.Status.Promotion.Branch + " and its pull request yourself)"
 	promotion.AddWarning(p.app.Status.Promotion, p.leftover)
-	p.w.Warning(v1alpha1.EventPromotionClosed, "remove branch %s and its pull request yourself: %s",
+	p.w.Warning(v1alpha1.EventPromotionClosed, "the operator could not clean up, so remove branch %s and its pull "+
+		"request yourself: %s",
 		p.app.Status.Promotion.Branch, status.Shorten(err.Error()))
 }
 
@@ -200,7 +202,8 @@ func (p *promoter) propose(ctx context.Context) (*pullRequest, error) {
 		return nil, err
 	}
 	if err = r.read(ctx); err == nil {
-		p.w.Event(v1alpha1.ReasonInReview, "proposed %s: %s", r.accepted().Snapshot.Image, r.pull.URL)
+		p.w.Event(v1alpha1.ReasonInReview, "opened a pull request to promote %s: %s",
+			r.accepted().Snapshot.Image, r.pull.URL)
 	}
 	return r, err
 }

@@ -60,10 +60,10 @@ func TestHangingServerIsReported(t *testing.T) {
 	onSlowServer(t, func(w *world, server *slowServer) {
 		server.read, server.write = time.Hour, time.Hour
 		w.expectReconcile("Sandbox Unreachable")
-		w.Expect(w.message()).To(HaveSuffix("no answer within 10s"))
+		w.Expect(w.message()).To(HaveSuffix("no response within 10s"))
 		server.read = 0
 		w.expectReconcile("Sandbox Unreachable")
-		w.Expect(w.message()).To(HaveSuffix("no answer within 30s"))
+		w.Expect(w.message()).To(HaveSuffix("no response within 30s"))
 		server.write = 0
 		w.expectReconcile("InReview InReview")
 		w.Expect(w.git.Pulls).To(HaveLen(1))

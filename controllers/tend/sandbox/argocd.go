@@ -96,13 +96,15 @@ type ArgoApplication struct {
 func (s Sandbox) CheckPause(project *ProjectSpec, applications []ArgoApplication) error {
 	if !slices.ContainsFunc(project.SyncWindows, func(w SyncWindow) bool { return reflect.DeepEqual(w, DenySyncs[0]) }) {
 		return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonPauseNotHeld,
-			"AppProject %s lacks its deny window: keep other tools from changing its syncWindows", s.Name())
+			"AppProject %s lacks the deny window that stops Argo CD from syncing into the suspended sandbox. Make "+
+				"sure that no other tool changes its syncWindows", s.Name())
 	}
 	for _, a := range applications {
 		automated := a.SyncPolicy.Automated != nil && ptr.Deref(a.SyncPolicy.Automated.Enabled, true)
 		if automated && a.Destination.Namespace == s.Name() && a.Project != s.Name() {
 			return status.Stalled(v1alpha1.ConditionReady, v1alpha1.ReasonPauseNotHeld,
-				"Argo CD Application %s syncs into the suspended sandbox: move it to the project %s", a.Name, s.Name())
+				"Argo CD Application %s automatically syncs into the suspended sandbox. Move it to the project %s, "+
+					"which blocks syncs during a suspension", a.Name, s.Name())
 		}
 	}
 	return nil

@@ -15,13 +15,14 @@ func (s Sandbox) RunningMessage(now time.Time) string {
 	message := "the sandbox is not suspended"
 	expiry := Expiry(s.App)
 	if expiry != nil {
-		message += "; on " + FormatTime(expiry.Time) + " it expires, which stops its pods and keeps its volumes"
+		message += "; it expires on " + FormatTime(expiry.Time) + ", which stops its pods but keeps its volumes"
 	}
 	budgetOutlook, budgetWarning := s.describeBudget(now)
 	message += budgetOutlook
 	if days := WarningDue(expiry, now); days != 0 {
 		message = warning.Append(message, warning.Hint(
-			"it expires within %s: set a later spec.expiry", status.Count(days, "day", "days")))
+			"the sandbox expires within %s. To keep it running, set a later spec.expiry",
+			status.Count(days, "day", "days")))
 	}
 	return warning.Append(message, budgetWarning)
 }
@@ -35,14 +36,15 @@ func (s Sandbox) describeBudget(now time.Time) (outlook string, near warning.War
 	case s.Class.Spec.Cost == nil, limit == "":
 		return "", near
 	case s.Class.Spec.Cost.OnExceeded != v1alpha1.Suspend:
-		return "; exceeding its budget does not stop it", near
+		return "; it is not suspended if it exceeds its budget", near
 	case isExtended(s.App, now):
 		return "; its budget is waived until " + s.App.Annotations[v1alpha1.AnnotationResume], near
 	}
-	outlook = fmt.Sprintf("; it stops when it has spent %s in a month", limit)
+	outlook = fmt.Sprintf("; it will be suspended if its costs reach %s in a month", limit)
 	cost := s.App.Status.CostStatus
 	if cost != nil && (cost.State == v1alpha1.CostWarning90 || cost.State == v1alpha1.CostExceeded) {
-		near = warning.Hint("it has spent 90%% or more of its budget: run less, or ask the platform team for more")
+		near = warning.Hint("the sandbox has spent 90%% or more of its budget. Reduce its resource usage, or ask the " +
+			"platform team for a higher budget")
 	}
 	return outlook, near
 }

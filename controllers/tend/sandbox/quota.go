@@ -61,7 +61,8 @@ func CheckCaps(app *v1alpha1.App, class *v1alpha1.AppClass) error {
 	} {
 		if exceeds(limit[1], limit[2]) {
 			return status.Stalled(v1alpha1.ConditionCapsEnforced, v1alpha1.ReasonCapsTooHigh,
-				"spec.resourceCaps.%s is %s, and AppClass %s allows %s: lower it, or ask the platform team",
+				"spec.resourceCaps.%s is %s, but AppClass %s allows at most %s. Lower the value, or ask the platform "+
+					"team for a higher limit",
 				limit[0], limit[1], class.Name, limit[2])
 		}
 	}
@@ -97,8 +98,9 @@ func (s Sandbox) QuotaWarnings(quota *corev1.ResourceQuota) []warning.Warning {
 	}
 	slices.Sort(exceeded)
 	return []warning.Warning{warning.Hint(
-		"the sandbox uses more than ResourceQuota %s allows (%s), so a deleted pod or claim may not be replaced: "+
-			"use less, or ask the platform team for more", quota.Name, strings.Join(exceeded, ", "))}
+		"the sandbox uses more than ResourceQuota %s allows (%s), so a deleted pod or PersistentVolumeClaim may not "+
+			"be replaced. Reduce the usage, or ask the platform team for a higher limit",
+		quota.Name, strings.Join(exceeded, ", "))}
 }
 
 // Hard returns the hard limits of the sandbox's main ResourceQuota for the time when the sandbox is not suspended.

@@ -105,7 +105,8 @@ func (s Sandbox) CheckRoute(name string, hosts []string) error {
 		return nil
 	}
 	return status.Conflict(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignHostname,
-		"%s may take the traffic of others: give it only host names under %s", name, s.domain())
+		"%s could receive traffic that is meant for other services. Set its hostnames, and use only names under %s",
+		name, s.domain())
 }
 
 // CheckPolicies returns an error that lists the given foreign network policies, which are policies in the sandbox that
@@ -115,8 +116,9 @@ func (s Sandbox) CheckPolicies(foreign []string) error {
 		return nil
 	}
 	return status.Conflict(v1alpha1.ConditionPerimeterReady, v1alpha1.ReasonForeignPolicy,
-		"%s in the sandbox was not made by the operator and may open the perimeter: "+
-			"have the platform team delete it, or add it to AppClass %s", strings.Join(foreign, ", "), s.Class.Name)
+		"the sandbox contains network policies that do not come from its AppClass and may allow additional traffic "+
+			"(%s). Ask the platform team to delete them, or to add them to AppClass %s",
+		strings.Join(foreign, ", "), s.Class.Name)
 }
 
 // Policy renders a network policy for the sandbox from a template in the AppClass.

@@ -91,18 +91,21 @@ func ParseDate(text string) (time.Time, error) {
 func (s Sandbox) StopMessage() string {
 	switch s.Stop {
 	case v1alpha1.ReasonExpired:
-		return resumeProblem(s.App) + "the sandbox has expired: set a later spec.expiry"
+		return resumeProblem(s.App) + "the sandbox has expired. To resume it, set a later spec.expiry"
 	case v1alpha1.ReasonBudgetExceeded:
 		if !budget.IsSpent(s.App.Status.CostStatus) {
-			return resumeProblem(s.App) + "the sandbox was suspended for its costs, and is within its budget again: " +
-				"to resume it, set the annotation " + v1alpha1.AnnotationResume + "= (empty)"
+			return resumeProblem(s.App) + "the sandbox was suspended for exceeding its budget, and is now within its " +
+				"budget again. To resume it, set the annotation " + v1alpha1.AnnotationResume + "= (empty)"
 		}
 		return resumeProblem(s.App) +
-			"the budget of the month is spent: raise spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
-			v1alpha1.AnnotationResume + "= (empty), or ask the platform team for a date until which the budget does not count"
+			"the sandbox is suspended because its monthly budget is spent. To resume it, raise " +
+			"spec.resourceCaps.monthlyCost if the AppClass allows more, and set the annotation " +
+			v1alpha1.AnnotationResume + "= (empty). Alternatively, ask the platform team to waive the budget by " +
+			"setting that annotation to a future date"
 	}
 	if why := s.App.Annotations[v1alpha1.AnnotationHold]; why != "" {
-		return fmt.Sprintf("the platform team holds the sandbox (%.200q): ask it to remove the annotation %s", why, v1alpha1.AnnotationHold)
+		return fmt.Sprintf("the platform team has suspended the sandbox (%.200q). To resume it, ask the platform "+
+			"team to remove the %s annotation", why, v1alpha1.AnnotationHold)
 	}
 	return "the sandbox is suspended, because spec.suspended is true"
 }
@@ -114,5 +117,6 @@ func resumeProblem(app *v1alpha1.App) string {
 	if _, err := ParseDate(value); err == nil || value == "" {
 		return ""
 	}
-	return fmt.Sprintf("the annotation %s is ignored, because %.40q is not a date such as 2027-01-15; ", v1alpha1.AnnotationResume, value)
+	return fmt.Sprintf("the %s annotation is ignored, because %.40q is not a date such as 2027-01-15; ",
+		v1alpha1.AnnotationResume, value)
 }

@@ -77,7 +77,7 @@ func (r repository) File(ctx context.Context, ref, path string) (gitprovider.Fil
 	}
 	err := r.call(ctx, http.MethodGet, "contents/"+escape(path)+"?ref="+url.QueryEscape(ref), nil, &file)
 	if err == nil && file.Encoding != "base64" {
-		err = fmt.Errorf("%s is not a file, or too large", path)
+		err = fmt.Errorf("%s is not a file, or is too large", path)
 	}
 	return gitprovider.File{Path: path, Content: string(file.Content), Version: file.SHA}, err
 }
@@ -131,7 +131,7 @@ type pullRequest struct {
 func (r repository) pull(ctx context.Context, method, path string, in any) (pull pullRequest, err error) {
 	if err = r.call(ctx, method, path, in, &pull); err == nil && pull.Number == 0 {
 		// Gitea responds with null if it fails to read its own data for the pull request.
-		err = errors.New("the answer has no pull request")
+		err = errors.New("the Git server's response does not contain a pull request")
 	}
 	return pull, err
 }
@@ -176,7 +176,7 @@ func (r repository) PullRequest(ctx context.Context, number int64) (gitprovider.
 func (r repository) recordedHead(ctx context.Context, number int64) (string, error) {
 	var refs []struct{ Object struct{ SHA string } }
 	if err := r.call(ctx, http.MethodGet, fmt.Sprintf("git/refs/pull/%d/head", number), nil, &refs); err != nil || len(refs) == 0 {
-		return "", cmp.Or(err, errors.New("the pull request has no head"))
+		return "", cmp.Or(err, errors.New("the Git server reports no head commit for the pull request"))
 	}
 	return refs[0].Object.SHA, nil
 }
