@@ -105,8 +105,8 @@ func PauseAdvice(app *v1alpha1.Application, scaledObject string) string {
 		"--field-manager=terdut-plugin", app.Namespace, scaledObject)
 }
 
-// PrefixProblem prepends the name of a Deployment to the message of a [status.Error]. It returns nil and other kinds of
-// error unchanged.
+// PrefixProblem prepends the name of a Deployment to the message of a [status.Error]. If err is nil or of another type,
+// it is returned unchanged.
 func PrefixProblem(name string, err error) error {
 	if problem, known := errors.AsType[*status.Error](err); known {
 		problem.Message = name + ": " + problem.Message

@@ -57,8 +57,8 @@ func IsRetained(data metav1.Object) bool {
 }
 
 // Deletes reports whether a data object should be deleted, rather than retained, once its Application no longer
-// declares it. This requires the deletion policy Delete. The users parameter lists the Applications that still use the
-// data. They prevent the deletion, unless it has already started.
+// declares it. This requires the deletion policy Delete. The users parameter lists the other Applications that still
+// use the data. They prevent the deletion, unless it has already started.
 func Deletes(s spec.DataService, data metav1.Object, users []string) bool {
 	return s.Policy(data.GetAnnotations()) == v1alpha1.RetentionDelete && (len(users) == 0 || data.GetDeletionTimestamp() != nil)
 }
@@ -76,7 +76,7 @@ func (k Keeper) TakeBack(ctx context.Context, s spec.DataService, data client.Ob
 }
 
 // Retain annotates a data object as retained after the Application has stopped declaring it, and records an Event. If
-// the deletion policy is Delete, the object is kept only because some Applications still use it. The users parameter
+// the deletion policy is Delete, the object is kept only because other Applications still use it. The users parameter
 // names those Applications for the Event.
 func (k Keeper) Retain(ctx context.Context, s spec.DataService, data client.Object, users []string) error {
 	if IsRetained(data) {
@@ -161,8 +161,8 @@ func awaitDeletion(s spec.DataService, data client.Object) error {
 }
 
 // ReleaseVolume evicts finished pods that still refer to a deleted PersistentVolumeClaim and so block its removal. The
-// Jobs of these pods are kept. It acts only if the spec no longer declares a volume or the Application is suspended.
-// The claim argument is nil if the claim does not exist.
+// Jobs of these pods are kept. It acts only if the spec no longer declares a volume or the Application is suspended,
+// and never while the Application is being deleted. The claim argument is nil if the claim does not exist.
 func (k Keeper) ReleaseVolume(ctx context.Context, claim client.Object) (errs error) {
 	inUse := k.App.Spec.Volume != nil && !k.App.Spec.Suspended
 	if claim == nil || claim.GetDeletionTimestamp() == nil || inUse || k.Status.Deleting() {

@@ -136,8 +136,8 @@ func PathOf(p spec.Process) string {
 
 // wantedPaths returns the desired path of each process, which leads to the first port of that process.
 //
-// While a release is held, a worker of the earlier revision and a new worker that has not started yet may claim the
-// same prefix. The worker of the earlier revision then keeps the prefix.
+// While the processes are held at an earlier revision, a worker of that revision and a new worker that has not started
+// yet may declare the same prefix. The worker of the earlier revision then keeps the prefix.
 func wantedPaths(running []spec.Process) (paths []route.Path) {
 	for _, p := range running {
 		prefix := PathOf(p)

@@ -27,8 +27,8 @@ const (
 )
 
 // chooseSingleImage returns the image for a cache that is not highly available. An existing cache normally keeps its
-// image. If its pod cannot start, there are no keys in memory to lose, so the cache switches to the image from the site
-// settings, which may have been corrected in the meantime.
+// image. If it has no ready pod because the image pull or the rollout has failed, there are no keys in memory to lose.
+// The cache then switches to the image from the site settings, which may have been corrected in the meantime.
 func chooseSingleImage(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 	deployment := facts.Pods.Deployment
 	if deployment == nil {

@@ -73,8 +73,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []chil
 	if problem := nameProblem(app); problem != "" {
 		queue.Warnings = append(queue.Warnings, warning.Mistake("%s", problem))
 	}
-	// Queues that were created by an older operator version do not get a PodDisruptionBudget. A user may have created
-	// one manually, and a pod that matches two budgets cannot be evicted.
+	// A queue that still uses the defaults from before operator version 0.3 does not get a PodDisruptionBudget. A user
+	// may have created one manually, and a pod that matches two budgets cannot be evicted.
 	if desired.Replicas == 1 || !d.HasQueueBudget() {
 		return []child.Child{queue}
 	}

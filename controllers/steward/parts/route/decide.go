@@ -112,8 +112,8 @@ func Decide(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 	return d
 }
 
-// decidePaths sets the paths of the route. If a path is being moved to another Application, and removed filters or
-// annotations must stay until that move has finished, it returns that move. Otherwise it returns nil.
+// decidePaths sets the paths of the route. It returns the pending handover (the move of a path to another Application)
+// for which removed filters and annotations must stay on the route. It returns nil if there is none.
 func (d *Decision) decidePaths(
 	app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choice, running []spec.Process, facts *Facts,
 ) (pending *handover) {

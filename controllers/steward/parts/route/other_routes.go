@@ -88,14 +88,15 @@ func (facts *Facts) handovers(app *v1alpha1.Application) (all []handover) {
 // Application's route could take away if it used the given Gateway or ingress class.
 func (facts *Facts) contestedPrefixes(app *v1alpha1.Application, proxy route.Proxy) (prefixes []string) {
 	sharesHostname := spec.RoutePath(app) != "/"
-	// The cache contains only the Ingresses of Applications. An Ingress that a team created manually could be serving
-	// any path, so treat all paths as contested.
+	// A path other than "/" suggests that other routes share the hostname. If one of them is a manually created
+	// Ingress, the operator cannot see its paths, because only the Ingresses of Applications are cached. All paths
+	// therefore count as contested.
 	if sharesHostname && proxy.IsIngress() {
 		return []string{"/"}
 	}
 	for _, n := range facts.Neighbours {
-		// Another Application's route counts even if it uses a different proxy, because that Application gives up its
-		// path as soon as this route is ready.
+		// Another Application's route counts even if it uses a different Gateway or ingress class, because that
+		// Application gives up its path once this route is ready.
 		if n.IsOfApplication || (n.competes(proxy) && (n.Name != "" || sharesHostname)) {
 			prefixes = append(prefixes, n.Prefixes...)
 		}

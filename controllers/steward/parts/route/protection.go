@@ -24,8 +24,8 @@ type Safeguard struct {
 	Value  string       `json:"value,omitempty"`
 	// IsKept is true if the safeguard has been removed from the spec but is still kept on the route.
 	IsKept bool `json:"kept,omitempty"`
-	// Until is the number of the revision whose release was part of the same edit as the removal of the safeguard. The
-	// safeguard is tracked until that release has finished. It is 0 if no such release is pending.
+	// Until is set if the edit that removed the safeguard also started a release. It is the revision number of that
+	// release, and the safeguard is tracked until the release has finished. It is 0 if no such release is pending.
 	Until int64 `json:"until,omitempty"`
 }
 
@@ -148,8 +148,8 @@ func (d *Decision) decideProtection(
 	for i, s := range had.Protection {
 		inSpec := wanted.find(s)
 		isRemoved := inSpec == nil
-		// If the edit also adds a filter, treat it as a replacement and do not keep the removed one. Otherwise requests
-		// could have to pass two logins.
+		// If the edit also adds a filter, treat that filter as a replacement and do not keep the removed safeguard for
+		// the release. Otherwise requests might have to pass two logins.
 		if isRemoved && s.Until == 0 && !addsFilter {
 			s.Until = release
 		}

@@ -78,8 +78,8 @@ func describeOtherRoute(app *v1alpha1.Application, hostname string, other client
 
 func siblingOf(other *v1alpha1.Application, routes []client.Object, now time.Time) Sibling {
 	sibling := Sibling{Name: other.Name, Claims: claimsOf(other), IsProtected: len(protectionOf(other.Spec.Route)) > 0}
-	// A suspended Application counts as serving all of its paths. It keeps those paths, and no other Application waits
-	// for it to become ready.
+	// A suspended Application counts as serving all of its paths, so that it keeps them and other Applications do not
+	// wait for it to become ready.
 	if other.Spec.Suspended {
 		sibling.Serves = sibling.Claims
 		return sibling

@@ -69,8 +69,8 @@ func (r *Record) text() string {
 }
 
 // lastRecord returns the state of the route before this reconcile. If no record is stored, it uses the filters or
-// annotations of the existing route. The result then has no revision ID, so any removal is treated as part of the
-// release that is in progress.
+// annotations of the existing route. The result then has no revision ID, so a removed filter or annotation is
+// attributed to any release that is in progress.
 func (facts *Facts) lastRecord(wanted route.Proxy) Record {
 	if facts.Record != nil {
 		return *facts.Record

@@ -24,8 +24,8 @@ const (
 // existing Ingress may be nil.
 //
 // These annotations are intended for the default ingress class, and could make an Ingress of another class publicly
-// reachable. If there is or was a default class, an Ingress of another class therefore keeps only the ones that it
-// already has.
+// reachable. If the site settings have or had a default class, an Ingress of another class therefore keeps only the
+// annotations that it already has.
 func siteAnnotations(settings *site.Settings, class string, existing *networkingv1.Ingress) map[string]string {
 	switch {
 	case class == settings.IngressClass, !siteHadClass(settings, class, existing):

@@ -1,13 +1,12 @@
 // Package volume manages the PersistentVolumeClaim (the "claim") in which an Application stores its files, and restores
-// a new claim from a restic backup. It also provides the restic Job that package backup uses, and the claim rendering
-// that package cache uses.
+// a new claim from a restic backup. It also renders restic Jobs for package backup, and claims for package cache.
 //
-// Start reading at [Render]. restore.go describes the steps of a restore, new_claim.go keeps processes away from a
+// Start reading at [Render]. restore.go describes the steps of a restore, new_claim.go stops processes from mounting a
 // claim that is not prepared yet, and selinux.go gives all pods that mount the claim the same SELinux level.
 //
-// Two invariants protect the data. A restore writes only to a claim that was created for that restore, and never to one
-// that is already in use. And if a new claim has to be restored or migrated first, no other process may mount it until
-// that has finished.
+// Two invariants protect the data. First, a restore writes only to a claim that was created for that restore, and never
+// to one that is already in use. Second, if a restore or a migration has to prepare a new claim, no other process may
+// mount the claim until that has finished.
 package volume
 
 // +kubebuilder:rbac:groups="",resources=persistentvolumeclaims,verbs=get;list;watch;create;patch;delete

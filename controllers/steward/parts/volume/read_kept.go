@@ -20,11 +20,11 @@ import (
 )
 
 // keepSettings keeps existing volume backups running when the backupStore or volumeBackupSecret site setting is empty.
-// It recovers the missing values from the volume's backup CronJob, provided that the ObjectStore and the Secret still
-// exist.
+// It recovers each missing value from the volume's backup CronJob, provided that the ObjectStore or Secret that the
+// value names still exists.
 //
-// A setting is easily omitted by accident during an upgrade of the operator, so omitting it does not end the backups.
-// To end them on purpose, the platform team also deletes the ObjectStore or the Secret.
+// A setting is easily omitted by accident during an upgrade of the operator, so omitting it does not stop the backups.
+// To stop them on purpose, the platform team also deletes the ObjectStore or the Secret.
 func keepSettings(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	schedule, _ := snap.Children[spec.VolumeBackupCronJob(app)].(*batchv1.CronJob)
 	lacksStore := reader.Site.BackupStore == ""

@@ -60,8 +60,8 @@ func Claim(
 }
 
 // ClaimSpec returns the desired spec of a PersistentVolumeClaim. An existing claim keeps its access modes and its
-// current storage class. That class may differ from the one that was originally applied if the claim has been restored
-// from a backup.
+// current storage class. That class may differ from the one that the operator originally applied, because a tool that
+// restores the namespace from a backup can change it.
 func ClaimSpec(
 	app *v1alpha1.Application, snap *live.Snapshot, service spec.DataService, storage string,
 ) *corev1ac.PersistentVolumeClaimSpecApplyConfiguration {
