@@ -138,6 +138,6 @@ func setAnnotations(ctx context.Context, w *status.Writer, ingress *networkingv1
 	config.WithUID(ingress.UID).WithResourceVersion(ingress.ResourceVersion).WithAnnotations(withKeyList(annotations))
 	// Invalidate the stored hash, so that the next reconcile does not skip the full apply.
 	config.WithAnnotations(map[string]string{apply.HashAnnotation: "partial"})
-	//nolint:forbidigo // the engine applies only whole renderings
+	//nolint:forbidigo // package apply can only apply a complete object
 	return w.Client.Apply(ctx, config, client.FieldOwner(apply.FieldManager), client.ForceOwnership)
 }

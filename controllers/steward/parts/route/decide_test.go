@@ -91,7 +91,7 @@ func TestDecide(t *testing.T) {
 		waiting   = ", siblings: [{name: admin, claims: [/admin], isProtected: true}]"
 		serving   = ", siblings: [{name: admin, claims: [/admin], serves: [/admin]}]"
 		public    = ", siblings: [{name: admin, claims: [/admin]}]"
-		rival     = "neighbours: [{name: own, isAccepted: %t, prefixes: [%s], proxies: [{gateway: {namespace: infra, name: %s}}]}]"
+		rival     = "otherRoutes: [{name: own, isAccepted: %t, prefixes: [%s], proxies: [{gateway: {namespace: infra, name: %s}}]}]"
 	)
 	// hadOffice and hadLogin describe the record, which was written for an old revision or for the same.
 	hadOffice := func(revision, more string) string {
@@ -158,7 +158,7 @@ func TestDecide(t *testing.T) {
 
 func TestEachPathWaitsForItsOwnPods(t *testing.T) {
 	for unready, want := range map[string]string{"shop": "/admin", "shop-admin": "/"} {
-		f := newRouteFixture(t, "", permitsLogin+"route: {neighbours: [{isOfApplication: true, prefixes: [/]}]}")
+		f := newRouteFixture(t, "", permitsLogin+"route: {otherRoutes: [{isOfApplication: true, prefixes: [/]}]}")
 		f.Edit("workers: [{name: admin, path: /admin, " + stewardtest.TwoPorts + "}]")
 		served.given(f)
 		ref := kinds.Deployment.Named(unready)
@@ -172,15 +172,15 @@ func TestEachPathWaitsForItsOwnPods(t *testing.T) {
 }
 
 func TestRoutesOnOtherProxiesAreReported(t *testing.T) {
-	for neighbour, warns := range map[string]bool{
+	for otherRoute, warns := range map[string]bool{
 		"name: api, prefixes: [/api], proxies: [{ingressClass: a}]":                                          true,
 		"name: api, prefixes: [/api], proxies: [{gateway: {namespace: infra, name: other}}]":                 true,
 		"name: api, prefixes: [/api], proxies: [{gateway: {namespace: infra, name: public}, listener: web}]": false,
 		"name: redirect, proxies: [{ingressClass: a}]":                                                       false,
 		"prefixes: [/api], proxies: [{ingressClass: a}]":                                                     false,
 	} {
-		f := newRouteFixture(t, "", permitsLogin+"route: {neighbours: [{"+neighbour+"}]}")
+		f := newRouteFixture(t, "", permitsLogin+"route: {otherRoutes: [{"+otherRoute+"}]}")
 		warnings := strings.Join(stewardtest.Texts(f.Child("HTTPRoute shop").Warnings), "")
-		f.Expect(strings.Contains(warnings, "DNS can lead to only one address")).To(Equal(warns), neighbour)
+		f.Expect(strings.Contains(warnings, "DNS can lead to only one address")).To(Equal(warns), otherRoute)
 	}
 }

@@ -94,7 +94,7 @@ func (facts *Facts) contestedPrefixes(app *v1alpha1.Application, proxy route.Pro
 	if sharesHostname && proxy.IsIngress() {
 		return []string{"/"}
 	}
-	for _, n := range facts.Neighbours {
+	for _, n := range facts.OtherRoutes {
 		// Another Application's route counts even if it uses a different Gateway or ingress class, because that
 		// Application gives up its path once this route is ready.
 		if n.IsOfApplication || (n.competes(proxy) && (n.Name != "" || sharesHostname)) {
@@ -107,7 +107,7 @@ func (facts *Facts) contestedPrefixes(app *v1alpha1.Application, proxy route.Pro
 // otherProxyWarning returns a warning if another route in the same namespace serves one of the hostnames through a
 // different Gateway or ingress class. Otherwise it returns an empty string.
 func (facts *Facts) otherProxyWarning(proxy route.Proxy) string {
-	for _, n := range facts.Neighbours {
+	for _, n := range facts.OtherRoutes {
 		if n.Name != "" && len(n.Prefixes) > 0 && len(n.Proxies) > 0 && !slices.ContainsFunc(n.Proxies, proxy.HasAddressOf) {
 			return fmt.Sprintf("%s %s routes %s on %s, and this route is on %s. DNS can lead to only one address: "+
 				"unless one proxy serves both, give them the same gateway or ingressClass", n.Kind, n.Name, n.Hostname, n.Proxies[0], proxy)
@@ -123,7 +123,7 @@ func (facts *Facts) rivalWarning(d *Decision) warning.Warning {
 	var shared []string
 	rivals := sets.New[string]()
 	isOurs := func(prefix string) bool { return indexOfPrefix(d.Paths, prefix) >= 0 }
-	for _, n := range facts.Neighbours {
+	for _, n := range facts.OtherRoutes {
 		switch {
 		case !n.competes(d.Proxy):
 			continue

@@ -42,8 +42,8 @@ type Facts struct {
 	// CertificateIssuer is the issuer name from cert-manager's annotation on the TLS Secret. It is empty if the
 	// annotation is missing.
 	CertificateIssuer string
-	// Neighbours are the other routes that use one of the Application's hostnames.
-	Neighbours []Neighbour
+	// OtherRoutes are the other routes that use one of the Application's hostnames.
+	OtherRoutes []Neighbour
 	// Siblings are the other Applications in the namespace that use one of the Application's hostnames.
 	Siblings []Sibling
 }

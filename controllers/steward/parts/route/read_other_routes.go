@@ -33,7 +33,7 @@ func readOtherRoutes(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 		nearby = slices.DeleteFunc(nearby, func(other client.Object) bool { return other.GetName() == app.Name })
 		elsewhere := slices.DeleteFunc(everywhere, func(other client.Object) bool { return other.GetNamespace() == app.Namespace })
 		for _, other := range slices.Concat(nearby, elsewhere) {
-			facts.Neighbours = append(facts.Neighbours, describeOtherRoute(app, hostname, other))
+			facts.OtherRoutes = append(facts.OtherRoutes, describeOtherRoute(app, hostname, other))
 		}
 
 		others := &v1alpha1.ApplicationList{}
@@ -53,7 +53,7 @@ func readOtherRoutes(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 	// The cache returns objects in no particular order. Sort them, because status messages name the first one and
 	// should be stable.
 	slices.SortStableFunc(facts.Siblings, func(a, b Sibling) int { return strings.Compare(a.Name, b.Name) })
-	slices.SortStableFunc(facts.Neighbours, func(a, b Neighbour) int { return strings.Compare(a.Hostname+a.Name, b.Hostname+b.Name) })
+	slices.SortStableFunc(facts.OtherRoutes, func(a, b Neighbour) int { return strings.Compare(a.Hostname+a.Name, b.Hostname+b.Name) })
 	return nil
 }
 
