@@ -110,11 +110,12 @@ func (rep *Report) ClaimGrowth(app *v1alpha1.Application, snap *live.Snapshot, s
 	case infeasible && claim.Status.AllocatedResources.Storage().Cmp(wanted) <= 0:
 		// The resize is infeasible for the size in the spec. If the allocated size were larger, the failure would refer
 		// to an earlier size that the user has since corrected.
-		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.storage: %s has %s, and its storage cannot grow it to %s: "+
-			"set a size that it can have, and %s", s.Block, s.Ref, capacity, storage, details)
+		return status.Stalled("", v1alpha1.ReasonInvalid, "spec.%s.storage: the storage provider cannot expand %s "+
+			"from %s to %s. Set a size that the provider supports, and %s", s.Block, s.Ref, capacity, storage, details)
 	case rep.IsSuspended(app):
 		return status.Waiting("", v1alpha1.ReasonSuspended,
-			"%s may wait for a pod to grow from %s to %s", s.Ref, capacity, storage)
+			"%s may need a running pod before it can be expanded from %s to %s", s.Ref, capacity, storage)
 	}
-	return NotReady(app, s.Ref, fmt.Sprintf("it grows from %s to %s; if that lasts, %s", capacity, storage, details))
+	return NotReady(app, s.Ref, fmt.Sprintf("it is being expanded from %s to %s. If this does not finish, %s",
+		capacity, storage, details))
 }

@@ -34,9 +34,11 @@ func (rep *Report) Deployment(
 	case deployment == nil:
 		return "", pods.Changed()
 	case live.IsStopped(deployment) && existing.HasScaler():
-		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods while %s needs none", existing.Scaler())
+		return "", status.Waiting("", v1alpha1.ReasonIdle, "there are no pods because %s has scaled the Deployment "+
+			"to zero", existing.Scaler())
 	case live.IsStopped(deployment):
-		return "", NotReady(app, ref, "somebody keeps scaling it to 0: set spec.suspended to stop the pods")
+		return "", NotReady(app, ref, "a user or another controller keeps scaling it to 0. To stop the pods, set "+
+			"spec.suspended instead")
 	}
 	problem, err := pods.Unavailable(ctx, reader.API, deployment, "")
 	if problem != nil && condition != v1alpha1.ConditionCacheReady && choice.IsOverdue(app, snap, deployment) {
@@ -91,11 +93,13 @@ func stopProblem(app *v1alpha1.Application, existing live.Pods) error {
 	case existing.IsScaledToZero():
 		return status.Waiting("", v1alpha1.ReasonProgressing, "the pods of Deployment %s are being stopped", d.Name)
 	case existing.ScaledObject != "":
-		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden, "%s keeps scaling up Deployment %s: %s",
+		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
+			"%s keeps scaling up Deployment %s, which should be stopped. To stop this autoscaler, %s",
 			existing.Scaler(), d.Name, PauseAdvice(app, existing.ScaledObject))
 	default:
 		return status.Stalled("", v1alpha1.ReasonSuspensionOverridden,
-			"somebody keeps scaling up Deployment %s: pause or delete its autoscaler", d.Name)
+			"a user or another controller keeps scaling up Deployment %s, which should be stopped. Pause or delete "+
+				"its autoscaler", d.Name)
 	}
 }
 
@@ -127,7 +131,7 @@ func SuspendedProvider(
 	provided := serviceOf(provider)
 	if provider.Spec.Suspended && provided.Managed && provided.Secret == service.Secret && !app.Spec.Suspended {
 		return status.Waiting("", v1alpha1.ReasonNotReady,
-			"the %s belongs to Application %s, which is suspended: resume that, or suspend this one",
+			"the %s belongs to Application %s, which is suspended. Resume that Application, or suspend this one too",
 			service.Block, provider.Name)
 	}
 	return nil

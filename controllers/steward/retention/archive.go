@@ -48,7 +48,8 @@ func (k Keeper) completeArchive(ctx context.Context, s spec.DataService, data cl
 		return true, nil
 	}
 
-	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing, "%s archives its last WAL before it is deleted", s.Ref)
+	waiting := status.Waiting(s.Condition, v1alpha1.ReasonProgressing,
+		"%s is archiving its last WAL file before it is deleted", s.Ref)
 	since, err := time.Parse(time.RFC3339, cluster.Annotations[annotationArchiving])
 	if err != nil {
 		return false, cmp.Or[error](k.annotate(ctx, data, k.hibernate), waiting)
@@ -57,13 +58,15 @@ func (k Keeper) completeArchive(ctx context.Context, s spec.DataService, data cl
 		return false, waiting
 	}
 
-	cause := status.Shorten(cmp.Or(failure, "it has not stopped in time"))
+	cause := status.Shorten(cmp.Or(failure, "the database did not shut down in time"))
 	if k.Status.Deleting() {
-		k.Status.Warning(v1alpha1.EventDataDeleted, "the archive %s may lack the last writes of %s: %s", archive, s.Ref, cause)
+		k.Status.Warning(v1alpha1.EventDataDeleted, "the WAL archive %s may be missing the last writes to %s: %s",
+			archive, s.Ref, cause)
 		return true, nil
 	}
-	reason := fmt.Sprintf("its last WAL is not in ObjectStore %s: %s. To delete it, put spec.database back with "+
-		"deletionPolicy: Delete, wait for BackupReady or turn its backups off, and remove the block again", store, cause)
+	reason := fmt.Sprintf("its last WAL file was not archived to ObjectStore %s: %s. To delete the database, add "+
+		"spec.database back with deletionPolicy: Delete, wait for the BackupReady condition or disable backups, and "+
+		"then remove spec.database again", store, cause)
 	return false, k.retainInstead(ctx, s, data, reason)
 }
 

@@ -71,7 +71,7 @@ func (k Keeper) TakeBack(ctx context.Context, s spec.DataService, data client.Ob
 	if err := k.annotate(ctx, data, func(a map[string]string) { delete(a, v1alpha1.AnnotationRetained) }); err != nil {
 		return err
 	}
-	k.Status.Event(v1alpha1.EventTakenBack, "took back %s, which was kept", s.Ref)
+	k.Status.Event(v1alpha1.EventTakenBack, "resumed using %s, which had been retained", s.Ref)
 	return nil
 }
 
@@ -88,9 +88,11 @@ func (k Keeper) Retain(ctx context.Context, s spec.DataService, data client.Obje
 		return err
 	case deletable:
 		k.Status.Warning(v1alpha1.EventRetained,
-			"kept %s despite its deletion policy, because Application %s uses it", s.Ref, strings.Join(users, ", "))
+			"retained %s despite its deletion policy, because Application %s still uses it",
+			s.Ref, strings.Join(users, ", "))
 	default:
-		k.Status.Event(v1alpha1.EventRetained, "kept %s with its data: an Application %q takes it back", s.Ref, k.App.Name)
+		k.Status.Event(v1alpha1.EventRetained, "retained %s with its data. It will be reused if an Application named "+
+			"%q declares it again", s.Ref, k.App.Name)
 	}
 	return nil
 }
@@ -114,7 +116,7 @@ func (k Keeper) retainInstead(ctx context.Context, s spec.DataService, data clie
 	if err := k.markRetained(ctx, data); err != nil {
 		return err
 	}
-	k.Status.Warning(v1alpha1.EventRetained, "kept %s despite its deletion policy, because %s", s.Ref, reason)
+	k.Status.Warning(v1alpha1.EventRetained, "retained %s despite its deletion policy, because %s", s.Ref, reason)
 	return nil
 }
 
@@ -129,7 +131,7 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	case err != nil:
 		return err
 	case crdDeleted:
-		return k.retainInstead(ctx, s, data, "the CRD of Applications is being deleted")
+		return k.retainInstead(ctx, s, data, "the Application CRD is being deleted")
 	}
 	if err := k.Status.CheckFresh(ctx); err != nil {
 		return err
@@ -141,7 +143,7 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	if err := apply.Delete(ctx, k.Status.Client, data, apply.IfUnchanged(data)); err != nil {
 		return err
 	}
-	k.Status.Event(v1alpha1.EventDataDeleted, "deletes %s with its data, as its deletion policy says", s.Ref)
+	k.Status.Event(v1alpha1.EventDataDeleted, "deleting %s and its data according to its deletion policy", s.Ref)
 	return waiting
 }
 
@@ -172,7 +174,7 @@ func (k Keeper) ReleaseVolume(ctx context.Context, claim client.Object) (errs er
 	members := &corev1.PodList{}
 	err := k.Status.Live.List(ctx, members, client.InNamespace(k.App.Namespace), client.MatchingLabels(spec.OwnPods(k.App)))
 	if err != nil {
-		return fmt.Errorf("list the pods of claim %s: %w", claim.GetName(), err)
+		return fmt.Errorf("list the pods that use PersistentVolumeClaim %s: %w", claim.GetName(), err)
 	}
 	isClaim := func(v corev1.Volume) bool {
 		return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim.GetName()
@@ -190,7 +192,8 @@ func (k Keeper) evict(ctx context.Context, pod *corev1.Pod) error {
 	switch err := apply.Evict(ctx, k.Status.Client, pod); {
 	case apierrors.IsForbidden(err):
 		k.Status.Warning(v1alpha1.EventSpecWarning,
-			"the finished pod %s holds a deleted claim, and the operator may not evict it: delete the pod", pod.Name)
+			"the finished pod %s blocks the deletion of a PersistentVolumeClaim, and the operator does not have "+
+				"permission to evict pods. Delete the pod manually", pod.Name)
 	case client.IgnoreNotFound(err) != nil:
 		return err
 	}
@@ -203,7 +206,7 @@ func (k Keeper) Discard(ctx context.Context, ref kinds.Ref, empty client.Object)
 	if err := apply.Delete(ctx, k.Status.Client, empty, apply.IfUnchanged(empty)); err != nil {
 		return err
 	}
-	k.Status.Event(string(apply.Deleted), "Deleted %s, which has never started, for another attempt", ref)
+	k.Status.Event(string(apply.Deleted), "Deleted %s, which never started, so that it can be created again", ref)
 	return nil
 }
 

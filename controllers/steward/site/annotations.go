@@ -27,12 +27,13 @@ func (*AnnotationKeys) Type() string { return "keys" }
 func (k *AnnotationKeys) check() error {
 	for _, key := range *k {
 		if len(validation.IsQualifiedName(key)) > 0 {
-			return fmt.Errorf("--steward-route-annotation-keys is refused for %q: write whole keys without wildcards, "+
-				"such as traefik.ingress.kubernetes.io/router.middlewares", key)
+			return fmt.Errorf("--steward-route-annotation-keys is invalid: %q is not an annotation key. List "+
+				"complete keys without wildcards, such as traefik.ingress.kubernetes.io/router.middlewares", key)
 		}
 		if IsReservedAnnotation(key) {
-			return fmt.Errorf("--steward-route-annotation-keys is refused for %q: remove it, because the operator "+
-				"sets its own annotations, the class and the certificate of an Ingress", key)
+			return fmt.Errorf("--steward-route-annotation-keys is invalid: %q is reserved. Remove this key, because "+
+				"the operator manages its own annotations and those that select the class or certificate of an Ingress",
+				key)
 		}
 	}
 	return nil

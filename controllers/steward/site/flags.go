@@ -64,7 +64,8 @@ func (s *Settings) AddFlags(flags *flag.FlagSet) {
 func (s *Settings) setMonitoringLabels(value string) error {
 	parsed, err := labels.ConvertSelectorToLabelsMap(value)
 	if err != nil {
-		return fmt.Errorf("--steward-monitoring-labels is %q: write key=value,..., such as release=prometheus: %w", value, err)
+		return fmt.Errorf("--steward-monitoring-labels is %q, but must be a list of key=value pairs such as "+
+			"release=prometheus: %w", value, err)
 	}
 	s.MonitoringLabels = parsed
 	return nil
@@ -73,10 +74,12 @@ func (s *Settings) setMonitoringLabels(value string) error {
 func (s *Settings) addIngressAnnotation(text string) error {
 	key, value, found := strings.Cut(text, "=")
 	if !found || len(validation.IsQualifiedName(key)) > 0 {
-		return fmt.Errorf("--steward-ingress-annotation is %q: write key=value, such as kubernetes.io/ingress.class=gce", text)
+		return fmt.Errorf("--steward-ingress-annotation is %q, but must have the form key=value, such as "+
+			"kubernetes.io/ingress.class=gce", text)
 	}
 	if key == "cert-manager.io/cluster-issuer" {
-		return fmt.Errorf("--steward-ingress-annotation is %q: set --steward-certificate-issuer instead", text)
+		return fmt.Errorf("--steward-ingress-annotation is %q, but this flag cannot set the issuer. Use "+
+			"--steward-certificate-issuer instead", text)
 	}
 	s.IngressAnnotations = labels.Merge(s.IngressAnnotations, labels.Set{key: value})
 	return nil
@@ -106,7 +109,7 @@ func (s *Settings) Validate() error {
 // CheckGateway returns an error if the value of a Gateway flag is neither empty nor in the form namespace/name.
 func CheckGateway(flagName, value string) error {
 	if namespace, name, _ := strings.Cut(value, "/"); value != "" && (!isName(namespace) || !isName(name)) {
-		return fmt.Errorf("%s is %q: write namespace/name, such as infra/public", flagName, value)
+		return fmt.Errorf("%s is %q, but must have the form namespace/name, such as infra/public", flagName, value)
 	}
 	return nil
 }
@@ -115,14 +118,14 @@ func isName(text string) bool { return len(validation.IsDNS1123Subdomain(text)) 
 
 func checkName(flagName, value string) error {
 	if value != "" && !isName(value) {
-		return fmt.Errorf("%s is %q, which no object can be called: write the name alone", flagName, value)
+		return fmt.Errorf("%s is %q, which is not a valid Kubernetes object name. Specify only the name", flagName, value)
 	}
 	return nil
 }
 
 func checkImage(flagName, value, example string) error {
 	if _, err := imageref.ParseNormalizedNamed(value); err != nil && value != "" {
-		return fmt.Errorf("%s is %q: write an image such as %s", flagName, value, example)
+		return fmt.Errorf("%s is %q, but must be an image reference such as %s", flagName, value, example)
 	}
 	return nil
 }
@@ -131,15 +134,16 @@ func checkImage(flagName, value, example string) error {
 // contain a dot, because CloudNativePG rejects them.
 func checkServiceAccount(value string) error {
 	if value != "" && len(validation.IsDNS1123Label(value)) > 0 {
-		return fmt.Errorf("--steward-backup-service-account is %q: write a name of up to 63 lowercase letters, digits and dashes", value)
+		return fmt.Errorf("--steward-backup-service-account is %q, but must be a name of up to 63 lowercase letters, "+
+			"digits and dashes", value)
 	}
 	return nil
 }
 
 func checkOperatorGroup(value string) error {
 	if len(validation.IsValidLabelValue(value)) > 0 {
-		return fmt.Errorf("--steward-redis-operator-group is %q, which no label can have: "+
-			"write the OPERATOR_GROUP_ID of the Redis operator", value)
+		return fmt.Errorf("--steward-redis-operator-group is %q, which is not a valid label value. Set it to the "+
+			"OPERATOR_GROUP_ID of the Redis operator", value)
 	}
 	return nil
 }

@@ -59,14 +59,15 @@ func (p *Peers) Set(value string) error {
 	name, pods, _ := strings.Cut(value, ":")
 	role := Role(name)
 	if !slices.Contains(Roles, role) {
-		return fmt.Errorf("there is no role %q: begin with one of %v", name, Roles)
+		return fmt.Errorf("unknown role %q: the value must begin with one of %v", name, Roles)
 	}
 	all := (*p)[role]
 	if pods != noPeers {
 		namespace, podLabels, _ := strings.Cut(pods, ":")
 		set, err := labels.ConvertSelectorToLabelsMap(podLabels)
 		if err != nil || len(set) == 0 || len(validation.IsDNS1123Label(namespace)) > 0 {
-			return fmt.Errorf("write a namespace and at least one label, such as %s:infra:app=example, or write %[1]s:%s", role, noPeers)
+			return fmt.Errorf("specify a namespace and at least one label, such as %s:infra:app=example, or use "+
+				"%[1]s:%s to allow no pods", role, noPeers)
 		}
 		all = append(all, Peer{Namespace: namespace, Labels: set})
 	}

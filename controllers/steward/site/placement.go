@@ -35,7 +35,8 @@ func (s *Settings) setDataNodes(text string) error {
 func parsePlacement(text string) (Placement, error) {
 	var p Placement
 	if err := yaml.UnmarshalStrict([]byte(text), &p); err != nil {
-		return Placement{}, fmt.Errorf("write an object with nodeSelector and tolerations, as in a pod: %w", err)
+		return Placement{}, fmt.Errorf("expected an object with the fields nodeSelector and tolerations, as in a pod "+
+			"spec: %w", err)
 	}
 	if _, err := labels.ValidatedSelectorFromSet(p.NodeSelector); err != nil {
 		return Placement{}, fmt.Errorf("nodeSelector: %w", err)
@@ -55,11 +56,11 @@ func checkToleration(t *corev1.Toleration) error {
 	case t.Operator != "" && t.Operator != corev1.TolerationOpEqual && !anyValue:
 		return errors.New("set operator to Equal or Exists")
 	case t.Key == "" && !anyValue:
-		return errors.New("set a key, or the operator Exists")
+		return errors.New("set a key, or set operator to Exists")
 	case t.Key != "" && len(validation.IsQualifiedName(t.Key)) > 0, len(validation.IsValidLabelValue(t.Value)) > 0:
-		return errors.New("write key and value as in a label")
+		return errors.New("key and value must follow the syntax of Kubernetes labels")
 	case t.Value != "" && anyValue:
-		return errors.New("remove the value, or the operator Exists")
+		return errors.New("remove the value, or set operator to Equal")
 	case t.Effect != "" && !slices.Contains(effects, t.Effect):
 		return fmt.Errorf("set effect to one of %v", effects)
 	case t.TolerationSeconds != nil && t.Effect != corev1.TaintEffectNoExecute:

@@ -17,11 +17,11 @@ func TestDataNodes(t *testing.T) {
 	g.Expect(parse("--steward-data-nodes=")).To(HaveField("DataNodes", BeZero()))
 
 	for text, want := range map[string]string{
-		"pool=data":                                     "write an object",
+		"pool=data":                                     "expected an object",
 		"selector: {pool: data}":                        `unknown field "selector"`,
 		"nodeSelector: {pool: a b}":                     "nodeSelector: ",
 		"tolerations: [{}]":                             "tolerations[0]: set a key",
-		"tolerations: [{key: a=b}]":                     "as in a label",
+		"tolerations: [{key: a=b}]":                     "syntax of Kubernetes labels",
 		"tolerations: [{key: a, operator: In}]":         "Equal or Exists",
 		"tolerations: [{value: a, operator: Exists}]":   "remove the value",
 		"tolerations: [{key: a, effect: NO_SCHEDULE}]":  "set effect to one of",

@@ -40,19 +40,21 @@ func (p *Prober) Check() error {
 		return nil
 	}
 	if !isHostAndPort(p.Address) {
-		return fmt.Errorf("--steward-prober-address is %q: write host:port, such as blackbox.monitoring.svc:9115", p.Address)
+		return fmt.Errorf("--steward-prober-address is %q, but must have the form host:port, such as "+
+			"blackbox.monitoring.svc:9115", p.Address)
 	}
 	if !moduleName.MatchString(p.Module) {
-		return fmt.Errorf("--steward-prober-module is %q: name a module of the blackbox exporter, see docs/operate/monitoring.md",
+		return fmt.Errorf("--steward-prober-module is %q, but must be the name of a blackbox exporter module. See "+
+			"docs/operate/monitoring.md",
 			p.Module)
 	}
 	if len(p.Domains) == 0 {
-		return errors.New("--steward-prober-domains is empty: name the domains that may be probed, such as example.com")
+		return errors.New("--steward-prober-domains is empty: list the domains that may be probed, such as example.com")
 	}
 	for _, domain := range p.Domains {
 		if !IsOutsideName(domain) {
-			return fmt.Errorf("--steward-prober-domains is refused for %q: write a domain such as example.com, "+
-				"and no wildcard, address or name inside the cluster", domain)
+			return fmt.Errorf("--steward-prober-domains is invalid: %q is not an external domain such as "+
+				"example.com. Wildcards, IP addresses and cluster-internal names are not allowed", domain)
 		}
 	}
 	return nil

@@ -146,9 +146,10 @@ func masterLabels(app *v1alpha1.Application) labels.Set {
 func whyNoFailoverPods(settings site.Settings) string {
 	const chartValue = "modules.steward.site.redisOperatorGroup"
 	if settings.RedisOperatorGroup == "" {
-		return fmt.Sprintf("the Redis operator ignores it without the label %s: ask the platform team to set %s",
+		return fmt.Sprintf("the Redis operator ignores a RedisFailover without the label %s. Ask the platform team "+
+			"to set %s",
 			labelOperatorGroup, chartValue)
 	}
-	return fmt.Sprintf("if that lasts, check the quota, and ask the platform team whether the Redis operator runs with "+
-		"OPERATOR_GROUP_ID=%s, as %s says", settings.RedisOperatorGroup, chartValue)
+	return fmt.Sprintf("if no pods appear, check the namespace's ResourceQuota, and ask the platform team whether "+
+		"the Redis operator runs with OPERATOR_GROUP_ID=%s, as configured in %s", settings.RedisOperatorGroup, chartValue)
 }

@@ -29,7 +29,8 @@ func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 		anyNamespace := metav1ac.LabelSelector()
 		clients.WithFrom(child.PodPeer(labels.Set{spec.LabelName: "redis-operator"}).WithNamespaceSelector(anyNamespace))
 		policy.Object = child.NetworkPolicy(app, snap, policy.Name, service.Name, members, clients)
-		policy.Warnings = []warning.Warning{operatorWarning("admits pods with the label of the Redis operator from every namespace")}
+		policy.Warnings = []warning.Warning{operatorWarning("allows connections from pods in any namespace that have " +
+			"the Redis operator's label")}
 		return policy
 	}
 	var operator *child.IngressRule
@@ -39,7 +40,8 @@ func renderPolicy(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) 
 			ports := child.PortNumbers(spec.CachePort, sentinelPort)
 			operator = child.Admit(child.SitePeers(snap, site.RoleCacheOperator), ports...)
 		} else {
-			policy.Warnings = []warning.Warning{operatorWarning("does not admit the Redis operator, which chooses the master")}
+			policy.Warnings = []warning.Warning{operatorWarning("does not allow connections from the Redis operator, " +
+				"which selects the master")}
 		}
 	}
 	policy.Object = child.NetworkPolicy(app, snap, policy.Name, service.Name, members, clients, operator).
@@ -57,7 +59,7 @@ func keepsLegacyPolicy(snap *live.Snapshot, facts *Facts) bool {
 }
 
 func operatorWarning(predicate string) warning.Warning {
-	return warning.Hint("the NetworkPolicy of the cache %s: ask the platform team to set %s.%s",
+	return warning.Hint("the cache's NetworkPolicy %s. Ask the platform team to set %s.%s",
 		predicate, site.PeersValue, site.RoleCacheOperator)
 }
 

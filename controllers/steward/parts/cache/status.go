@@ -74,7 +74,7 @@ func failoverStatus(
 	case len(members) == 0:
 		message += "; " + whyNoFailoverPods(snap.Site)
 	case masters == 0 && ready > 0:
-		message += "; the Redis operator gives the Service a master only while all of them run"
+		message += "; the Redis operator assigns a master to the Service only while all servers and Sentinels are running"
 	}
 	return rep.ClassifyShortage(app, report.Shortage{
 		Condition: v1alpha1.ConditionCacheReady,

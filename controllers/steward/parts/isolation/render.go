@@ -98,8 +98,8 @@ func peersUnknown(missing []site.Role) *status.Error {
 		names = append(names, string(role))
 	}
 	return status.Stalled("", v1alpha1.ReasonPeersUnknown,
-		"spec.network would cut off %s, whose pods the operator does not know: "+
-			"ask the platform team to name them in %s, or remove spec.network. Until then, no pod is newly isolated",
+		"spec.network would block connections from %s, because the site settings do not identify their pods. Ask the "+
+			"platform team to add them to %s, or remove spec.network. Until then, no additional pods are isolated",
 		strings.Join(names, ", "), site.PeersValue)
 }
 

@@ -218,7 +218,7 @@ func TestMissingPeers(t *testing.T) {
 		f.Expect(policies(f)).To(ConsistOf(HaveField("Name", "shop-cache")), role)
 		problem := f.Child("NetworkPolicy shop.workload").SkipApply
 		f.Expect(problem.Stalled).To(BeTrue())
-		f.Expect(problem.Message).To(HavePrefix("spec.network would cut off " + role + ", whose"))
+		f.Expect(problem.Message).To(HavePrefix("spec.network would block connections from " + role + ", because"))
 	}
 
 	f := stewardtest.New(t, isolatedShop)
@@ -265,11 +265,11 @@ func TestOperatorOfTheCache(t *testing.T) {
 		}
 	}
 	const spec = "cache: {highAvailability: true}"
-	check(stewardtest.New(t, spec), false, false, ConsistOf(ContainSubstring("does not admit the Redis operator")))
+	check(stewardtest.New(t, spec), false, false, ConsistOf(ContainSubstring("does not allow connections from the Redis operator")))
 
 	f := stewardtest.New(t, spec)
 	givenLegacyObjects(f, "failover.yaml")
-	check(f, true, true, ConsistOf(ContainSubstring("from every namespace: ask the platform team")))
+	check(f, true, true, ConsistOf(ContainSubstring("in any namespace that have the Redis operator's label. Ask the platform team")))
 	f.SetPeers(allPeers...)
 	check(f, true, false, BeEmpty())
 }

@@ -14,9 +14,9 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 	case app.Spec.Network == nil:
 		return "", nil
 	case snap.Network.Sandbox:
-		return "the perimeter of the sandbox applies, and spec.network takes effect after a promotion", nil
+		return "the sandbox's own NetworkPolicies apply; spec.network takes effect only after a promotion", nil
 	case len(policies) == 0:
 		return "there is no workload, database or queue to isolate", nil
 	}
-	return "the NetworkPolicies are applied; the network plugin of the cluster has to enforce them", nil
+	return "the NetworkPolicies are applied; they take effect only if the cluster's network plugin enforces them", nil
 }

@@ -27,7 +27,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	}
 	claims := &corev1.PersistentVolumeClaimList{}
 	if err := reader.API.List(ctx, claims, client.InNamespace(app.Namespace), client.MatchingLabels(spec.QueuePods(app))); err != nil {
-		return fmt.Errorf("list the claims of the queue: %w", err)
+		return fmt.Errorf("list the PersistentVolumeClaims of the queue: %w", err)
 	}
 	facts.HasClaims = slices.ContainsFunc(claims.Items, func(claim corev1.PersistentVolumeClaim) bool {
 		return claim.DeletionTimestamp == nil

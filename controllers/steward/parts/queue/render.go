@@ -28,8 +28,9 @@ const (
 // defaultSizeWarning is the warning for a highly available queue that uses the default size. Its clients must use
 // quorum queues, which keep up to 512 MiB of their log in memory. RabbitMQ blocks publishers once an instance uses half
 // of its memory, so the default size reaches that limit early.
-const defaultSizeWarning = "spec.queue.size is not set, and the default small blocks all publishers once about 200 MB wait in " +
-	"quorum queues: set it to medium, which restarts the queue, or to small to accept that"
+const defaultSizeWarning = "spec.queue.size is not set. With the default size, small, RabbitMQ blocks all publishers " +
+	"once quorum queues hold about 200 MB of messages. Set the size to medium, which restarts the queue, or set it " +
+	"to small to accept this limit"
 
 // Render returns the RabbitmqCluster for spec.queue, and a PodDisruptionBudget if the queue has more than one instance.
 func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []child.Child {
@@ -64,7 +65,8 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) []chil
 	queue.SkipApply = guard.AwaitSavedData(app, snap, service)
 	if desired.Replicas > instances {
 		queue.Warnings = []warning.Warning{
-			warning.Hint("the queue keeps its %d instances, because its operator cannot remove any", desired.Replicas),
+			warning.Hint("the queue keeps its %d instances, because the RabbitMQ operator does not support scaling down",
+				desired.Replicas),
 		}
 	}
 	if desired.Replicas > 1 && app.Spec.Queue.Size == "" {

@@ -47,7 +47,7 @@ func TestWarnsOfTheDefaultSize(t *testing.T) {
 	} {
 		f := stewardtest.New(t, spec)
 		warnings := strings.Join(stewardtest.Texts(f.Child("RabbitmqCluster shop-queue").Warnings), "\n")
-		f.Expect(strings.Contains(warnings, "set it to medium")).To(Equal(warns), spec)
+		f.Expect(strings.Contains(warnings, "Set the size to medium")).To(Equal(warns), spec)
 		f.Expect(f.Field("RabbitmqCluster shop-queue", "{.spec.resources.limits.memory}")).To(Equal("512Mi"), spec)
 	}
 }

@@ -19,8 +19,8 @@ import (
 // GrowAdvice tells the user how to replicate the quorum queues that were declared before RabbitMQ was scaled to several
 // instances. Neither RabbitMQ nor its operator adds members to existing quorum queues. No Kubernetes object lists their
 // members, so this operator cannot check whether the advice is needed.
-const GrowAdvice = "quorum queues that were declared on a single instance keep one member: " +
-	`to replicate them, run rabbitmq-queues grow "$RABBITMQ_NODENAME" all in each pod of the queue`
+const GrowAdvice = "quorum queues that were declared on a single instance still have only one member. " +
+	`To replicate them, run rabbitmq-queues grow "$RABBITMQ_NODENAME" all in each pod of the queue`
 
 // Status returns the message for the QueueReady condition, or an error that explains why the queue is not ready.
 func Status(
@@ -37,14 +37,14 @@ func Status(
 	}
 	allReady := meta.FindStatusCondition(queue.Status.Conditions, "AllReplicasReady")
 	if meta.IsStatusConditionTrue(queue.Status.Conditions, "AllReplicasReady") && isBehind(app, snap, queue) {
-		return "", report.NotReady(app, service.Ref, "its operator has not finished with the new spec")
+		return "", report.NotReady(app, service.Ref, "the RabbitMQ operator has not finished applying the new spec")
 	}
 	if allReady != nil && allReady.Status != metav1.ConditionTrue && queue.DeletionTimestamp == nil {
 		return instancesStatus(ctx, reader, app, snap, rep, queue, allReady)
 	}
 	message, err := report.FromCondition(app, snap, service.Ref, allReady, "")
 	if err == nil && queue.Spec.Replicas > 1 {
-		message += "; it replicates only what clients declare as quorum queues or streams; " + GrowAdvice
+		message += "; RabbitMQ replicates only the queues that clients declare as quorum queues or streams; " + GrowAdvice
 	}
 	return message, err
 }

@@ -72,7 +72,7 @@ func Tighten(
 			err = setAnnotations(ctx, w, ingress, tightenedAnnotations(app, snap, facts))
 		}
 		if client.IgnoreNotFound(err) != nil {
-			return fmt.Errorf("remove hostnames from %s, or protect it: %w", ref, err)
+			return fmt.Errorf("update the hostnames, filters or annotations of %s: %w", ref, err)
 		}
 	}
 	return nil

@@ -121,7 +121,8 @@ func (d *Decision) decidePaths(
 	d.Paths = result.Paths
 	d.Notes = result.Waits
 	if result.Unready != "" {
-		d.Incomplete = spec.Progressing("the pods of Deployment %s, before the route takes its requests", result.Unready)
+		d.Incomplete = spec.Progressing("the pods of Deployment %s to become ready before the route sends requests "+
+			"to them", result.Unready)
 	}
 
 	current := traffic.CurrentPaths(snap)
@@ -159,14 +160,16 @@ func (d *Decision) decideKind(facts *Facts) {
 	// class. That is deliberate: a team can edit the record, and could otherwise select a proxy that the cluster's
 	// rules forbid.
 	if !exists {
-		d.Blocked = spec.Progressing("the release or the handover, because the protected route of the former kind was deleted: " +
-			"to bring it back now, put its gateway or ingressClass back into spec.route")
+		d.Blocked = spec.Progressing("the release, or the move of a path to another Application, to finish. Until " +
+			"then, the route must keep filters or annotations that only its previous kind (HTTPRoute or Ingress) " +
+			"supports, but the previous route was deleted. To recreate it now, restore the previous gateway or " +
+			"ingressClass in spec.route")
 		return
 	}
 	d.Proxy = existing
 	d.KindWaits = true
 	d.Protection = slices.DeleteFunc(d.Protection, func(s Safeguard) bool { return !s.fits(existing) })
-	d.Notes = append(d.Notes, fmt.Sprintf("until then, the route stays on %s", existing))
+	d.Notes = append(d.Notes, fmt.Sprintf("the route stays on %s for as long as it keeps that protection", existing))
 }
 
 // checkKeptAnnotations blocks the route if it would have to keep a removed annotation that cannot be trusted. Removed
@@ -177,8 +180,10 @@ func (d *Decision) checkKeptAnnotations(snap *live.Snapshot, facts *Facts) {
 	for _, s := range d.Protection {
 		value, exists := existing[s.Key]
 		if s.IsKept && s.Key != "" && !snap.Site.PermitsAnnotation(s.Key) && (!exists || value != s.Value) {
-			d.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted, "the route has to keep the annotation %q, which the site does "+
-				"not permit: put the manifest back to the running revision, or ask the platform team to permit it", status.Shorten(s.Key))
+			d.Blocked = status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
+				"the route must keep the removed annotation %q for now, but the site settings do not permit it. "+
+					"Revert the manifest to the running revision, or ask the platform team to permit the annotation",
+				status.Shorten(s.Key))
 		}
 	}
 }

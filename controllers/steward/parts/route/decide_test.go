@@ -109,12 +109,12 @@ func TestDecide(t *testing.T) {
 	}{
 		"added protection does not wait":  {office, root, "record: {}", pending, gateway + "/ office", ""},
 		"a removal without a release":     {"", root, httpRoute + hadOffice("same", ""), noRelease, gateway + "/", ""},
-		"a removal after a release began": {"", root, httpRoute + hadOffice("same", ""), pending, gateway + "/", "2 has not served"},
+		"a removal after a release began": {"", root, httpRoute + hadOffice("same", ""), pending, gateway + "/", "2 has not succeeded"},
 		"a removal with a release":        {"", root, httpRoute + hadOffice("old", ""), pending, gateway + "/ office", "until revision 2 has"},
 		"an annotation with a release":    {"ingressClass: a", root, ingress + hadLogin("old"), pending, "Ingress class a: / login=staff", "keeps"},
-		"the release is still pending":    {"", root, httpRoute + keptOffice("same"), pending, gateway + "/ office", "office back too"},
+		"the release is still pending":    {"", root, httpRoute + keptOffice("same"), pending, gateway + "/ office", "restore Middleware office too"},
 		"the release has served":          {"", root, httpRoute + keptOffice("same"), served, gateway + "/", ""},
-		"the spec is put back":            {"", root, httpRoute + keptOffice("failed"), putBack, gateway + "/", "2 has not served"},
+		"the spec is put back":            {"", root, httpRoute + keptOffice("failed"), putBack, gateway + "/", "2 has not succeeded"},
 		"the record is lost":              {"", root, httpRoute, pending, gateway + "/ office", "keeps"},
 		"the route is lost":               {"", root, keptOffice("same"), pending, gateway + "/ office", "keeps"},
 
@@ -167,7 +167,7 @@ func TestEachPathWaitsForItsOwnPods(t *testing.T) {
 		pods.Deployment.Status.ReadyReplicas = 0
 		f.Snap.SetPods(f.App, ref, pods)
 		f.Expect(describe(decide(f))).To(Equal("Gateway infra/public: " + want))
-		f.Expect(decide(f).Incomplete.Message).To(ContainSubstring("Deployment " + unready + ","))
+		f.Expect(decide(f).Incomplete.Message).To(ContainSubstring("Deployment " + unready + " to become ready"))
 	}
 }
 
@@ -181,6 +181,6 @@ func TestRoutesOnOtherProxiesAreReported(t *testing.T) {
 	} {
 		f := newRouteFixture(t, "", permitsLogin+"route: {otherRoutes: [{"+otherRoute+"}]}")
 		warnings := strings.Join(stewardtest.Texts(f.Child("HTTPRoute shop").Warnings), "")
-		f.Expect(strings.Contains(warnings, "DNS can lead to only one address")).To(Equal(warns), otherRoute)
+		f.Expect(strings.Contains(warnings, "DNS can point to only one of these addresses")).To(Equal(warns), otherRoute)
 	}
 }

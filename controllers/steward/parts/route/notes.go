@@ -36,13 +36,14 @@ func ProtectionWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *F
 	for _, s := range facts.lastRecord(proxy).Protection {
 		switch inSpec := wanted.find(s); {
 		case inSpec == nil && s.Key == "":
-			warnings = append(warnings, warning.Data("removes protection: requests no longer pass %s", s))
+			warnings = append(warnings, warning.Data("removes protection: requests no longer pass through %s", s))
 		case inSpec == nil:
-			warnings = append(warnings, warning.Data("removes any protection by %s", s))
+			warnings = append(warnings, warning.Data("removes any protection that %s provides", s))
 		case s.Key != "" && changesClass:
-			warnings = append(warnings, warning.Data("removes any protection by %s, unless the new class reads it too", s))
+			warnings = append(warnings, warning.Data("removes any protection that %s provides, unless the new "+
+				"ingress class also supports this annotation", s))
 		case inSpec.Value != s.Value:
-			warnings = append(warnings, warning.Hint("changes any protection by %s", s))
+			warnings = append(warnings, warning.Hint("changes any protection that %s provides", s))
 		}
 	}
 	return warnings
@@ -54,6 +55,6 @@ func PathNote(stored, app *v1alpha1.Application) string {
 	if stored.Spec.Route == nil || route.SamePrefix(spec.RoutePath(stored), spec.RoutePath(app)) {
 		return ""
 	}
-	return fmt.Sprintf("the path changes from %s to %s at once, also for the old pods, and no rollback changes it back: "+
-		"first release a version that serves both", spec.RoutePath(stored), spec.RoutePath(app))
+	return fmt.Sprintf("the path changes from %s to %s immediately, even for the old pods, and a rollback does not "+
+		"change it back. Release a version that serves both paths first", spec.RoutePath(stored), spec.RoutePath(app))
 }

@@ -109,8 +109,9 @@ func (facts *Facts) contestedPrefixes(app *v1alpha1.Application, proxy route.Pro
 func (facts *Facts) otherProxyWarning(proxy route.Proxy) string {
 	for _, n := range facts.OtherRoutes {
 		if n.Name != "" && len(n.Prefixes) > 0 && len(n.Proxies) > 0 && !slices.ContainsFunc(n.Proxies, proxy.HasAddressOf) {
-			return fmt.Sprintf("%s %s routes %s on %s, and this route is on %s. DNS can lead to only one address: "+
-				"unless one proxy serves both, give them the same gateway or ingressClass", n.Kind, n.Name, n.Hostname, n.Proxies[0], proxy)
+			return fmt.Sprintf("%s %s serves %s through %s, but this route uses %s. DNS can point to only one of "+
+				"these addresses. Unless the same proxy serves both routes, use the same gateway or ingressClass for them",
+				n.Kind, n.Name, n.Hostname, n.Proxies[0], proxy)
 		}
 	}
 	return ""
@@ -139,7 +140,8 @@ func (facts *Facts) rivalWarning(d *Decision) warning.Warning {
 	if len(shared) == 0 {
 		return warning.Warning{}
 	}
-	return warning.Hint("spec.route.hostnames: %s routes %s too. The longer path wins, and the proxy chooses between equal paths: "+
-		"unless that is agreed, choose another hostname or ask the platform team",
+	return warning.Hint("spec.route.hostnames: %s also has a route for %s. The longest matching path wins, and the "+
+		"proxy decides between identical paths. If the sharing is not intended, choose another hostname or contact "+
+		"the platform team",
 		sets.List(rivals)[0], status.Shorten(strings.Join(slices.Compact(shared), ", ")))
 }

@@ -114,7 +114,8 @@ func (p Protection) String() string {
 // PutBackAdvice returns advice for a user who abandons a release by restoring the previous image in the manifest. The
 // user must also restore these filters and annotations, which the route keeps only while the release is pending.
 func (p Protection) PutBackAdvice() string {
-	return fmt.Sprintf("If you put the good image back into the manifest, put %s back too, or that version loses its protection", p)
+	return fmt.Sprintf("If you restore the last working image in the manifest, restore %s too, or that version will "+
+		"run without this protection", p)
 }
 
 // decideProtection sets the filters and annotations of the route. They are the ones in the spec, plus the removed ones
@@ -180,7 +181,7 @@ func (d *Decision) explainProtection(wantedRevision int64, awaited *handover) {
 			forHandover = append(forHandover, s)
 		}
 	}
-	const objectStays = "and what it refers to must exist until then"
+	const objectStays = "and any objects that this protection refers to must exist until then"
 	if len(forRelease) > 0 {
 		d.Notes = append(d.Notes, fmt.Sprintf("the route keeps %s until revision %d has replaced the old pods, %s. %s",
 			forRelease, wantedRevision, objectStays, forRelease.PutBackAdvice()))
@@ -221,8 +222,8 @@ func (d *Decision) earlyEndWarning(
 	if len(lost) == 0 {
 		return warning.Warning{}
 	}
-	return warning.Data("the route loses %s, although revision %d has not served: "+
-		"if the running version needs that protection, put it back into spec.route", lost, unserved)
+	return warning.Data("the route loses %s, although the release of revision %d has not succeeded. If the running "+
+		"version needs that protection, add it back to spec.route", lost, unserved)
 }
 
 // isReleased reports whether the release of the given revision number is over, so that filters and annotations no

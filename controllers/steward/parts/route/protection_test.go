@@ -28,8 +28,8 @@ func TestProtectionThatCannotBeHadStalls(t *testing.T) {
 		{"gateway: {name: a}, " + login, permitsLogin, "HTTPRoute shop", "Invalid", "annotations need an Ingress"},
 		{login, permitsLogin, "HTTPRoute shop", "RouteNotAccepted", "annotations need an Ingress"},
 		{office + ", " + login, permitsLogin, "HTTPRoute shop", "Invalid", "both filters and annotations"},
-		{login, ingressSite, "Ingress shop", "RouteNotAccepted", `"login", which the site does not permit`},
-		{"ingressClass: a, annotations: {scheme: canary}", permitsLogin, "Ingress shop", "RouteNotAccepted", "sets itself"},
+		{login, ingressSite, "Ingress shop", "RouteNotAccepted", `"login", which the site settings do not permit`},
+		{"ingressClass: a, annotations: {scheme: canary}", permitsLogin, "Ingress shop", "RouteNotAccepted", "operator already sets"},
 		{"ingressClass: a, annotations: {cert-manager.io/issuer: canary}", permitsLogin, "Ingress shop", "Invalid", "reserved"},
 	} {
 		f := newRouteFixture(t, c.fields, c.inputs)

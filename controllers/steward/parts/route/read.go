@@ -89,7 +89,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 	secret := live.MetadataOf(kinds.Secret)
 	err = reader.Unlabeled.Get(ctx, live.Key(app, v1alpha1.CertificateSecretName(app.Name)), secret)
 	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read the Secret of the certificate: %w", err)
+		return fmt.Errorf("read the TLS Secret of the route: %w", err)
 	}
 	facts.HasCertificate = err == nil
 	facts.CertificateNames = secret.GetAnnotations()[annotationAltNames]

@@ -40,7 +40,7 @@ func readOtherRoutes(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 		err = reader.Cached.List(ctx, others,
 			client.InNamespace(app.Namespace), client.MatchingFields{ByHostname: hostname}, client.UnsafeDisableDeepCopy)
 		if err != nil {
-			return fmt.Errorf("list the Applications of %s: %w", hostname, err)
+			return fmt.Errorf("list the Applications that use hostname %s: %w", hostname, err)
 		}
 		for i := range others.Items {
 			other := &others.Items[i]

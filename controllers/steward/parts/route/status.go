@@ -51,7 +51,8 @@ func hostnames(app *v1alpha1.Application) string {
 // The operator cannot verify them. Traefik reports a route with a missing Middleware as accepted but does not serve it,
 // and Ingress controllers do not report on annotations in the status.
 func uncheckedNote(wanted *v1alpha1.Route) string {
-	const note = "; spec.route.%s are not checked, and a wrong name can leave the route open or unreachable: test with a request"
+	const note = "; the operator cannot verify spec.route.%s, and a wrong name can leave the route unprotected or " +
+		"unreachable, so test it with a request"
 	switch {
 	case len(wanted.Filters) > 0:
 		return fmt.Sprintf(note, "filters")
@@ -66,7 +67,7 @@ func uncheckedNote(wanted *v1alpha1.Route) string {
 func formerRouteNote(app *v1alpha1.Application, snap *live.Snapshot, d *Decision) string {
 	for _, kind := range kinds.Routes {
 		if ref := kind.Named(app.Name); kind != kindOf(d.Proxy) && snap.Existing.Has(ref) && d.Former == FormerServes {
-			return fmt.Sprintf("; %s stays as it was until its successor has been ready for a moment", ref)
+			return fmt.Sprintf("; the old %s is kept unchanged until the new route has been ready for a short time", ref)
 		}
 	}
 	return ""
@@ -94,13 +95,14 @@ func ingressCondition(app *v1alpha1.Application, snap *live.Snapshot, facts *Fac
 		return fmt.Sprintf("%s, and its certificate is in Secret %s", message, secret), nil
 	case issuer != "" && snap.Network.Sandbox:
 		return "", status.Waiting("", v1alpha1.ReasonCertificateMissing,
-			"%s waits for Secret %s from ClusterIssuer %s: if that lasts, ask the platform team to check cert-manager. "+
-				"An HTTP-01 solver needs serviceType: ClusterIP, because a sandbox admits no NodePort", ref, secret, issuer)
+			"%s is waiting for its certificate in Secret %s from ClusterIssuer %s. If this persists, ask the "+
+				"platform team to check cert-manager. An HTTP-01 solver must use serviceType: ClusterIP, because "+
+				"NodePort Services are not allowed in a sandbox", ref, secret, issuer)
 	case issuer != "":
 		return "", status.Waiting("", v1alpha1.ReasonCertificateMissing,
-			"%s waits for Secret %s from ClusterIssuer %s: if that lasts, "+
-				"check that cert-manager is installed, and see kubectl -n %s describe certificaterequests",
+			"%s is waiting for its certificate in Secret %s from ClusterIssuer %s. If this persists, check that "+
+				"cert-manager is installed, and see kubectl -n %s describe certificaterequests",
 			ref, secret, issuer, app.Namespace).AtFirst()
 	}
-	return message + ", and no certificate of its own", nil
+	return message + ", but has no TLS certificate of its own", nil
 }

@@ -130,13 +130,15 @@ func URL(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) string {
 func specProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) *status.Error {
 	if problem := cmp.Or(pathProblem(app), protectionProblem(app, snap, facts)); problem != nil {
 		if facts.HasHTTPRoute || facts.Ingress != nil {
-			problem.Message += ". Until then, the existing route goes on serving, and may lack protection that the spec has added"
+			problem.Message += ". Until then, the existing route keeps serving requests, and may lack filters or " +
+				"annotations that were added to the spec"
 		}
 		return problem
 	}
 	if ingressClass(app, snap, facts) == "" && gateway(app, snap.Site).Name == "" {
 		return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-			"the operator has no default Gateway: set spec.route.gateway, or spec.route.ingressClass for an Ingress")
+			"the operator has no default Gateway. Set spec.route.gateway, or set spec.route.ingressClass to use an "+
+				"Ingress")
 	}
 	return nil
 }
@@ -146,7 +148,7 @@ func pathProblem(app *v1alpha1.Application) *status.Error {
 	for _, worker := range app.Spec.GetWorkers() {
 		if worker.Path != "" && route.SamePrefix(worker.Path, spec.RoutePath(app)) {
 			return status.Stalled("", v1alpha1.ReasonInvalid,
-				"spec.workers[%s].path is the same as spec.route.path: change one", worker.Name)
+				"spec.workers[%s].path is the same as spec.route.path. Change one of them", worker.Name)
 		}
 	}
 	return nil
@@ -167,13 +169,14 @@ func protectionProblem(app *v1alpha1.Application, snap *live.Snapshot, facts *Fa
 	switch {
 	case hasFilters && hasAnnotations:
 		return status.Stalled("", v1alpha1.ReasonInvalid,
-			"spec.route has both filters and annotations: keep filters for an HTTPRoute, or annotations for an Ingress")
+			"spec.route sets both filters and annotations. Use only filters for an HTTPRoute, or only annotations "+
+				"for an Ingress")
 	case hasFilters && isIngress:
-		return status.Stalled("", reason, "spec.route.filters need an HTTPRoute, and the route is an Ingress: "+
-			"use spec.route.annotations instead, or set spec.route.gateway and no ingressClass")
+		return status.Stalled("", reason, "spec.route.filters need an HTTPRoute, but the route is an Ingress. Use "+
+			"spec.route.annotations instead, or set spec.route.gateway and leave ingressClass unset")
 	case hasAnnotations && !isIngress:
-		return status.Stalled("", reason, "spec.route.annotations need an Ingress, and the route is an HTTPRoute: "+
-			"use spec.route.filters instead, or set spec.route.ingressClass")
+		return status.Stalled("", reason, "spec.route.annotations need an Ingress, but the route is an HTTPRoute. "+
+			"Use spec.route.filters instead, or set spec.route.ingressClass")
 	}
 	return annotationsProblem(wanted.Annotations, &snap.Site)
 }
@@ -184,14 +187,16 @@ func annotationsProblem(annotations map[string]string, settings *site.Settings) 
 	for _, key := range slices.Sorted(maps.Keys(annotations)) {
 		switch {
 		case site.IsReservedAnnotation(key):
-			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.route.annotations has the reserved key %q: remove it, "+
-				"and choose class and certificate with spec.route.ingressClass and certificateIssuer", status.Shorten(key))
+			return status.Stalled("", v1alpha1.ReasonInvalid, "spec.route.annotations contains the reserved key %q. "+
+				"Remove it. To choose the class or the certificate, use spec.route.ingressClass or "+
+				"spec.route.certificateIssuer", status.Shorten(key))
 		case settings.SetsAnnotation(key):
 			return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-				"spec.route.annotations has the key %q, which the site sets itself: remove it", key)
+				"spec.route.annotations contains the key %q, which the operator already sets from the site settings. "+
+					"Remove the key", key)
 		case !settings.PermitsAnnotation(key):
 			return status.Stalled("", v1alpha1.ReasonRouteNotAccepted,
-				"spec.route.annotations has the key %q, which the site does not permit: remove it, "+
+				"spec.route.annotations contains the key %q, which the site settings do not permit. Remove the key, "+
 					"or ask the platform team to add it to modules.steward.site.routeAnnotationKeys", status.Shorten(key))
 		}
 	}

@@ -87,8 +87,8 @@ func specWarnings(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts, 
 	}
 	if !hasTLS(app, snap, facts) && slices.ContainsFunc(wanted.Hostnames, snap.Site.Prober.MayProbe) {
 		warnings = append(warnings, warning.Hint(
-			"the Ingress has no certificate, so the check from outside uses HTTP and takes a redirect "+
-				"for success: if TLS ends at a load balancer, probe the HTTPS address yourself, or set spec.route.certificateIssuer"))
+			"the Ingress has no certificate, so the external probe uses HTTP and counts a redirect as success. If "+
+				"TLS terminates at a load balancer, probe the HTTPS address yourself, or set spec.route.certificateIssuer"))
 	}
 	return warnings
 }

@@ -75,7 +75,7 @@ func routesOf(
 		list := live.NewList(kind)
 		err = reader.Cached.List(ctx, list, options...)
 		if err != nil {
-			return nil, fmt.Errorf("list the routes of %s: %w", hostname, err)
+			return nil, fmt.Errorf("list the routes that use hostname %s: %w", hostname, err)
 		}
 		// ExtractList fails only for objects that are not lists.
 		items, _ := meta.ExtractList(list)

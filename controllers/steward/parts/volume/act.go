@@ -37,10 +37,12 @@ func Reschedule(
 	for _, pod := range strandedPods(members) {
 		switch err = apply.Evict(ctx, w.Client, pod); {
 		case err == nil:
-			w.Event(v1alpha1.EventRescheduled, "replaced pod %s, which waited for pods of the volume that are gone", pod.Name)
+			w.Event(v1alpha1.EventRescheduled, "evicted pending pod %s so that its replacement can be scheduled. Its "+
+				"affinity required other pods of the volume that no longer exist", pod.Name)
 		case apierrors.IsForbidden(err):
-			w.Warning(v1alpha1.EventRescheduled, "pods of the volume wait up to 5 minutes for the scheduler, "+
-				"because the operator may not create pods/eviction: ask the platform team to update its role")
+			w.Warning(v1alpha1.EventRescheduled, "pending pods that use the volume may wait up to 5 minutes to be "+
+				"scheduled, because the operator does not have permission to create pods/eviction. Ask the platform "+
+				"team to update the operator's RBAC role")
 			return nil
 		case !apierrors.IsNotFound(err) && !apierrors.IsConflict(err):
 			return err

@@ -78,9 +78,10 @@ func preparesVolume(app *v1alpha1.Application, snap *live.Snapshot, choice *roll
 // an error if the startsPods parameter is true, which means that a Deployment, Job or CronJob can still create pods
 // that mount the volume.
 func awaitPodsEnded(app *v1alpha1.Application, startsPods bool, members []corev1.Pod) *status.Error {
-	problem := spec.Progressing("the users of the previous %s to stop", spec.Volume(app).Ref)
+	problem := spec.Progressing("the processes that used the previous %s to stop", spec.Volume(app).Ref)
 	if i := slices.IndexFunc(members, func(pod corev1.Pod) bool { return !pods.HasEnded(&pod) }); i >= 0 {
-		problem = spec.Progressing("pod %s to end, which names %s: if that lasts, delete what has created it",
+		problem = spec.Progressing("pod %s to terminate, because it refers to %s. If this persists, delete the "+
+			"object that created the pod",
 			members[i].Name, spec.Volume(app).Ref)
 	} else if !startsPods {
 		return nil

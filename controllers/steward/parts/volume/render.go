@@ -10,6 +10,7 @@ import (
 	corev1ac "k8s.io/client-go/applyconfigurations/core/v1"
 
 	v1alpha1 "git.ryuvia.com/niklas/terdut-operator/api/steward/v1alpha1"
+	"git.ryuvia.com/niklas/terdut-operator/controllers/internal/phrase"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/child"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/defaults"
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/guard"
@@ -110,12 +111,13 @@ func claimWarnings(snap *live.Snapshot, service spec.DataService, size *resource
 	case size.Value() <= spec.QuantityBytes(storage):
 		return nil
 	case claim.Status.Phase == corev1.ClaimPending:
-		return []warning.Warning{warning.Hint("%s keeps its %s, because a claim that is not bound cannot change: "+
-			"if it never binds, delete it", service.Ref, size)}
+		return []warning.Warning{warning.Hint("%s stays at %s because a claim cannot be resized before it is bound. "+
+			"If the claim never binds, delete it", service.Ref, size)}
 	case !capacity.IsZero() && capacity.Cmp(*size) < 0:
-		return []warning.Warning{warning.Hint("%s still asks for %s, which can be lowered only to more than the %s that it has: "+
-			"set spec.%s.storage above that", service.Ref, size, capacity, service.Block)}
+		return []warning.Warning{warning.Hint("%s still requests %s, because a request can only be lowered to more "+
+			"than the current capacity of %s. Set spec.%s.storage above that capacity",
+			service.Ref, size, capacity, service.Block)}
 	}
-	return []warning.Warning{warning.Hint("%s keeps its %s, because volumes cannot shrink: set spec.%s.storage to that",
-		service.Ref, size, service.Block)}
+	return []warning.Warning{warning.Hint("%s stays at %s because volumes "+phrase.CannotShrink+
+		". Set spec.%s.storage to the current size", service.Ref, size, service.Block)}
 }

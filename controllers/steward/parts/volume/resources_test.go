@@ -45,7 +45,7 @@ func TestResticWithoutTheRightToReadLimitRanges(t *testing.T) {
 		f.Expect(f.Field(cronJob, cpu)).To(Equal("100m"), "a new CronJob")
 		f.Snap.Volume.Schedule = schedule
 		f.Expect(f.Field(cronJob, cpu)).To(Equal(existing))
-		f.Expect(f.Child(cronJob).Warnings).To(ConsistOf(ContainSubstring("may not read LimitRanges")))
+		f.Expect(f.Child(cronJob).Warnings).To(ConsistOf(ContainSubstring("does not have permission to read LimitRanges")))
 	}
 }
 

@@ -57,7 +57,8 @@ func LacksStore(snap *live.Snapshot, consequence string) *status.Error {
 	default:
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "%s, because %s: ask the platform team", consequence, cause)
+	return status.Waiting("", v1alpha1.ReasonNoBackupStore, "%s, because %s. Ask the platform team to fix the backup "+
+		"configuration", consequence, cause)
 }
 
 // ResticJob returns the spec of a Job that runs a restic script with the volume mounted. If the Job's pod is evicted, a
@@ -129,8 +130,9 @@ func ResticWarnings(app *v1alpha1.Application, snap *live.Snapshot) (warnings []
 			"set spec.workload.runAsUser to the user of the image", user))
 	}
 	if snap.Volume.LimitRangesHidden {
-		warnings = append(warnings, warning.Hint("the operator may not read LimitRanges, so restic may request too little for them, "+
-			"or too much for a full node: ask the platform team to update its role"))
+		warnings = append(warnings, warning.Hint("the operator does not have permission to read LimitRanges, so the "+
+			"resource requests of restic pods may be too low for a LimitRange or too high for a full node. Ask the "+
+			"platform team to update the operator's RBAC role"))
 	}
 	return warnings
 }

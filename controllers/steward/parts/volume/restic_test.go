@@ -79,7 +79,7 @@ func TestRefusedOwnersAreReported(t *testing.T) {
 	f := stewardtest.WithVolume(t, "restore: {repository: restic_prod.old}")
 	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobComplete)
 	f.ResticExits(f.Snap.Volume.Restore, 0, restic.OwnersRefused)
-	f.Expect(f.Child("PersistentVolumeClaim shop-data").Warnings).To(ConsistOf(ContainSubstring("without their owners")))
+	f.Expect(f.Child("PersistentVolumeClaim shop-data").Warnings).To(ConsistOf(ContainSubstring("without their original ownership")))
 }
 
 func TestClaimKeepsItsRepository(t *testing.T) {

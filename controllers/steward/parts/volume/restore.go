@@ -141,10 +141,11 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 		return []warning.Warning{warning.Mistake(
 			"spec.volume.restore changes nothing in an existing claim: remove it, or restore into a second Application")}
 	case volume.Policy(claim.Annotations) != v1alpha1.RetentionRetain:
-		return []warning.Warning{warning.Hint("the volume was restored from %s: remove spec.volume.restore, "+
-			"unless a deleted claim should be restored from it again", restore.Repository)}
+		return []warning.Warning{warning.Hint("the volume was restored from %s. Remove spec.volume.restore, unless "+
+			"you want the same restore to run again if the PersistentVolumeClaim is deleted", restore.Repository)}
 	}
-	return []warning.Warning{warning.Hint("the volume was restored from %s: remove spec.volume.restore, which is not used again",
+	return []warning.Warning{warning.Hint("the volume was restored from %s. Remove spec.volume.restore, which will "+
+		"not be used again",
 		restore.Repository)}
 }
 
@@ -153,8 +154,8 @@ func ownerWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.War
 	attempts := guard.RestoreAttempts(app, snap)
 	for i := range attempts {
 		if exit := restic.ExitOf(&attempts[i]); exit != nil && exit.Message == restic.OwnersRefused {
-			return []warning.Warning{warning.Hint("the files were restored without their owners, because the storage refuses chown: " +
-				"check that the workload can read and write them")}
+			return []warning.Warning{warning.Hint("the files were restored without their original ownership, because " +
+				"the storage does not allow chown. Check that the workload can read and write them")}
 		}
 	}
 	return nil

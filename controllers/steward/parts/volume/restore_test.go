@@ -58,11 +58,11 @@ func TestRestoreOfALostClaim(t *testing.T) {
 	f.Snap.Claims = nil
 	f.Edit("volume: {restore: {repository: prod-old}}")
 	f.Expect(f.Child(stewardtest.Workload).Stop).To(Equal(child.StopForVolume), "its pods would mount the empty claim")
-	f.Expect(f.Child(claim).SkipApply).To(MatchError("Progressing: waiting for the users of the previous " + claim + " to stop"))
+	f.Expect(f.Child(claim).SkipApply).To(MatchError("Progressing: waiting for the processes that used the previous " + claim + " to stop"))
 
 	f.Snap.SetStopped(f.App, f.Snap.Workload.Deployment)
 	f.Given("volume: {pods: [{metadata: {name: shop-1}}]}")
-	f.Expect(f.Child(claim).SkipApply).To(MatchError(HavePrefix("Progressing: waiting for pod shop-1 to end")))
+	f.Expect(f.Child(claim).SkipApply).To(MatchError(HavePrefix("Progressing: waiting for pod shop-1 to terminate")))
 	f.Snap.Volume.Pods = nil
 	f.Expect(f.Child(claim).SkipApply).To(BeNil())
 	f.Expect(f.Field(claim, state)).To(Equal("pending"))
@@ -78,7 +78,7 @@ func TestRestoreOfALostClaim(t *testing.T) {
 	f.Expect(f.SkipReason(stewardtest.Workload)).To(BeEmpty())
 	f.Expect(f.Child("Job shop.restore").Object).To(BeNil())
 	f.Expect(stewardtest.Texts(f.Child(claim).Warnings)).To(ConsistOf(
-		"the volume was restored from prod-old: remove spec.volume.restore, which is not used again"))
+		"the volume was restored from prod-old. Remove spec.volume.restore, which will not be used again"))
 }
 
 func TestRestoreNeedsAStore(t *testing.T) {
@@ -91,6 +91,6 @@ func TestRestoreNeedsAStore(t *testing.T) {
 		f := stewardtest.WithVolume(t, "restore: {repository: prod-old}")
 		f.Given(inputs)
 		f.Expect(f.Child("Job shop.restore").SkipApply).To(
-			MatchError("NoBackupStore: the volume is not restored, because " + cause + ": ask the platform team"))
+			MatchError("NoBackupStore: the volume is not restored, because " + cause + ". Ask the platform team to fix the backup configuration"))
 	}
 }

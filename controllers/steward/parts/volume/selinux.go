@@ -61,8 +61,9 @@ func AwaitSELinuxLevel(app *v1alpha1.Application, snap *live.Snapshot) *status.E
 	if !snap.Site.SELinux || currentLevel(app, snap) != "" || !isInUse(app, snap) {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonRestartRequired, "backups wait until the workload has restarted with its SELinux level, "+
-		"because they would lock it out of the volume: run kubectl terdut restart -n %s %s", app.Namespace, app.Name)
+	return status.Waiting("", v1alpha1.ReasonRestartRequired, "volume backups cannot run until the workload has "+
+		"restarted with a fixed SELinux level, because a backup would lock the workload out of the volume. To "+
+		"restart it, run kubectl terdut restart -n %s %s", app.Namespace, app.Name)
 }
 
 // detectRestart reports whether the workload's pods are being restarted, because the pod template has changed or a

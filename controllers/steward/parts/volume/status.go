@@ -26,10 +26,11 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 		return "", guard.VolumeInDeletion(app, snap)
 	case claim.Status.Phase == corev1.ClaimLost:
 		return "", status.Stalled("", v1alpha1.ReasonDataLost,
-			"%s has lost PersistentVolume %s: create that again, or delete the claim",
+			"%s has lost PersistentVolume %s. Recreate the PersistentVolume, or delete the claim",
 			volume.Ref, claim.Spec.VolumeName)
 	case restoring != nil && app.Spec.Suspended:
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s is restored when the Application is resumed", volume.Ref)
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s will be restored when the Application is resumed",
+			volume.Ref)
 	case restoring != nil:
 		return "", restoring
 	case claim.Status.Phase == corev1.ClaimBound && spec.VolumeBackupSchedule(app, snap.Site) == "":
@@ -37,9 +38,9 @@ func Status(app *v1alpha1.Application, snap *live.Snapshot, rep *report.Report) 
 	case claim.Status.Phase == corev1.ClaimBound:
 		return volume.String() + " is bound", rep.ClaimGrowth(app, snap, volume, app.Spec.Volume.Storage)
 	case rep.StopOf(kinds.Deployment.Named(app.Name)) != "":
-		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may wait for its first pod", volume.Ref)
+		return "", status.Waiting("", v1alpha1.ReasonSuspended, "%s may remain unbound until a pod uses it", volume.Ref)
 	}
 	return "", status.Waiting("", report.UnreadyReason(app),
-		"%s is not ready: it is not bound: see kubectl -n %s describe pvc %s%s",
+		"%s is not ready: it is not bound. For details, see kubectl -n %s describe pvc %s%s",
 		volume.Ref, app.Namespace, volume.Name, guard.UnboundHint(app, snap))
 }
