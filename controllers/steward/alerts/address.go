@@ -21,8 +21,8 @@ func addressRules(app *v1alpha1.Application) []rule {
 	const (
 		hasServed   = " and on (instance) " + addressServed + "{$self}"
 		address     = "{{ $labels.instance }}"
-		renewAdvice = "Renew the certificate, or ask the platform team if it belongs to their Gateway. " +
-			"If cert-manager issues it, the status of the Certificate shows why renewal fails."
+		renewAdvice = "Renew the certificate. If it belongs to the platform team's Gateway, ask them to renew it. If " +
+			"cert-manager issues the certificate, the status of the Certificate shows why the renewal fails."
 	)
 	probe := ProbeName("$app")
 	probed := `{namespace="$namespace",job="` + probe + `"}`
@@ -38,24 +38,27 @@ func addressRules(app *v1alpha1.Application) []rule {
 		// Average over three minutes, so that a single successful probe among failures does not reset the alert's "for"
 		// timer.
 		expr:    "max by (instance) (avg_over_time(probe_success" + probed + "[3m])) < 0.5" + hasServed + unlessIdle,
-		summary: address + " does not answer, or answers with an error",
-		description: "Try the address yourself. If " + describeApplication + " shows no problem, look at the logs of the pods, " +
-			"and then at DNS, the certificate and the Gateway or Ingress controller.",
+		summary: address + " does not respond, or responds with an error",
+		description: "Open the address yourself to confirm the outage. If " + describeApplication +
+			" shows no problem, check the logs of the pods, and then DNS, the " +
+			"certificate and the Gateway or Ingress controller.",
 	}, {
 		name: "AddressNeverAnswered", severity: warning, lasting: "1h", needs: "$app",
 		expr:    "max by (instance) (probe_success" + probed + ") == 0 unless on (instance) " + addressServed + "{$self}" + unlessIdle,
-		summary: address + " has never passed the check from outside, so an outage would raise no alert",
-		description: "Check its DNS record and certificate. If this path is not meant to succeed, " +
-			"set spec.workload.healthCheck.path of Application $namespace/$app.",
+		summary: address + " has never passed the external probe, so an outage would not raise an alert",
+		description: "Check the DNS record and the certificate of the address. If requests to this path are not " +
+			"meant to succeed, set spec.workload.healthCheck.path of Application $namespace/$app to the path that " +
+			"should be probed.",
 	}, {
 		name: "AddressNotChecked", severity: warning, lasting: "1h",
-		expr:        "absent(probe_success" + probed + ")",
-		summary:     "Prometheus has no probe results for the route of $app, so an outage would raise no alert",
-		description: "Ask the platform team whether Prometheus selects Probe $namespace/" + probe + ", and reaches the blackbox exporter.",
+		expr:    "absent(probe_success" + probed + ")",
+		summary: "Prometheus has no probe results for the route of $app, so an outage would not raise an alert",
+		description: "Ask the platform team to check that Prometheus selects Probe $namespace/" + probe +
+			" and can reach the blackbox exporter.",
 	}, {
 		name: "ProberFollowsRedirects", severity: warning,
 		expr:        "max by (instance) (probe_http_redirects" + probed + ") > 0",
-		summary:     "the check of " + address + " follows a redirect, so it tests a different address",
+		summary:     "the external probe of " + address + " follows a redirect, so it tests a different address",
 		description: "Ask the platform team to set follow_redirects: false in the module of the blackbox exporter.",
 	}, {
 		name: "CertificateExpires", severity: urgent(app), lasting: "5m", needs: "$app",

@@ -180,8 +180,9 @@ func ForRetained(app *v1alpha1.Application) Group {
 	for _, r := range append(databaseAlerts(app), backupAlerts(app, "")...) {
 		if r.name == "DatabaseVolumeNearlyFull" || r.name == "DatabaseArchivingFails" {
 			r.severity = warning
-			r.description = "It was retained from Application $app, and another Application may still use it. See " +
-				describeCluster + ", and have the platform team repair it."
+			r.description = "This database was retained from Application $app, and another Application may still use " +
+				"it. See " +
+				describeCluster + ", and ask the platform team to repair the database."
 			rules = append(rules, r)
 		}
 	}

@@ -11,7 +11,11 @@ import (
 // This file contains the alerts for components that still work but have fewer pods than they should, and the alerts for
 // lost nodes.
 
-const describeApplication = "kubectl -n $namespace describe application.platform.steward.sh $app"
+const (
+	describeApplication = "kubectl -n $namespace describe application.platform.steward.sh $app"
+	seeCause            = "The output of " + describeApplication + " shows the cause."
+	seeCauseAndFix      = "The output of " + describeApplication + " shows the cause and what to do next."
+)
 
 // degradedAfter is how long a component must be short of pods before an alert fires. It is longer than a node drain or
 // a rolling restart takes.
@@ -23,8 +27,8 @@ func podsDegraded(deployment string, labels map[string]string) rule {
 		name: "PodsDegraded", severity: warning, lasting: degradedAfter, labels: labels,
 		expr: "0 < max(kube_deployment_status_replicas_ready" + selector + ")" +
 			" < max(kube_deployment_spec_replicas" + selector + ")",
-		summary:     deployment + " has fewer ready pods than it should",
-		description: describeApplication + " says why.",
+		summary:     deployment + " has fewer ready pods than desired",
+		description: seeCause,
 	}
 }
 
@@ -34,8 +38,8 @@ func statefulSetDegraded(alert, what, statefulSet string) rule {
 	return rule{
 		name: alert, severity: warning, lasting: degradedAfter,
 		expr:        "0.5 < " + readyShare + " < 1",
-		summary:     what + " has fewer ready instances than it should",
-		description: describeApplication + " says why.",
+		summary:     what + " has fewer ready instances than desired",
+		description: seeCause,
 	}
 }
 
@@ -54,15 +58,16 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 		` or cnpg_pg_replication_is_wal_receiver_up{$instances} == 1)` + "`" + ` | sortByLabel "pod" }} ({{ .Labels.pod }}){{ end }}`
 	rules := []rule{{
 		name: "DatabaseDegraded", severity: warning, lasting: degradedAfter, labels: map[string]string{"standbys": "some"},
-		expr:        fmt.Sprintf("0 < %s < %d", streaming, instances-1),
-		summary:     "database $db lacks a standby" + missing + ", and cannot lose another instance",
-		description: describeApplication + " says why. If the standby does not return, rebuild it: see docs/operate/availability.md.",
+		expr:    fmt.Sprintf("0 < %s < %d", streaming, instances-1),
+		summary: "database $db is missing a standby" + missing + ", and cannot tolerate the loss of another instance",
+		description: seeCause + " If the standby does not recover, rebuild it as described in " +
+			"docs/operate/availability.md.",
 	}, {
 		name: "DatabaseDegraded", severity: urgent(app), lasting: "3m", labels: map[string]string{"standbys": "none"},
 		expr:    streaming + " == 0",
 		summary: "database $db has no standby" + missing,
-		description: "Writes are blocked until a standby returns. With the settings of an earlier release, they go on without " +
-			"replication instead. " + describeApplication + " says why.",
+		description: "Writes are blocked until a standby is available again. If the database still uses the defaults " +
+			"of an operator version before 0.4, writes continue without replication instead. " + seeCause,
 	}}
 	if !apart {
 		return rules
@@ -71,8 +76,9 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 		name: "DatabaseSharesNode", severity: warning, lasting: degradedAfter,
 		expr:    `count by (node) (max by (node, pod) (kube_pod_info{$instances,node!=""})) > 1`,
 		summary: "instances of database $db share node {{ $labels.node }}",
-		description: "Losing that node would block writes. Set spec.database.antiAffinity of Application $namespace/$app " +
-			"to Required if the cluster has three nodes, or to Preferred to accept the risk.",
+		description: "If that node fails, writes to the database are blocked. If the cluster has at least three " +
+			"nodes, set spec.database.antiAffinity of Application $namespace/$app to Required. To accept the risk " +
+			"instead, set it to Preferred.",
 	})
 }
 
@@ -80,8 +86,8 @@ func standbyAlerts(app *v1alpha1.Application, instances int32, apart bool) []rul
 // general alerts for a component that is down, which allow time for new pods to start. Waiting would not help here,
 // because Kubernetes replaces the pods of a lost node only after five minutes.
 func nodeAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
-	const advice = "Jobs and pods with a volume cannot move until the node is back or removed. If it will not return, " +
-		"have the platform team power it off, and then delete the Node " +
+	const advice = "Jobs and pods that use a volume cannot move to another node until this node recovers or is " +
+		"removed. If the node will not recover, ask the platform team to power it off, and then to delete the Node " +
 		"or run kubectl taint node {{ $labels.node }} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute."
 	const hasEnded = `kube_pod_status_phase{namespace="$namespace",phase=~"Succeeded|Failed"} == 1`
 	var deployments, pods []string

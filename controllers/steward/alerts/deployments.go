@@ -33,9 +33,10 @@ func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
 		rules = append(rules, rule{
 			name: "ScaledToMaximum", severity: warning, lasting: "30m", labels: labels,
 			expr:    fmt.Sprintf("max("+replicas+") >= %d", name, s.MaxReplicas),
-			summary: name + " is at its maximum number of pods",
-			description: "Its autoscaler has been at the limit for half an hour. Look at the load " +
-				"(kubectl -n $namespace describe hpa " + name + "), and raise " + field + ".maxReplicas if the load is real.",
+			summary: name + " is scaled to its maximum number of pods",
+			description: "The autoscaler has been at its limit for 30 minutes. " +
+				"Check the load (kubectl -n $namespace describe hpa " + name + "), " +
+				"and raise " + field + ".maxReplicas if the load is legitimate.",
 		})
 	}
 	if len(d.Sidecars) > 0 {
@@ -44,7 +45,7 @@ func (d Deployment) alerts(app *v1alpha1.Application) (rules []rule) {
 			name: "CrashLooping", severity: warning, labels: labels,
 			expr:    fmt.Sprintf("max by (container) (increase("+restarts+"[30m])) >= 3", strings.Join(d.Sidecars, "|"), podsOf(name)),
 			summary: "sidecar {{ $labels.container }} of " + name + " keeps restarting",
-			description: "It was restarted three times within half an hour. " +
+			description: "The sidecar has restarted at least three times in the last 30 minutes. " +
 				"See kubectl -n $namespace logs deployment/" + name + " -c {{ $labels.container }} --previous.",
 		})
 	}

@@ -21,12 +21,12 @@ func drillAlerts(drill *Drill) (rules []rule) {
 	if drill == nil {
 		return nil
 	}
-	const describe = "See the condition RestoreVerified in " + describeApplication + "."
+	const describe = "See the RestoreVerified condition in " + describeApplication + "."
 	if drill.Failed {
 		rules = append(rules, rule{
 			name: "RestoreDrillFailed", severity: warning, expr: "vector(1)",
 			summary:     "the last restore drill of database $db has failed",
-			description: "Its backups may not be restorable. " + describe,
+			description: "A restore drill tests the backups, so they may not be restorable. " + describe,
 		})
 	}
 	deadline := "Inf"
@@ -35,7 +35,8 @@ func drillAlerts(drill *Drill) (rules []rule) {
 	}
 	return append(rules, rule{
 		name: "RestoreDrillOverdue", severity: warning, lasting: "1h", expr: "vector(time()) > " + deadline,
-		summary:     "the restore drill of database $db is overdue",
-		description: describe + " If that shows no cause, check that the operator is running and the Application is not paused.",
+		summary: "the restore drill of database $db is overdue",
+		description: describe + " If the condition does not show a cause, check that the operator is running and " +
+			"that the Application is not paused.",
 	})
 }

@@ -19,7 +19,7 @@ func deploymentDown(app *v1alpha1.Application, alert, deployment string) rule {
 		expr: "max(kube_deployment_status_replicas_ready" + selector + ") == 0" +
 			" and max(kube_deployment_spec_replicas" + selector + ") > 0",
 		summary:     deployment + " is down: none of its pods is ready",
-		description: "kubectl -n $namespace describe application.platform.steward.sh $app says why.",
+		description: seeCause,
 	}
 }
 
@@ -34,7 +34,7 @@ func podAlerts(app *v1alpha1.Application, parts Parts) []rule {
 		expr: `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="$app",` +
 			`pod=~"$app-[a-z0-9]+-[a-z0-9]{5}"}[30m])) >= 3`,
 		summary: "a pod of $app keeps restarting",
-		description: "It was restarted three times within half an hour. " +
+		description: "The container has restarted at least three times in the last 30 minutes. " +
 			"See kubectl terdut logs -n $namespace $app --process workload --previous.",
 	}}
 }
@@ -58,7 +58,7 @@ func databaseDown(app *v1alpha1.Application, isAwaited bool) rule {
 			" unless on (pod) cnpg_pg_replication_in_recovery{$instances} == 1" +
 			// Exclude a fenced instance, which keeps reporting its last value of cnpg_collector_up.
 			" unless on (pod) cnpg_collector_fencing_on{$instances} == 1)",
-		summary:     "database $db is down: no primary answers",
+		summary:     "database $db is down: no primary instance is responding",
 		description: "See " + describeCluster + ".",
 	}
 	if isAwaited {
@@ -69,21 +69,22 @@ func databaseDown(app *v1alpha1.Application, isAwaited bool) rule {
 }
 
 func databaseAlerts(app *v1alpha1.Application) []rule {
-	const growVolume = "PostgreSQL stops when the volume is full. Raise spec.database.storage of Application $namespace/$app. " +
-		"If the volume fills quickly, look for a missing standby, or WAL that is not archived: " + describeCluster + "."
+	const growVolume = "PostgreSQL stops when the volume is full. Increase spec.database.storage of Application " +
+		"$namespace/$app. If the volume is filling quickly, check for a missing standby or failed WAL archiving with " +
+		describeCluster + "."
 	return []rule{{
 		// DatabaseDown misses repeated crashes, because each crash is over before that alert fires. The threshold is
 		// two restarts, because a former primary restarts once after a normal switchover.
 		name: "DatabaseRestarts", severity: warning, lasting: "5m",
 		expr:    `max by (pod) (increase(kube_pod_container_status_restarts_total{$instances,container="postgres"}[1h])) >= 2`,
 		summary: "instance {{ $labels.pod }} of database $db keeps restarting",
-		description: "It has restarted at least twice within an hour. Look at its last state in " +
+		description: "The instance has restarted at least twice in the last hour. Check its last state with " +
 			"kubectl -n $namespace describe pod {{ $labels.pod }}. " +
-			"If that is OOMKilled, raise spec.database.size of Application $namespace/$app.",
+			"If the reason is OOMKilled, increase spec.database.size of Application $namespace/$app.",
 	}, {
 		name: "NoDatabaseMetrics", severity: warning, lasting: "5m",
 		expr:        databaseAge + " > 3600 unless " + wasScraped,
-		summary:     "Prometheus has no metrics for database $db, so an outage would raise no alert",
+		summary:     "Prometheus has no metrics for database $db, so an outage would not raise an alert",
 		description: "Check that Prometheus selects PodMonitor $namespace/$db, and see " + describeCluster + ".",
 	}, {
 		name: "DatabaseVolumeFull", severity: urgent(app), lasting: "1m",
@@ -99,10 +100,10 @@ func databaseAlerts(app *v1alpha1.Application) []rule {
 		name: "DatabaseConnectionsNearlyUsed", severity: warning, lasting: "5m",
 		expr: `max(sum by (pod) (cnpg_backends_total{$instances})` +
 			` / on (pod) cnpg_pg_settings_setting{$instances,name="max_connections"}) > 0.8`,
-		summary: "database $db uses more than 80% of its connections",
-		description: "At the limit, PostgreSQL refuses new connections. Each pod of $app has its own pool, and a rollout adds pods. " +
-			"Make the pools smaller, lower spec.scaling.maxReplicas, " +
-			"or raise spec.database.maxConnections of Application $namespace/$app, which restarts the database.",
+		summary: "database $db is using more than 80% of its connection limit",
+		description: "At the limit, PostgreSQL rejects new connections. Each pod of $app has its own connection " +
+			"pool, and a rollout adds pods. Make the pools smaller, lower spec.scaling.maxReplicas, or raise " +
+			"spec.database.maxConnections of Application $namespace/$app. Changing maxConnections restarts the database.",
 	}}
 }
 
@@ -111,9 +112,10 @@ func backupAlerts(app *v1alpha1.Application, schedule string) []rule {
 	hours := backupHours(schedule)
 	return []rule{{
 		name: "DatabaseArchivingFails", severity: urgent(app), lasting: "15m",
-		expr:        "max(cnpg_pg_stat_archiver_last_failed_time{$instances} - cnpg_pg_stat_archiver_last_archived_time{$instances}) > 0",
-		summary:     "database $db cannot archive its WAL",
-		description: "New data is not backed up, and WAL fills the volume. Check the ObjectStore, and see " + describeCluster + ".",
+		expr:    "max(cnpg_pg_stat_archiver_last_failed_time{$instances} - cnpg_pg_stat_archiver_last_archived_time{$instances}) > 0",
+		summary: "database $db cannot archive its WAL",
+		description: "New data is not being backed up, and the unarchived WAL is filling the volume. Check the " +
+			"ObjectStore, and see " + describeCluster + ".",
 	}, {
 		name: "DatabaseBackupTooOld", severity: warning, lasting: "5m",
 		expr:    fmt.Sprintf("%s > %d * 3600 unless %s <= %[2]d * 3600", databaseAge, hours, backupAge),

@@ -51,8 +51,9 @@ func latencyRules(app *v1alpha1.Application, histograms []string, limit time.Dur
 			name: "RequestsAreSlow", severity: urgent(app), lasting: "5m",
 			expr:    fmt.Sprintf("(sum(%s) >= 10) / max(%s{$self}) > 0.01", sumOver("30m", slowRequests), slowBuckets),
 			summary: fmt.Sprintf("over 1%% of requests to $app take longer than %s", limit),
-			description: "This covers the last half hour, in which at least ten requests were slow. " +
-				"Look at the CPU of the pods (kubectl -n $namespace top pods), and at the database and other services that $app calls.",
+			description: "This was measured over the last 30 minutes, in which at least ten requests were slow. " +
+				"Check the CPU usage of the pods (kubectl -n $namespace top pods), and then the database and other " +
+				"services that $app calls.",
 		},
 	}
 }

@@ -22,7 +22,7 @@ func processAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 		rules = append(rules, rule{
 			name: "JobNotStarted", severity: warning, lasting: "5m", expr: "vector(1)", labels: map[string]string{"cronjob": job},
 			summary:     "job " + job + " of $app is due but cannot start",
-			description: describeApplication + " says why.",
+			description: seeCause,
 		})
 	}
 	if parts.Migration {
@@ -38,8 +38,8 @@ func migrationFailed(seen bool) rule {
 	failed := rule{
 		name: "MigrationFailed", severity: warning,
 		expr:        `max(kube_job_failed{namespace="$namespace",job_name="$app-migration",condition="true"}) == 1`,
-		summary:     "the migration of $app has failed, and the new version is not rolled out",
-		description: describeApplication + " says why, and what to do next.",
+		summary:     "the migration of $app has failed, so the new version is not being rolled out",
+		description: seeCauseAndFix,
 	}
 	if seen {
 		failed.expr = "vector(1)"
@@ -50,19 +50,18 @@ func migrationFailed(seen bool) rule {
 // rolloutAlerts returns the alerts for an Application that does not run the revision in its spec, because the rollout
 // failed or was rolled back. Both are warnings. If no pod is ready at all, the urgent NoReadyPod alert fires too.
 func rolloutAlerts(parts Parts) (rules []rule) {
-	const describe = "kubectl -n $namespace describe application.platform.steward.sh $app says why, and what to do next."
 	if parts.RolloutFailed {
 		rules = append(rules, rule{
 			name: "RolloutFailed", severity: warning, expr: "vector(1)",
 			summary:     "the new pods of $app are not becoming ready",
-			description: describe,
+			description: seeCauseAndFix,
 		})
 	}
 	if parts.RolledBack {
 		rules = append(rules, rule{
 			name: "RolledBack", severity: warning, expr: "vector(1)",
-			summary:     "$app is rolled back: it runs an earlier revision than its spec",
-			description: describe,
+			summary:     "$app has been rolled back, so it runs an earlier revision than its spec describes",
+			description: seeCauseAndFix,
 		})
 	}
 	return rules
@@ -102,7 +101,7 @@ func workerAlerts(app *v1alpha1.Application, parts Parts, worker string) []rule 
 		name: "CrashLooping", severity: warning, labels: labels,
 		expr:    `max(increase(kube_pod_container_status_restarts_total{namespace="$namespace",container="` + name + `"}[30m])) >= 3`,
 		summary: "a pod of " + name + " keeps restarting",
-		description: "It was restarted three times within half an hour. " +
+		description: "The container has restarted at least three times in the last 30 minutes. " +
 			"See kubectl terdut logs -n $namespace $app --process " + worker + " --previous.",
 	}}
 }

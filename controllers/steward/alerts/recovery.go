@@ -31,8 +31,9 @@ func failoverAlerts(app *v1alpha1.Application, grace time.Duration) []rule {
 	}
 	return []rule{{
 		name: "NoBackupSinceFailover", severity: urgent(app), lasting: fmt.Sprintf("%dm", grace/time.Minute), expr: "vector(1)",
-		summary:     "database $db has not been backed up since its primary changed",
-		description: "A restore may lack all writes since then. See the condition BackupReady in " + describeApplication + ".",
+		summary: "database $db has not been backed up since its primary changed",
+		description: "Until a new backup succeeds, a restore may lose all writes since the primary changed. See the " +
+			"BackupReady condition in " + describeApplication + ".",
 	}}
 }
 

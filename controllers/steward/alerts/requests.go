@@ -153,28 +153,29 @@ var (
 )
 
 func availabilityAlerts(app *v1alpha1.Application, objective string) (out []rule) {
-	const look = "Look at what changed last (kubectl terdut history -n $namespace $app) " +
-		"and at the errors in kubectl terdut logs -n $namespace $app."
+	const look = "Check the most recent changes (kubectl terdut history -n $namespace $app) and look for errors with " +
+		"kubectl terdut logs -n $namespace $app."
 	if app.Spec.Tier != v1alpha1.TierDevelopment {
 		out = append(out, rule{
 			name: "ErrorBudgetBurnsFast", severity: urgent(app),
-			expr:        strings.ReplaceAll(burnsFast, "$objective", objective),
-			summary:     "many requests to $app are failing",
-			description: "At this rate, the 30-day error budget for " + objective + "% availability is spent within 5 days. " + look,
+			expr:    strings.ReplaceAll(burnsFast, "$objective", objective),
+			summary: "many requests to $app are failing",
+			description: "At this rate, the 30-day error budget for " + objective + "% availability will be used up " +
+				"within 5 days. " + look,
 		})
 	}
 	out = append(out, rule{
 		name: "ErrorBudgetBurnsSlowly", severity: warning,
 		expr:        strings.ReplaceAll(burnsSlowly, "$objective", objective),
-		summary:     "the error rate of $app has been above its objective for a long time",
-		description: "At this rate, it will miss its 30-day objective of " + objective + "% availability. " + look,
+		summary:     "the error rate of $app has exceeded its objective for a long time",
+		description: "At this rate, $app will miss its 30-day objective of " + objective + "% availability. " + look,
 	}, rule{
 		// Unlike the burn rate alerts, this alert has no short window. For a service with little traffic, a short
 		// window would be empty most of the time.
 		name: "RequestsFail", severity: warning,
 		expr:        failsDaily,
 		summary:     "over 5% of requests to $app failed in the last day",
-		description: "Unlike the alerts on the error budget, this also fires for a service with little traffic. " + look,
+		description: "Unlike the error budget alerts, this alert also fires for a service with little traffic. " + look,
 	})
 	return out
 }
@@ -185,16 +186,17 @@ func missingMetricsAlerts(app *v1alpha1.Application) []rule {
 	const hadMetrics = "last_over_time(" + requests + "{$self}[1d])"
 	return []rule{{
 		name: "MetricsDown", severity: urgent(app), lasting: "15m", needs: "$app",
-		expr:        "max(up{$target}) == 0 and on() " + hadMetrics + unlessIdle,
-		summary:     "Prometheus can no longer scrape any pod of $app",
-		description: "The pods may be hanging, and failed requests raise no alert. The Targets page of Prometheus shows the error.",
+		expr:    "max(up{$target}) == 0 and on() " + hadMetrics + unlessIdle,
+		summary: "Prometheus can no longer scrape any pod of $app",
+		description: "The pods may be hanging. Until they are scraped again, failed requests do not raise an alert. " +
+			"The Targets page of Prometheus shows the scrape error.",
 	}, {
 		name: "NoRequestMetrics", severity: warning, lasting: "1h",
 		expr:    "max(up{$target}) unless on() " + hadMetrics,
-		summary: "$app has no request metrics, so failed requests would raise no alert",
-		description: "Prometheus finds no request counter that it knows. " +
-			"Check port, path and requestCounter in spec.observability.metrics of Application $namespace/$app, " +
-			"or set enabled: false there. " +
-			"If the program has dots in the names of its metrics and labels, write them there too.",
+		summary: "$app has no request metrics, so failed requests would not raise an alert",
+		description: "Prometheus has not found any of the supported request counters. Check port, path and " +
+			"requestCounter in spec.observability.metrics of Application $namespace/$app, or set enabled: false " +
+			"there to turn off scraping. If the program's metric and label names contain dots, write them with dots " +
+			"in the spec too.",
 	}}
 }

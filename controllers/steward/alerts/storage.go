@@ -23,8 +23,8 @@ func cacheAlerts(app *v1alpha1.Application, capacity int64) []rule {
 		name: "CacheNearlyFull", severity: urgent(app), lasting: "5m",
 		expr:    fmt.Sprintf(`max(container_memory_rss{namespace="$namespace",%s}) > 0.9 * %d`, servers, capacity),
 		summary: "cache $cache is more than 90% full",
-		description: "It refuses new keys and jobs when it is full. Check that the workers keep up, " +
-			"or raise spec.cache.size of Application $namespace/$app.",
+		description: "When the cache is full, it rejects new keys and jobs. Check that the workers are keeping up, " +
+			"or increase spec.cache.size of Application $namespace/$app.",
 	}}
 }
 
@@ -42,9 +42,9 @@ func cacheHasNoMaster(app *v1alpha1.Application) rule {
 			" unless count(kube_endpoint_address{" + endpoints + `,ready="true"}` +
 			" or kube_endpointslice_endpoints{" + slices + `,ready="true"})` +
 			" unless " + noServerIsReady,
-		summary: "cache $cache is down: its Service leads to no master",
-		description: "The Redis operator moves the Service only while all servers and Sentinels are running. " +
-			describeApplication + " says which of them is down.",
+		summary: "cache $cache is down: its Service does not point to a master",
+		description: "The Redis operator points the Service to a new master only while all Redis servers and " +
+			"Sentinels are running. The output of " + describeApplication + " shows which of them is down.",
 	}
 }
 
@@ -65,7 +65,7 @@ func volumeAlerts(app *v1alpha1.Application, claims []string) []rule {
 			expr: fmt.Sprintf("100 * min by (persistentvolumeclaim) (kubelet_volume_stats_available_bytes%s"+
 				" / kubelet_volume_stats_capacity_bytes%[1]s) < %d", selector, percent),
 			summary:     fmt.Sprintf("volume {{ $labels.persistentvolumeclaim }} has less than %d%% free space", percent),
-			description: "Raise its storage in Application $namespace/$app.",
+			description: "Increase the volume's storage size in Application $namespace/$app.",
 		}
 	}
 	return []rule{below(5, "VolumeFull", urgent(app), "1m"), below(15, "VolumeNearlyFull", warning, "5m")}
@@ -75,16 +75,16 @@ func lossAlerts(app *v1alpha1.Application, parts Parts) (rules []rule) {
 	if parts.DataLost {
 		rules = append(rules, rule{
 			name: "DataLost", severity: urgent(app), expr: "vector(1)",
-			summary:     "the database or the volume of $app is gone",
-			description: "kubectl -n $namespace describe application.platform.steward.sh $app says how to restore it.",
+			summary:     "the database or the volume of $app no longer exists",
+			description: "The output of " + describeApplication + " shows how to restore the data.",
 		})
 	}
 	if parts.BackupStoreLost {
 		rules = append(rules, rule{
 			name: "BackupStoreLost", severity: urgent(app), lasting: "5m", expr: "vector(1)",
-			summary: "the backup store of database $db is gone",
-			description: "Without it, the database has no new backups and cannot fail over. " +
-				"Recreate the ObjectStore in namespace $namespace.",
+			summary: "the backup store of database $db no longer exists",
+			description: "Without its backup store, the database cannot be backed up and cannot fail over. Recreate " +
+				"the ObjectStore in namespace $namespace.",
 		})
 	}
 	return rules

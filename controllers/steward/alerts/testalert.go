@@ -24,8 +24,8 @@ func testAlerts(app *steward.Application, begin time.Time) []rule {
 	return []rule{{
 		name: v1alpha1.TestAlertName(app.Name, begin), severity: Critical, labels: map[string]string{"test": "true"},
 		expr:    fmt.Sprintf("vector(time()) >= %d < %d", begin.Unix(), end.Unix()),
-		summary: "TEST: this is a test of the pager of $namespace/$app, and nothing is wrong",
-		description: "Somebody ran the command test-alert. The alert ends by itself at " + end.UTC().Format(time.TimeOnly) +
+		summary: "TEST: this alert only tests paging for $namespace/$app, and nothing is wrong",
+		description: "A user ran the test-alert command. The alert resolves automatically at " + end.UTC().Format(time.TimeOnly) +
 			" UTC. Acknowledge it, so that it does not escalate.",
 	}}
 }

@@ -25,7 +25,7 @@ func volumeBackupAlerts(backups *VolumeBackups) []rule {
 	if backups == nil {
 		return nil
 	}
-	const describe = "The condition VolumeBackupReady in " + describeApplication + " says why."
+	const describe = "The VolumeBackupReady condition in " + describeApplication + " shows the cause."
 	hours := backupHours(backups.Schedule)
 	rules := []rule{{
 		name: "VolumeBackupTooOld", severity: warning, lasting: "1h",
@@ -36,9 +36,9 @@ func volumeBackupAlerts(backups *VolumeBackups) []rule {
 	if backups.NeedsRestart {
 		return append(rules, rule{
 			name: "VolumeBackupNeedsRestart", severity: warning, lasting: "10m", expr: "vector(1)",
-			summary: "the volume of $app is not backed up until its workload restarts",
-			description: "The workload has no SELinux level yet, so a backup would lock it out of the volume. " +
-				"Run kubectl terdut restart -n $namespace $app.",
+			summary: "the volume of $app cannot be backed up until its workload is restarted",
+			description: "The workload's pods do not have an SELinux level yet, so a backup would make the volume " +
+				"inaccessible to them. Run kubectl terdut restart -n $namespace $app.",
 		})
 	}
 	if !backups.Failed {

@@ -96,10 +96,11 @@ func rewriteHosts(
 	}
 	if err != nil {
 		return status.Waiting(service.Condition, v1alpha1.ReasonApplyFailed,
-			"Secret %s leads to the %s of another namespace, and cannot be changed: correct the addresses in it",
+			"Secret %s points to the %s in another namespace, and the operator cannot update it. Correct the "+
+				"addresses in the Secret",
 			service.ManagedSecret, service.Block).Because(err)
 	}
-	w.Event(string(apply.Updated), "Updated Secret %s, which led to the %s of another namespace",
+	w.Event(string(apply.Updated), "Updated Secret %s, which pointed to the %s in another namespace",
 		service.ManagedSecret, service.Block)
 	return status.ErrStale
 }

@@ -22,8 +22,8 @@ func UnsharedClaim(app *v1alpha1.Application, snap *live.Snapshot) *status.Error
 	if claim := snap.Claims[s.Name]; claim == nil || slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
 		return nil
 	}
-	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and cannot become so: "+
-		"remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
+	return status.Stalled("", v1alpha1.ReasonInvalid, "spec.volume.shared: %s is not ReadWriteMany, and its access "+
+		"mode cannot be changed. Remove spec.volume.shared, or restore a backup into a new claim", s.Ref)
 }
 
 // UnboundHint returns troubleshooting advice if the volume's PersistentVolumeClaim is ReadWriteMany and is not bound.
@@ -33,8 +33,9 @@ func UnboundHint(app *v1alpha1.Application, snap *live.Snapshot) string {
 	if claim.Status.Phase == corev1.ClaimBound || !slices.Contains(claim.Spec.AccessModes, corev1.ReadWriteMany) {
 		return ""
 	}
-	return fmt.Sprintf(". If its storage class has no ReadWriteMany, remove spec.volume.shared or ask the platform team for a "+
-		"sharedStorageClass. Then replace the empty claim: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
+	return fmt.Sprintf(". If the claim's storage class does not support ReadWriteMany, remove spec.volume.shared or "+
+		"ask the platform team to configure a sharedStorageClass. Then delete the empty claim so that it is "+
+		"recreated: kubectl -n %s delete pvc %s", claim.Namespace, claim.Name)
 }
 
 // VolumeInDeletion returns a problem if the volume's PersistentVolumeClaim is being deleted, because new pods cannot
@@ -45,6 +46,7 @@ func VolumeInDeletion(app *v1alpha1.Application, snap *live.Snapshot) *status.Er
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonNotReady,
-		"%s is being deleted, and goes with the last pod: copy its files now, and then suspend and resume the Application",
+		"%s is being deleted, and will be removed when the last pod that uses it terminates. Copy its files now, and "+
+			"then suspend and resume the Application",
 		volume.Ref)
 }

@@ -27,7 +27,8 @@ func workloadConflict(app *v1alpha1.Application, snap *live.Snapshot, p spec.Pro
 	if p.IsWorkload() || !snap.Foreign.Has(workload) {
 		return nil
 	}
-	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s waits until %s belongs to this Application", p.Ref, workload)
+	return status.Waiting("", v1alpha1.ReasonNameConflict, "%s is waiting until %s belongs to this Application",
+		p.Ref, workload)
 }
 
 // MissingData returns a problem if the Application's data is not ready for use by pods. The data may be lost, waiting

@@ -35,13 +35,14 @@ func SwitchWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *statu
 		return nil
 	}
 	if snap.Database.DeletionTimestamp != nil {
-		return spec.Progressing("%s to be deleted, before it is restored", database.Ref)
+		return spec.Progressing("%s to be deleted, so that it can be restored", database.Ref)
 	}
 	return status.Stalled("", v1alpha1.ReasonRestoreIgnored,
-		"spec.database.restore would be ignored, because %s exists with other data, so the service keeps the database of Secret %s. "+
-			"To return to the old data, remove spec.database.restore. To restore, stop the writers, back up the database that "+
-			"they use, and name that backup. Then, once no other Application uses the old data, "+
-			"have the platform team delete it: kubectl -n %s delete clusters.postgresql.cnpg.io %s",
+		"spec.database.restore would be ignored because %s already exists with other data, so the service keeps "+
+			"using the database of Secret %s. To return to the old data, remove spec.database.restore. To restore "+
+			"instead, stop the writers, back up the database that they use, and specify that backup. Then, once no "+
+			"other Application uses the old data, ask the platform team to delete it: "+
+			"kubectl -n %s delete clusters.postgresql.cnpg.io %s",
 		database.Ref, current, app.Namespace, database.Name)
 }
 

@@ -58,7 +58,7 @@ func missingKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 			return cmp.Or(CannotGenerate(app, snap, key), spec.Progressing("%s", ref))
 		case !snap.Keys[ref].Has(key.Name):
 			return status.Stalled("", v1alpha1.ReasonSecretKeyMissing,
-				"spec.workload.generate: Secret %q has no key %q: add it", ref.Name, key.Name)
+				"spec.workload.generate: Secret %q has no key %q. Add the key", ref.Name, key.Name)
 		}
 	}
 	return nil
@@ -82,8 +82,8 @@ func lostKey(app *v1alpha1.Application, snap *live.Snapshot, key v1alpha1.Genera
 		return nil
 	}
 	return status.Stalled("", v1alpha1.ReasonKeyLost,
-		"the generated key %s is missing, and existing data may be encrypted with it: "+
-			"put back its value, or choose a new one, with kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE",
+		"the generated key %s is missing, and existing data may be encrypted with it. Restore its value, or choose a "+
+			"new one, with kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE",
 		key.Name, app.Namespace, ref.Name)
 }
 

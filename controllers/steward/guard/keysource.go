@@ -140,14 +140,14 @@ func changedKey(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	now := sourceOf(app, snap, key)
 	if !userSets(app, snap, key.Name) && snap.Keys[now.Ref] == nil {
 		return status.Stalled("", v1alpha1.ReasonKeyLost,
-			"the key %s no longer comes from %s, and existing data may be encrypted with it: "+
-				"put it back there. To move or replace it: "+
+			"the key %s is no longer provided by %s, and existing data may be encrypted with it. Add the key there "+
+				"again. To move or replace the key instead, run: "+
 				"kubectl -n %s create secret generic %s --from-literal=%[1]s=VALUE && %[5]s",
 			key.Name, was, app.Namespace, now.Name, acceptCommand(app, snap))
 	}
 	return status.Stalled("", v1alpha1.ReasonKeySourceChanged,
-		"the key %s came from %s and would now come from %s, but existing data "+
-			"may be encrypted with it: undo that change. If the value is the same, or is meant to change: %s",
+		"the source of the key %s would change from %s to %s, but existing data may be encrypted with the previous "+
+			"value. Undo that change. If the value is the same, or you intend to change it, run: %s",
 		key.Name, was, now.name(key.Name), acceptCommand(app, snap))
 }
 

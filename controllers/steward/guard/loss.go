@@ -50,15 +50,17 @@ func LostVolume(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if uid == "" || VolumeSource(app, snap) != nil {
 		return nil
 	}
-	advice := fmt.Sprintf("To use a snapshot or its PersistentVolume, create the claim with the annotation %s=Application/%s",
+	advice := fmt.Sprintf("To use a snapshot or the old PersistentVolume, create the claim with the annotation "+
+		"%s=Application/%s",
 		apply.OwnerAnnotation, app.Name)
 	switch last := ptr.Deref(app.Status.Volume, v1alpha1.VolumeStatus{}); {
 	case last.LastSuccessfulBackup != nil:
-		advice = fmt.Sprintf("To restore its backup of %s, set spec.volume.restore: {repository: %s}. %s",
+		advice = fmt.Sprintf("To restore the backup from %s, set spec.volume.restore: {repository: %s}. %s",
 			last.LastSuccessfulBackup.UTC().Format(time.RFC3339), last.Repository, advice)
 	case last.PreviousRepository != "":
-		advice = fmt.Sprintf("No backup of it was seen. The last repository with a backup is older: "+
-			"spec.volume.restore: {repository: %s}. %s. %s", last.PreviousRepository, spec.EarlierFolderAdvice, advice)
+		advice = fmt.Sprintf("It has no known backup. To restore an older one from the last repository with backups, "+
+			"set spec.volume.restore: {repository: %s}. %s. %s",
+			last.PreviousRepository, spec.EarlierFolderAdvice, advice)
 	}
 	problem := dataLost(app, s, uid, advice)
 	// The user may recreate the claim manually. That claim would lack the operator's label and would not trigger a
@@ -76,13 +78,15 @@ func LostDatabase(app *v1alpha1.Application, snap *live.Snapshot) *status.Error 
 	case uid == "", DatabaseSource(app, snap) != nil:
 		return nil
 	case last.LastSuccessfulBackup == nil && last.PreviousArchive != "":
-		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen%s. The last archive with a backup is older: "+
-			"spec.database.restore: {archive: %s}. %s", inArchive(last.Archive), last.PreviousArchive, spec.EarlierFolderAdvice))
+		return dataLost(app, s, uid, fmt.Sprintf("It has no known backup%s. To restore an older one from the last "+
+			"archive with backups, set spec.database.restore: {archive: %s}. %s",
+			inArchive(last.Archive), last.PreviousArchive, spec.EarlierFolderAdvice))
 	case last.Archive == "":
-		return dataLost(app, s, uid, "It had no backups; spec.database.restore can name an older archive")
+		return dataLost(app, s, uid, "It had no backups. If an older archive exists, you can name it in "+
+			"spec.database.restore")
 	case last.LastSuccessfulBackup == nil:
-		return dataLost(app, s, uid, fmt.Sprintf("No backup of it was seen: "+
-			"try spec.database.restore: {archive: %s}, or an older archive", last.Archive))
+		return dataLost(app, s, uid, fmt.Sprintf("It has no known backup. Try setting spec.database.restore: "+
+			"{archive: %s}, or name an older archive", last.Archive))
 	default:
 		return dataLost(app, s, uid, fmt.Sprintf("To restore it, set spec.database.restore: {archive: %s}", last.Archive))
 	}
@@ -133,7 +137,8 @@ func startEmptyUIDs(app *v1alpha1.Application) []string {
 // dataLost builds the DataLost problem for a database or volume. The advice parameter is a sentence that tells the
 // user how to recover the data.
 func dataLost(app *v1alpha1.Application, s spec.DataService, uid, advice string) *status.Error {
-	return status.Stalled("", v1alpha1.ReasonDataLost, "%s is gone, and is not replaced by an empty %s. %s. To start empty: %s",
+	return status.Stalled("", v1alpha1.ReasonDataLost, "%s no longer exists, and will not be replaced by an empty "+
+		"%s. %s. To start empty, run: %s",
 		s.Ref, s.Block, advice, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, uid))
 }
 

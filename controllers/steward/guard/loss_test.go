@@ -25,12 +25,14 @@ func TestLostDataNamesTheWayBack(t *testing.T) {
 	const backedUp = ", lastSuccessfulBackup: '2026-01-01T00:00:00Z'"
 	for _, c := range []struct{ block, status, want string }{
 		{"database", "", "It had no backups"},
-		{"database", "archive: a", "try spec.database.restore: {archive: a}, or an older archive"},
-		{"database", "archive: a, previousArchive: b", "is older: spec.database.restore: {archive: b}. " + spec.EarlierFolderAdvice},
+		{"database", "archive: a", "Try setting spec.database.restore: {archive: a}, or name an older archive"},
+		{"database", "archive: a, previousArchive: b",
+			"an older one from the last archive with backups, set spec.database.restore: {archive: b}. " + spec.EarlierFolderAdvice},
 		{"database", "archive: a" + backedUp, "To restore it, set spec.database.restore: {archive: a}"},
 		{"volume", "", "empty volume. To use a snapshot"},
-		{"volume", "previousRepository: b", "is older: spec.volume.restore: {repository: b}. " + spec.EarlierFolderAdvice},
-		{"volume", "repository: a" + backedUp, "of 2026-01-01T00:00:00Z, set spec.volume.restore: {repository: a}"},
+		{"volume", "previousRepository: b",
+			"an older one from the last repository with backups, set spec.volume.restore: {repository: b}. " + spec.EarlierFolderAdvice},
+		{"volume", "repository: a" + backedUp, "from 2026-01-01T00:00:00Z, set spec.volume.restore: {repository: a}"},
 	} {
 		f := stewardtest.New(t, c.block+": {}")
 		f.App.Status = *objects.Parse[v1alpha1.ApplicationStatus](t, c.block+": {"+c.status+"}")

@@ -57,7 +57,8 @@ func AwaitSavedSecret(app *v1alpha1.Application, snap *live.Snapshot, ref kinds.
 	}
 	until := app.CreationTimestamp.Add(savedSecretsWait).UTC().Format(time.RFC3339)
 	problem := status.Waiting("", v1alpha1.ReasonDataNotRestored,
-		"%s is not created before %s, because the Application is a copy of one that has run: restore the saved Secret, or wait",
+		"%s will not be created before %s, because the Application appears to be restored from a backup or copied "+
+			"from one that has run. Restore the Secret from the backup, or wait",
 		ref, until)
 	problem.After = savedObjectsInterval
 	return problem
@@ -100,6 +101,7 @@ func AwaitSavedData(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataS
 // signOfRestore looks for evidence that a backup tool is about to restore a missing data service. It returns a problem
 // that describes the evidence, or nil if there is none.
 func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService) *status.Error {
+	const looksRestored = "the Application appears to be restored from a backup or copied from one that has run"
 	saved := snap.Saved
 	isDatabase := s.Kind == kinds.Cluster
 	isVolume := s.Ref == spec.Volume(app).Ref
@@ -109,21 +111,24 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 	isRestoreConfirmed := fromArchive && app.Generation > 1
 	switch {
 	case isDatabase && len(saved.Claims) > 0:
-		return dataNotRestored(app, s, "its claims exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
-			"To create a new Cluster on these claims, give spec.database the version and storage of their data, and run")
+		return dataNotRestored(app, s,
+			"its PersistentVolumeClaims already exist ("+status.Shorten(strings.Join(saved.Claims, ", "))+")",
+			"To create a new Cluster on these claims instead, set the version and storage in spec.database to match "+
+				"their data, and run")
 	// The remaining signs of a restore count only for an Application that is new or still waiting. A restored
 	// credentials Secret never receives an owner reference and outlives every Cluster, so it would be mistaken for a
 	// sign later.
 	case !mayAwaitRestore(app, s):
 		return nil
 	case isDatabase && saved.Credentials && !fromArchive:
-		return dataNotRestored(app, s, "its Secret "+s.ManagedSecret+" exists", "Or set spec.database.restore. To start empty")
+		return dataNotRestored(app, s, "its Secret "+s.ManagedSecret+" already exists",
+			"Alternatively, set spec.database.restore. To start empty, run")
 	case !saved.Application, isRestoreConfirmed:
 		return nil
 	case fromArchive:
-		return dataNotRestored(app, s, "the Application is a copy of one that has run", "To use spec."+s.Block+".restore instead")
+		return dataNotRestored(app, s, looksRestored, "To use spec."+s.Block+".restore instead, run")
 	}
-	return dataNotRestored(app, s, "the Application is a copy of one that has run", "To start empty")
+	return dataNotRestored(app, s, looksRestored, "To start empty instead, run")
 }
 
 // dataNotRestored builds the DataNotRestored problem for a data service that waits for a backup tool to restore it. The
@@ -131,7 +136,7 @@ func signOfRestore(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSe
 // precedes the command with which the user can end the wait.
 func dataNotRestored(app *v1alpha1.Application, s spec.DataService, sign, commandIntro string) *status.Error {
 	problem := status.Stalled("", v1alpha1.ReasonDataNotRestored,
-		"%s is not created, because %s: restore the saved %s. %s: %s",
+		"%s has not been created, because %s. Restore the %s from the backup of the namespace. %s: %s",
 		s.Ref, sign, s.Kind.Kind, commandIntro, spec.AnnotateCommand(app, v1alpha1.AnnotationStartEmpty, string(app.UID)))
 	problem.After = savedObjectsInterval
 	return problem

@@ -48,11 +48,11 @@ func TestCameWithFinalizer(t *testing.T) {
 
 func TestDataWaitsForItsSavedObject(t *testing.T) {
 	for _, c := range []struct{ manifest, saved, want string }{
-		{"database: {}", "claims: [shop-db-1]", "Cluster shop-db is not created, because its claims exist (shop-db-1)"},
-		{"database: {}", "credentials: true", "because its Secret shop-db-app exists"},
+		{"database: {}", "claims: [shop-db-1]", "Cluster shop-db has not been created, because its PersistentVolumeClaims already exist (shop-db-1)"},
+		{"database: {}", "credentials: true", "because its Secret shop-db-app already exists"},
 		{"database: {restore: {archive: a}}", "application: true", "To use spec.database.restore instead"},
-		{"queue: {}", "application: true", "restore the saved RabbitmqCluster. To start empty"},
-		{"volume: {}", "application: true", "restore the saved PersistentVolumeClaim. To start empty"},
+		{"queue: {}", "application: true", "Restore the RabbitmqCluster from the backup of the namespace. To start empty"},
+		{"volume: {}", "application: true", "Restore the PersistentVolumeClaim from the backup of the namespace. To start empty"},
 	} {
 		f := stewardtest.New(t, c.manifest)
 		f.Given("saved: {" + c.saved + "}")

@@ -47,8 +47,9 @@ func WrongKey(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataService
 		}
 		accepted[key.Name] = source
 		return status.Stalled("", v1alpha1.ReasonKeyLost,
-			"%s is not restored, because the key %s was generated for other data: put the saved value into %s. "+
-				"To restore with the new key: %s", folder, key.Name, spec.KeySecret(app, key),
+			"%s will not be restored, because the current key %s was generated for other data. Put the key's "+
+				"original value into %s. To restore with the new key anyway, run: %s",
+			folder, key.Name, spec.KeySecret(app, key),
 			spec.AnnotateCommand(app, v1alpha1.AnnotationAcceptKeys, accepted.String()))
 	}
 	return nil

@@ -42,18 +42,20 @@ func missingValue(app *v1alpha1.Application, snap *live.Snapshot, uses []spec.Us
 		case isOwnSecret && AwaitSavedSecret(app, snap, use.Ref) != nil:
 			return AwaitSavedSecret(app, snap, use.Ref)
 		case isOwnSecret && !exists && ownSecretIsFilled(app, snap):
-			return status.Waiting("", notFound, "Secret %q had values for the pods, and is gone: put it back. "+
-				"To run without them: kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
+			return status.Waiting("", notFound, "Secret %q contained values for the pods, but no longer exists. "+
+				"Restore the Secret. To start the pods without those values, run: "+
+				"kubectl -n %s create secret generic %[1]s", use.Name, app.Namespace)
 		case use.Optional, exists && use.Key == "", keys.Has(use.Key):
 			continue
 		case use.Generated:
 			return status.Waiting("", notFound,
-				"the pods start when the credentials of the %s are in Secret %q, which its operator creates",
+				"the pods will start once the %s's operator has written the credentials to Secret %q",
 				use.Field, use.Name).AtFirst()
 		case !exists:
-			return status.Waiting("", notFound, "spec.%s: %s %q does not exist: create it", use.Field, use.Kind.Kind, use.Name)
+			return status.Waiting("", notFound, "spec.%s: %s %q does not exist. Create it",
+				use.Field, use.Kind.Kind, use.Name)
 		default:
-			return status.Waiting("", keyMissing, "spec.%s: %s %q has no key %q: add it",
+			return status.Waiting("", keyMissing, "spec.%s: %s %q has no key %q. Add the key",
 				use.Field, use.Kind.Kind, use.Name, use.Key)
 		}
 	}

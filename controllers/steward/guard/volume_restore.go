@@ -117,8 +117,8 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	}
 	repository := VolumeSource(app, snap).Repository
 	jobName := spec.VolumeRestoreJob(app).Name
-	problem := spec.Progressing("the volume to be restored from %s; if that lasts, see kubectl -n %s describe job %s",
-		repository, app.Namespace, jobName)
+	problem := spec.Progressing("the volume to be restored from %s. If this takes too long, "+
+		"see kubectl -n %s describe job %s", repository, app.Namespace, jobName)
 	if snap.Settled || app.Spec.Suspended {
 		return problem
 	}
@@ -132,8 +132,8 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 		return problem
 	case (isDeleted || !hasFailed) && restoreHasStalled(app, snap):
 		problem = status.Stalled("", v1alpha1.ReasonRestoreFailed,
-			"the restore of the volume from %s has failed, and is tried again "+
-				"because its Job was deleted: see kubectl -n %s logs job/%s", repository, app.Namespace, jobName)
+			"the restore of the volume from %s has failed, and is being retried because its Job was deleted. See "+
+				"kubectl -n %s logs job/%s", repository, app.Namespace, jobName)
 		problem.After = live.ResticInterval
 		return problem
 	case isDeleted:
@@ -152,13 +152,13 @@ func VolumeRestoreProblem(app *v1alpha1.Application, snap *live.Snapshot) *statu
 	case hasFailed:
 		return status.Stalled("", v1alpha1.ReasonRestoreFailed, "the restore of the volume from %s has failed: %s. "+
 			"See kubectl -n %s logs job/%s, and try again with %s",
-			repository, cmp.Or(cause, "its pods are gone"), app.Namespace, jobName, spec.RetryCommand(app))
+			repository, cmp.Or(cause, "its pods no longer exist"), app.Namespace, jobName, spec.RetryCommand(app))
 	case cause != "":
 		problem = status.Waiting("", v1alpha1.ReasonRestoreFailed,
-			"the restore of the volume from %s is tried again: %s", repository, cause)
+			"the restore of the volume from %s is being retried: %s", repository, cause)
 	case stuck != nil:
 		problem = status.Waiting("", stuck.Reason,
-			"the restore of the volume does not start: %s%s", stuck.Message, UnboundHint(app, snap))
+			"the restore of the volume cannot start: %s%s", stuck.Message, UnboundHint(app, snap))
 	}
 	problem.After = live.ResticInterval
 	return problem

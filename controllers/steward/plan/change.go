@@ -63,10 +63,11 @@ func (c comparison) migrationRuns(job *child.Result) bool {
 // migration, or that it is part of a revert, which changes the spec back to an older release.
 func (o *outcome) migrationNotes() (notes []string) {
 	if rollout.EditedSinceFailure(o.app, o.snap) {
-		notes = append(notes, "the failed migration gets one more attempt, because settings that it inherits have changed")
+		notes = append(notes, "the failed migration is retried once, because settings that it inherits have changed")
 	}
 	if o.choice.RevertTarget(o.app, o.snap) != 0 {
-		notes = append(notes, "this is a revert, which goes ahead even if the migration exits with an error")
+		notes = append(notes, "this is a revert to an older release, so the rollout continues even if the migration "+
+			"exits with an error")
 	}
 	return notes
 }
@@ -119,14 +120,16 @@ func (c comparison) risks(ref kinds.Ref, change *preview.Change) []warning.Warni
 	}
 	switch policy := change.Object.GetAnnotations()[v1alpha1.AnnotationDeletionPolicy]; {
 	case change.Touches("metadata.annotations."+v1alpha1.AnnotationDeletionPolicy) && policy == string(v1alpha1.RetentionDelete):
-		return []warning.Warning{warning.Data("its data will be destroyed with its block or the Application")}
+		return []warning.Warning{warning.Data("its data will be destroyed when it is removed from the spec or the " +
+			"Application is deleted")}
 	case slices.Contains(kinds.Routes, ref.Kind) && change.Action != preview.Unchanged:
 		return c.routeWarnings()
 	case ref.Kind == kinds.RabbitmqCluster && c.queueGrows(change):
 		return []warning.Warning{warning.Hint(queue.GrowAdvice)}
 	case ref.Kind == kinds.ServiceAccount && change.Touches("metadata.annotations") && !c.stored.Spec.Suspended:
-		return []warning.Warning{warning.Hint("its annotations, such as an IAM role, may reach only new pods. "+
-			"Unless this plan restarts all pods, run afterwards: kubectl terdut restart -n %s %s", c.stored.Namespace, c.stored.Name)}
+		return []warning.Warning{warning.Hint("changes to its annotations, such as an IAM role, may apply only to "+
+			"new pods. Unless this plan restarts all pods, run afterwards: kubectl terdut restart -n %s %s",
+			c.stored.Namespace, c.stored.Name)}
 	}
 	return nil
 }
@@ -151,12 +154,13 @@ func (c comparison) consequences(ref kinds.Ref, change *preview.Change) (notes [
 	restartsCache := ref == kinds.Deployment.Named(spec.Cache(c.after.app).Name) && change.Action == preview.Restarted
 	switch {
 	case changesImage && database.PendingUpgrade(c.after.app, c.after.snap, &c.after.facts.Database) != nil:
-		notes = append(notes, "PostgreSQL is upgraded once a Job has run the new image. That stops the database "+
-			"until its data is converted and, if it has standbys, one is cloned again. Run ANALYZE afterwards")
+		notes = append(notes, "PostgreSQL is upgraded after a Job has checked the new image. The database is down "+
+			"until its data is converted and, if it has standbys, until one of them is cloned again. Run ANALYZE "+
+			"afterwards")
 	case ref.Kind == kinds.Cluster && change.Action == preview.Created:
 		notes = append(notes, origin(change.Object))
 	case ref == spec.VolumeRestoreJob(c.after.app) && change.Action == preview.Run:
-		notes = append(notes, "it fills the new claim from a backup, before any pod starts")
+		notes = append(notes, "it restores a backup into the new claim before any pod starts")
 	case ref == spec.MigrationJob(c.after.app) && change.Action == preview.Run:
 		notes = append(notes, c.after.migrationNotes()...)
 	case restartsCache && (hasNoCacheStorage(c.stored) || hasNoCacheStorage(c.after.app)):

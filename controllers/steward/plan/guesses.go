@@ -23,13 +23,13 @@ import (
 type guess string
 
 const (
-	hasBackupStore guess = "the site backs up databases"
-	hasVolumeStore guess = "the site backs up volumes"
-	hasGateway     guess = "the site's routes use a Gateway, not an Ingress"
-	permitsKeys    guess = "the site uses Ingresses, and permits the route's annotations"
-	namesPeers     guess = "the site names the peers of isolated pods"
-	lacksPeers     guess = "the site still lacks peers of isolated pods"
-	probesNewHosts guess = "the site probes the new hostnames"
+	hasBackupStore guess = "the cluster is configured to back up databases"
+	hasVolumeStore guess = "the cluster is configured to back up volumes"
+	hasGateway     guess = "routes in this cluster use a Gateway, not an Ingress"
+	permitsKeys    guess = "the cluster uses Ingresses and permits the route's annotations"
+	namesPeers     guess = "the site settings list the network peers that must reach isolated pods"
+	lacksPeers     guess = "the site settings still lack some network peers that must reach isolated pods"
+	probesNewHosts guess = "the cluster is configured to probe the new hostnames"
 )
 
 // markGuesses adds to each change the guesses about the site settings that it depends on. A change depends on a guess

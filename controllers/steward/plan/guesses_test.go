@@ -23,12 +23,12 @@ func TestGuesses(t *testing.T) {
 		routed     = web + "route: {hostnames: [a.example.com]}"
 		renamed    = "route: {hostnames: [b.example.com]}"
 		volume     = "volume: {storage: 1Gi, paths: {a: /a}}"
-		backups    = ", if the site backs up databases"
-		gateway    = ", if the site's routes use a Gateway, not an Ingress"
+		backups    = ", if the cluster is configured to back up databases"
+		gateway    = ", if routes in this cluster use a Gateway, not an Ingress"
 		annotated  = web + "route: {hostnames: [a.example.com], annotations: {login: staff}}"
-		permits    = ", if the site uses Ingresses, and permits the route's annotations"
+		permits    = ", if the cluster uses Ingresses and permits the route's annotations"
 		hasIngress = "{children: [Ingress shop], conditions: [{type: RouteReady, status: 'True', observedGeneration: 1}]}"
-		peers      = ", if the site names the peers of isolated pods"
+		peers      = ", if the site settings list the network peers that must reach isolated pods"
 		backsUp    = "conditions: [{type: BackupReady, status: 'True', reason: Ready}]"
 		lacksStore = "conditions: [{type: BackupReady, status: 'False', reason: NoBackupStore}]"
 		isolated   = "conditions: [{type: NetworkReady, status: 'True', reason: Ready}]"
@@ -62,8 +62,8 @@ func TestGuesses(t *testing.T) {
 		"backups of a volume": {
 			stored: web + volume, edit: "volume: {backup: {}}",
 			want: rows{
-				"CronJob shop.backup": "created, if the site backs up volumes",
-				"PrometheusRule shop": "changed, if the site backs up volumes",
+				"CronJob shop.backup": "created, if the cluster is configured to back up volumes",
+				"PrometheusRule shop": "changed, if the cluster is configured to back up volumes",
 			},
 		},
 		"the status shows an Ingress": {
@@ -72,7 +72,7 @@ func TestGuesses(t *testing.T) {
 		},
 		"the status shows an HTTPRoute and a Probe": {
 			stored: routed, status: "children: [HTTPRoute shop, Probe shop.route]", edit: renamed,
-			want: rows{"HTTPRoute shop": "changed", "Probe shop.route": "changed, if the site probes the new hostnames"},
+			want: rows{"HTTPRoute shop": "changed", "Probe shop.route": "changed, if the cluster is configured to probe the new hostnames"},
 		},
 		"the spec names the kind of route": {
 			edit: web + "route: {hostnames: [a.example.com], gateway: {name: own}}",

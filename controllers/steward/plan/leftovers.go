@@ -106,15 +106,17 @@ func (c comparison) leftover(step *decide.Step) *preview.Change {
 	change := &preview.Change{Kind: step.Kind.Kind, Name: step.Name, Action: preview.Deleted}
 	switch {
 	case slices.Contains(kinds.Routes, step.Kind) && c.after.routeNow().Former == route.FormerIsOpen:
-		change.Notes = []string{"it has no protection, and is deleted at once. Requests fail until its successor serves"}
+		change.Notes = []string{"it is deleted immediately because it lacks the new route's protection. Requests " +
+			"fail until the new route is serving"}
 	case slices.Contains(kinds.Routes, step.Kind) && c.after.app.Spec.Route != nil:
 		change.Notes = []string{
-			"it serves until its successor is ready. If that has another address, DNS must lead there by then",
+			"it keeps serving until the new route is ready. If the new route has a different address, DNS must point " +
+				"there by then",
 		}
 	case step.Kind == kinds.Deployment && slices.Contains(traffic.Backends(c.after.app, c.after.snap), step.Name):
-		change.Notes = []string{"it serves until its path has moved"}
+		change.Notes = []string{"it keeps serving until the route no longer sends requests to it"}
 	case step.Kind == kinds.LogicalDatabase:
-		change.Notes = []string{"only the object: this drops no data and no extension"}
+		change.Notes = []string{"only the Kubernetes object is deleted, and no data or extension is dropped"}
 	case step.Ref == spec.VolumeBackupJob(c.after.app):
 		return nil
 	case step.Verb == decide.Prune && step.Kind != kinds.Revision && step.Ref != database.ImageCheckRef(c.after.app):

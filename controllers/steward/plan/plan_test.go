@@ -86,7 +86,7 @@ func TestPreview(t *testing.T) {
 		},
 		"a switch away from a database with extensions": {
 			web + "database: {extensions: [pg_trgm]}", "database: {extensions: null, secretRef: {name: copy-db-app}}",
-			actions{"Database shop-db": "deleted; only the object: this drops no data and no extension"},
+			actions{"Database shop-db": "deleted; only the Kubernetes object is deleted, and no data or extension is dropped"},
 		},
 		"a new image": {
 			web, "workload: {image: 'shop:2'}",
@@ -123,7 +123,7 @@ func TestPreview(t *testing.T) {
 		},
 		"a database loses its protection": {
 			"database: {}", "database: {deletionPolicy: Delete}",
-			actions{"Cluster shop-db": "changed; its data will be destroyed with its block or the Application"},
+			actions{"Cluster shop-db": "changed; its data will be destroyed when it is removed from the spec or the Application is deleted"},
 		},
 		"a database is destroyed": {
 			web + "database: {deletionPolicy: Delete}\nnetwork: {}", "database: null",

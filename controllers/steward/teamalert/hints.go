@@ -114,8 +114,9 @@ func findGapInCall(call *parser.Call, targets []Target) gap {
 	if !found || window.Range > target.Interval {
 		return gap{}
 	}
-	return gap{reason: fmt.Sprintf("%s needs two samples in its range, but this tier scrapes %s only every %.0fs: "+
-		"use a range of %.0fm or more", call.Func.Name, target.Job, target.Interval.Seconds(), (4 * target.Interval).Minutes())}
+	return gap{reason: fmt.Sprintf("%s needs two samples in its range, but in this tier %s is scraped only every "+
+		"%.0fs. Use a range of %.0fm or more",
+		call.Func.Name, target.Job, target.Interval.Seconds(), (4 * target.Interval).Minutes())}
 }
 
 func findGapInOperands(expr *parser.BinaryExpr, targets []Target) gap {
@@ -147,8 +148,8 @@ func whyNoSeries(selector *parser.VectorSelector, targets []Target) string {
 	// of the team's own monitors. Those monitors can set any label, so most of the checks below do not apply.
 	hasJob := slices.ContainsFunc(selector.LabelMatchers, func(m *labels.Matcher) bool { return m.Name == "job" })
 	if clusterMetric.MatchString(metric) || (nodeMetric.MatchString(metric) && !hasJob) {
-		return "it reads metrics of nodes or of the cluster, which are not in this namespace: " +
-			"ask the platform team for this alert"
+		return "it reads metrics of nodes or of the cluster, which are not in this namespace. Ask the platform team " +
+			"to create this alert"
 	}
 	for _, m := range selector.LabelMatchers {
 		namesProcess := m.Type == labels.MatchEqual && slices.ContainsFunc(targets, func(t Target) bool { return t.Job == m.Value })
@@ -156,15 +157,15 @@ func whyNoSeries(selector *parser.VectorSelector, targets []Target) string {
 		switch {
 		case (m.Name == "exported_namespace" || m.Name == "kubernetes_namespace") && excludes(m, ""):
 			return fmt.Sprintf("series with the label %s usually belong to another namespace, such as an ingress "+
-				"controller's, and an alert reads only its own: ask the platform team to make them readable here, "+
-				"or for this alert", m.Name)
+				"controller's, and an alert can read only its own namespace. Ask the platform team to make the "+
+				"series readable here, or to create this alert", m.Name)
 		case hasJob:
 			continue
 		case namesProcess && isMissingLabel(metric, m.Name):
-			return fmt.Sprintf("the operator's monitors do not set the label %s: select job=%q instead", m.Name, m.Value)
+			return fmt.Sprintf("the operator's monitors do not set the label %s. Select job=%q instead", m.Name, m.Value)
 		case m.Name == "endpoint" && isPositive && strings.HasPrefix(m.Value, "/"):
-			return "monitors set the label endpoint to the name of the scraped port: " +
-				"select your program's own label as exported_endpoint"
+			return "monitors set the endpoint label to the name of the scraped port. To match your program's own " +
+				"endpoint label, use exported_endpoint"
 		}
 	}
 	return ""
@@ -175,21 +176,21 @@ func whyNoSeries(selector *parser.VectorSelector, targets []Target) string {
 func whyNotOnTarget(selector *parser.VectorSelector, target Target) string {
 	metric := metricOf(selector)
 	if prefix := exporterMetric.FindString(metric); prefix != "" {
-		return fmt.Sprintf("%s* metrics come from an exporter, so their job is not %q: select them by another label, "+
+		return fmt.Sprintf("%s* metrics come from an exporter, so their job is not %q. Select them by another label, "+
 			"such as pod", prefix, target.Job)
 	}
 	if target.NotScraped != "" {
-		return fmt.Sprintf("it selects job=%q, which has no series unless you collect them yourself: %s",
+		return fmt.Sprintf("it selects job=%q, which has no series unless you collect them yourself, because %s",
 			target.Job, target.NotScraped)
 	}
 	overwritten := map[string]string{"service": target.Job, "endpoint": target.Port}
 	for _, m := range selector.LabelMatchers {
 		if value, found := overwritten[m.Name]; found && excludes(m, value) {
-			return fmt.Sprintf("the monitor of %s sets %s=%q: select your program's own label as exported_%[2]s",
+			return fmt.Sprintf("the monitor of %s sets %s=%q. To match your program's own label, use exported_%[2]s",
 				target.Job, m.Name, value)
 		}
 		if isMissingLabel(metric, m.Name) && excludes(m, "") {
-			return fmt.Sprintf("the operator's monitors do not set the label %s: select by job or pod only", m.Name)
+			return fmt.Sprintf("the operator's monitors do not set the label %s. Select by job or pod only", m.Name)
 		}
 	}
 	return ""

@@ -30,7 +30,7 @@ func TestHints(t *testing.T) {
 		{`sum(increase(a{job=~"shop"}[30s])) == 0`, never + "increase needs two samples"},
 		{`rate(a{job="shop-mail"}[1m]) > 0`, never + `job="shop-mail".*it has no port`},
 		{`kube_pod_status_ready{job="shop"} == 0`, never + `kube_\* metrics come from an exporter`},
-		{`up{app="shop"} == 0`, never + `label app: select job="shop"`},
+		{`up{app="shop"} == 0`, never + `label app\. Select job="shop"`},
 		{`up{job="shop",app="store"} == 0`, never + "label app"},
 		{`a{app_kubernetes_io_name="shop"}`, never + "label app_kubernetes_io_name"},
 		{`a{endpoint="/pay"}`, never + "exported_endpoint"},

@@ -18,10 +18,10 @@ tests:
         exp_alerts:
           - exp_labels: {namespace: shop, application: payments, team: money, severity: warning, standbys: some}
             exp_annotations:
-              summary: database payments-db lacks a standby (payments-db-3), and cannot lose another instance
+              summary: database payments-db is missing a standby (payments-db-3), and cannot tolerate the loss of another instance
               description: >-
-                kubectl -n shop describe application.platform.steward.sh payments says why.
-                If the standby does not return, rebuild it: see docs/operate/availability.md.
+                The output of kubectl -n shop describe application.platform.steward.sh payments shows the cause.
+                If the standby does not recover, rebuild it as described in docs/operate/availability.md.
     promql_expr_test:
       - expr: &firing count by (alertname, severity, node, deployment) (ALERTS{alertstate="firing"})
         eval_time: 15m

@@ -41,7 +41,7 @@ func TestTestAlert(t *testing.T) {
 		"the year 10000": {onCall, "9999-12-31T23:00:00-05:00", "", "", "is ignored"},
 		"tomorrow": {
 			onCall, "2026-12-04T09:12:00Z", "critical vector(time()) >= 1796375520 < 1796375820", "2026-12-04T09:12:00Z",
-			"pages the team at 2026-12-04T09:12:00Z",
+			"will page the team at 2026-12-04T09:12:00Z",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

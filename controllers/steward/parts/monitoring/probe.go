@@ -101,16 +101,17 @@ func probedHosts(app *v1alpha1.Application, snap *live.Snapshot) (hosts []string
 		}
 	}
 	if len(unlisted) > 0 {
-		warnings = append(warnings, warning.Hint("nothing checks %s from outside: ask the platform team to add the domain to "+
-			"modules.steward.site.prober.domains", strings.Join(unlisted, ", ")))
+		warnings = append(warnings, warning.Hint("no external probe checks %s. Ask the platform team to add the "+
+			"domain to modules.steward.site.prober.domains", strings.Join(unlisted, ", ")))
 	}
 	if len(internal) > 0 {
-		warnings = append(warnings, warning.Hint("nothing checks %s from outside, because addresses and names inside the cluster "+
-			"are never probed", strings.Join(internal, ", ")))
+		warnings = append(warnings, warning.Hint("no external probe checks %s, because IP addresses and "+
+			"cluster-internal names are never probed", strings.Join(internal, ", ")))
 	}
 	if len(hosts) == 0 && len(warnings) == 0 {
 		warnings = append(warnings,
-			warning.Hint("nothing checks the route from outside, because it has only wildcards: add a name to spec.route.hostnames"))
+			warning.Hint("no external probe checks the route, because all of its hostnames are wildcards. Add a "+
+				"hostname without a wildcard to spec.route.hostnames"))
 	}
 	return hosts, warnings
 }

@@ -25,7 +25,7 @@ type alertSourceStatus struct {
 // alerts.
 func Status(app *steward.Application, rep *report.Report) (string, error) {
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules != nil {
-		return rules.String() + " and the monitors exist; Prometheus must select them", nil
+		return rules.String() + " and the monitors exist; Prometheus must be configured to select them", nil
 	}
 	return "", nil
 }
@@ -38,15 +38,16 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	}
 	if rules := rep.Results.Find(kinds.PrometheusRule.Named(app.Name)); rules == nil || !rules.Ours {
 		return "", status.Waiting("", steward.ReasonNotReady,
-			"there are no alerts to send: see the condition %s", steward.ConditionMonitoringReady)
+			"there are no alerts to send. See the %s condition", steward.ConditionMonitoringReady)
 	}
 	if !hasTeam(app) {
-		return "urgent alerts are critical; the site's Alertmanager must route them, which the operator cannot see", nil
+		return "urgent alerts have the severity critical; the cluster's Alertmanager must be configured to route " +
+			"them, which the operator cannot verify", nil
 	}
 	ref := kinds.AlertSource.Named(app.Name)
 	var source *kinds.Object[struct{}, alertSourceStatus]
 	if err := live.Decode(snap.Owned(ref), &source); err != nil || source == nil {
-		return "", cmp.Or(err, report.NotReady(app, ref, "it is new"))
+		return "", cmp.Or(err, report.NotReady(app, ref, "it was just created"))
 	}
 	ready := meta.FindStatusCondition(source.Status.Conditions, steward.ConditionReady)
 	// Ignore a Ready condition from an older generation, because it may refer to a different team.
@@ -60,7 +61,8 @@ func OnCallStatus(app *steward.Application, snap *live.Snapshot, rep *report.Rep
 	if cannotPage != nil && (cannotPage.Status == metav1.ConditionTrue || cannotPage.Reason == v1alpha1.ReasonOperatorKeyRejected) {
 		return "", status.Waiting("", cannotPage.Reason, "%s", cannotPage.Message)
 	}
-	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must select AlertmanagerConfig %s",
+	message := fmt.Sprintf("TerdutTeam %q accepts alerts; Alertmanager must be configured to select "+
+		"AlertmanagerConfig %s",
 		app.Spec.OnCall.TeamRef.Name, app.Name)
 	// Any other CannotPage condition causes only a warning. It means that the team's escalation rule names an unknown
 	// user, and that the previous escalation policy remains in effect.
