@@ -182,7 +182,7 @@ func Register(ctx context.Context, mgr ctrl.Manager, o Options) error {
 }
 
 func registerTerdut(ctx context.Context, mgr ctrl.Manager, o Options, allSecrets cache.Cache) error {
-	if err := errors.Join(record.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests), export(lifecycle.Released)); err != nil {
+	if err := errors.Join(record.Index(ctx, mgr.GetFieldIndexer()), export(terdut.Requests), export(lifecycle.SkippedCleanups)); err != nil {
 		return err
 	}
 	reporter, err := newReporter(mgr, o, v1alpha1.ManagedBy, v1alpha1.Domain)

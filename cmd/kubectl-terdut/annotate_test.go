@@ -14,7 +14,7 @@ import (
 // TestRequestsWithoutAnOperator wants no claim of success, from any command.
 func TestRequestsWithoutAnOperator(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(readyShop, readySource)
+	c := clustertest.New(t).WithCRDs().Put(readyShop, readySource)
 	for args, want := range map[string]string{
 		"rotate tsrc/shop": "TerdutAlertSource payments/shop: a new key is requested.\n",
 		"reconcile shop":   "Application payments/shop: a reconcile is requested.\n",
@@ -58,7 +58,7 @@ func TestRequestsWaitForTheAnswer(t *testing.T) {
 
 func TestPauseAndResume(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(readyShop)
+	c := clustertest.New(t).WithCRDs().Put(readyShop)
 	for _, step := range [][2]string{
 		{"resume shop", "shop was not paused"},
 		{"pause shop -o xml", "use json or yaml"},
@@ -75,7 +75,7 @@ func TestPauseAndResume(t *testing.T) {
 }
 
 func TestCompletionProposesWhatTheCommandTakes(t *testing.T) {
-	c := clustertest.New(t).WithDefinitions().Put(readyShop, readySource, "{kind: TerdutTeam, metadata: {namespace: payments, name: a}}")
+	c := clustertest.New(t).WithCRDs().Put(readyShop, readySource, "{kind: TerdutTeam, metadata: {namespace: payments, name: a}}")
 	c.Put("{kind: Application, metadata: {namespace: payments, name: reports}}")
 	for args, want := range map[string][]string{
 		"rotate t": {"terdutalertsource/shop"}, "rotate a": {}, "history t": {}, "history sh": {"shop"},

@@ -10,7 +10,7 @@ import (
 
 func TestAdviceIsOutsideTheJSONAndTheExitCode(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(`{kind: Application, metadata: {namespace: payments, name: shop}, status: {conditions: [
+	c := clustertest.New(t).WithCRDs().Put(`{kind: Application, metadata: {namespace: payments, name: shop}, status: {conditions: [
   {type: Ready, status: "True", reason: Ready},
   {type: DatabaseReady, status: "True", reason: Ready, message: "ready; warning: it has too few nodes"}]}}`)
 	c.Forbidden = []string{"Deployment", "Namespace"}

@@ -313,7 +313,7 @@ func explain(err error) string {
 			"installed"
 	case apierrors.IsUnauthorized(err):
 		return "the API server rejected your credentials. Log in again"
-	case resource.IsMissingRight(err):
+	case resource.IsMissingPermission(err):
 		return text + ". Ask for this permission, or choose another --namespace"
 	case apierrors.IsNotFound(err):
 		return text + ": check the name and the --namespace"

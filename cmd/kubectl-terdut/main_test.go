@@ -121,7 +121,7 @@ func TestDoctorBeforeTheInstallation(t *testing.T) {
 }
 
 func TestDoctorDoesNotHideWhatItCouldNotCheck(t *testing.T) {
-	c := clustertest.New(t).WithDefinitions().Put(readyShop)
+	c := clustertest.New(t).WithCRDs().Put(readyShop)
 	c.Forbidden = []string{"Deployment", "Namespace"}
 	stdout, _, err := executeIn(t, c, "doctor")
 	NewWithT(t).Expect(stdout, err).To(Equal("0 findings, but not everything was checked: see the warnings\n"))
@@ -129,7 +129,7 @@ func TestDoctorDoesNotHideWhatItCouldNotCheck(t *testing.T) {
 
 func TestSuggestionsKeepTheContext(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(`{kind: Application, metadata: {namespace: payments, name: shop}, status: {conditions: [
+	c := clustertest.New(t).WithCRDs().Put(`{kind: Application, metadata: {namespace: payments, name: shop}, status: {conditions: [
   {type: Ready, status: "False", reason: CrashLooping, message: "see kubectl -n payments logs shop, or kubectl terdut rollback shop"}]}}`)
 	c.Forbidden = []string{"Deployment", "Namespace"}
 	inDirectory(t, map[string]string{

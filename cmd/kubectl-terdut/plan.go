@@ -176,8 +176,8 @@ func (p *plugin) remarkOnChildren(m manifest.Manifest, all []preview.Change) {
 			}
 		}
 		p.recordSevere(key, child.Warnings...)
-		if child.Mistake != "" {
-			p.recordSevere(key, warning.Mistake("%s", child.Mistake))
+		if child.ValidationError != "" {
+			p.recordSevere(key, warning.Mistake("%s", child.ValidationError))
 		}
 	}
 }

@@ -55,7 +55,7 @@ func (p *plugin) rollback() *cobra.Command {
 			if rollback.Warning != "" {
 				p.warn(rollback.Warning)
 			}
-			p.announceCutover(rollback.Switch)
+			p.announceCutover(rollback.CutoverNotice)
 			if err = found.Request(cmd.Context(), c, rollback, timeout); err != nil {
 				return err
 			}
@@ -113,7 +113,7 @@ func (p *plugin) cancelRollback(ctx context.Context, c client.Client, found *rev
 	if err != nil {
 		return err
 	}
-	p.announceCutover(cancelled.Switch)
+	p.announceCutover(cancelled.CutoverNotice)
 	result := rollbackResult{Resource: found.Name(), Revision: found.Wanted()}
 	return p.print(result, false, func() { p.say("%s", cancelled.Message) })
 }

@@ -24,7 +24,7 @@ func heldRevert(t *testing.T, migrationReason string, applied int) *clustertest.
 			spec: {replicas: 1, selector: {}, template: {spec: {containers: [{name: shop, image: 'shop:2'}]}}},
 			status: {replicas: 1, updatedReplicas: 1, availableReplicas: 1}}`
 	)
-	return clustertest.New(t).WithDefinitions().
+	return clustertest.New(t).WithCRDs().
 		Put(fmt.Sprintf(app, migrationReason), fmt.Sprintf(record, 1), fmt.Sprintf(record, 2), fmt.Sprintf(workload, applied))
 }
 

@@ -197,7 +197,7 @@ func (p *plugin) watchStatus(ctx context.Context, c client.Client, selection sta
 		report, err := status.Load(ctx, c, selection)
 		p.stopWaiting()
 		isMissing := apierrors.IsNotFound(err) || errors.Is(err, status.ErrNothing)
-		isOutage := err != nil && shown != "" && status.IsPassing(err)
+		isOutage := err != nil && shown != "" && status.IsTransient(err)
 		if isMissing || isOutage {
 			if message := explain(err); message != shown {
 				shown = message

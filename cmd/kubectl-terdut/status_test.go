@@ -24,7 +24,7 @@ const (
 
 func TestStatusSelects(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(readyShop, readySource, stalledBlog,
+	c := clustertest.New(t).WithCRDs().Put(readyShop, readySource, stalledBlog,
 		strings.Replace(readyShop, "payments", "other", 1), `{kind: App, metadata: {name: idea}, `+isReady+`}`)
 	inDirectory(t, map[string]string{"shop.yaml": shop + "---\n{apiVersion: v1, kind: Namespace, metadata: {name: payments}}"})
 	short := strings.NewReplacer("application.platform.steward.sh/", "", "terdutalertsource.terdut.ryuvia.com/", "source/", "\n", " ")
@@ -57,7 +57,7 @@ func TestStatusSelects(t *testing.T) {
 // TestStatusOfNothing has the exit codes of earlier releases.
 func TestStatusOfNothing(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions()
+	c := clustertest.New(t).WithCRDs()
 	stdout, _, err := executeIn(t, c, "status -o json")
 	g.Expect(stdout).To(MatchJSON("[]"))
 	g.Expect(err).To(MatchError(ContainSubstring("namespace payments has no resources")))
@@ -68,7 +68,7 @@ func TestStatusOfNothing(t *testing.T) {
 
 func TestStatusWaitEndsWith0Or1(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(readyShop, stalledBlog)
+	c := clustertest.New(t).WithCRDs().Put(readyShop, stalledBlog)
 	stdout, _, err := executeIn(t, c, "status shop --wait")
 	g.Expect(stdout, err).To(Equal("Application payments/shop is ready\n"))
 	stdout, _, err = executeIn(t, c, "status blog --wait")
@@ -94,7 +94,7 @@ func TestStatusWatchPrintsChanges(t *testing.T) {
 	t.Setenv("KUBECONFIG", os.DevNull)
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	c := &scripted{Cluster: clustertest.New(t).WithDefinitions()}
+	c := &scripted{Cluster: clustertest.New(t).WithCRDs()}
 	c.steps = []func(){
 		func() {},
 		func() { c.Put(stalledBlog) },
@@ -113,7 +113,7 @@ func TestStatusRightAfterAnApply(t *testing.T) {
 		time.Hour:  "NotSeen\n  the operator has not looked at it: is it installed",
 	} {
 		created := time.Now().Add(-age).UTC().Format(time.RFC3339)
-		c := clustertest.New(t).WithDefinitions().
+		c := clustertest.New(t).WithCRDs().
 			Put(`{kind: Application, metadata: {namespace: payments, name: shop, creationTimestamp: "` + created + `"}}`)
 		stdout, _, err := executeIn(t, c, "status shop")
 		NewWithT(t).Expect(stdout).To(HavePrefix("Application payments/shop is not ready: " + want))

@@ -62,9 +62,9 @@ type Change struct {
 	// Assumes lists the assumptions about the operator's site settings that this prediction depends on. If one of them
 	// is wrong, the actual change will be different.
 	Assumes []string `json:"assumes,omitempty"`
-	// Mistake is the error message for a value in the spec that the operator rejects as invalid. It is empty if there
+	// ValidationError is the error message for a value in the spec that the operator rejects as invalid. It is empty if there
 	// is no such value.
-	Mistake string `json:"-"`
+	ValidationError string `json:"-"`
 	// Object is the child as the operator would render it after the change. It is nil if the child is not rendered, for
 	// example because it is deleted.
 	Object *unstructured.Unstructured `json:"-"`
@@ -147,7 +147,7 @@ func (c *Change) Block(err error) error {
 		c.Action = Stalled
 	}
 	if problem.Reason == "Invalid" {
-		c.Mistake = problem.Message
+		c.ValidationError = problem.Message
 	}
 	return nil
 }

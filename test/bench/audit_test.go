@@ -43,7 +43,7 @@ func (r request) counts() bool {
 
 func (r request) triesRight(kind *kinds.Kind) bool {
 	resource, _ := meta.UnsafeGuessKindToResource(kind.GroupVersionKind)
-	return kind.NewRight && strings.HasSuffix(r.RequestURI, "/"+resource.Resource+"?limit=1")
+	return kind.NeedsNewPermission && strings.HasSuffix(r.RequestURI, "/"+resource.Resource+"?limit=1")
 }
 
 func (r request) isRead() bool { return r.Verb == "get" || r.Verb == "list" }

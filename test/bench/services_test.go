@@ -63,7 +63,7 @@ func TestServices(t *testing.T) {
 	replicated := c.create(fmt.Sprintf(service, true), 1)
 
 	progress(t, "playing CloudNativePG, the Redis operator and the migrations")
-	c.Expect(c.StartNeighbours(func(mgr ctrl.Manager) error { return neighbours.CloudNativePG(mgr) })).To(Succeed())
+	c.Expect(c.StartFakeControllers(func(mgr ctrl.Manager) error { return neighbours.CloudNativePG(mgr) })).To(Succeed())
 	c.runFailover(replicated.GetName() + "-cache")
 	for _, a := range []*unstructured.Unstructured{single, replicated} {
 		c.runMigration(a.GetName() + "-migration")

@@ -57,7 +57,7 @@ func (w *world) countMemory(r report) {
 	progress(w.t, "restarting")
 	n := len(w.peer.Teams())
 	// The reconcile of a team without a server shows that the operator has started.
-	alone := testenv.NewFull(testenv.NewServer("default"), "default", "alone", "alone").Team
+	alone := testenv.NewTeamResources(testenv.NewServer("default"), "default", "alone", "alone").Team
 	w.Expect(w.Admin.Create(w.t.Context(), alone)).To(Succeed())
 	w.restartAndReconcile(controllers.Options{Resync: defaultResync, Namespaces: []string{"default"}}, 1)
 	without := heap()
@@ -90,14 +90,14 @@ func (w *world) countOverTime(r report, resync time.Duration) {
 	r.figure("rest-server-calls-per-resync", sent.calls/resyncs, "", 6)
 
 	progress(w.t, "the server is down for %s", window)
-	w.peer.Down(true)
+	w.peer.SetDown(true)
 	sent = w.costOf(func() { pause(w.t, window) })
 	r.figure("outage-connections-per-second", sent.calls/window.Seconds(), "", 1)
 	r.figure("outage-api-writes-per-team", sent.apiWrites/float64(n), "", 2)
 
 	team := w.team(0, "recovery", 0)
 	w.Expect(w.Admin.Create(w.t.Context(), team)).To(Succeed())
-	w.peer.Down(false)
+	w.peer.SetDown(false)
 	begin := time.Now()
 	w.waitUntilReady(team)
 	r.figure("recovery-seconds", time.Since(begin).Seconds(), "s", noBudget)

@@ -62,7 +62,7 @@ func newWorld(t *testing.T) *world {
 
 // addTenant creates a namespace that the server admits, and returns its number.
 func (w *world) addTenant() int {
-	tenant, err := w.Namespace(w.t.Context(), "tenant", map[string]string{testenv.Admitted: "true"})
+	tenant, err := w.Namespace(w.t.Context(), "tenant", map[string]string{testenv.AdmittedLabel: "true"})
 	w.Expect(err).NotTo(HaveOccurred())
 	w.tenants = append(w.tenants, tenant)
 	return len(w.tenants) - 1
@@ -135,7 +135,7 @@ func (w *world) waitForServer(done func() bool) {
 // team returns a team in one of the tenants.
 func (w *world) team(tenant int, prefix string, i int) *v1alpha1.TerdutTeam {
 	name := fmt.Sprintf("%s-%04d", prefix, i)
-	return testenv.NewFull(w.server, w.tenants[tenant%len(w.tenants)], name, name).Team
+	return testenv.NewTeamResources(w.server, w.tenants[tenant%len(w.tenants)], name, name).Team
 }
 
 // createAll creates n teams in all tenants, and returns the seconds until they are Ready.

@@ -59,7 +59,7 @@ func (d *demo) create(ctx context.Context, manifest string) error {
 
 // completeBackups registers a fake of CloudNativePG's backup plugin, which completes each Backup immediately.
 func completeBackups(mgr ctrl.Manager) error {
-	return neighbours.Operate(mgr, cnpg.APIVersion, "Backup", func(backup *metav1.PartialObjectMetadata) (any, []client.Object) {
+	return neighbours.RegisterController(mgr, cnpg.APIVersion, "Backup", func(backup *metav1.PartialObjectMetadata) (any, []client.Object) {
 		return cnpg.Completed(backup.CreationTimestamp.Time), nil
 	})
 }

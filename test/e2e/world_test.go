@@ -19,7 +19,7 @@ var (
 	kubectl    = cluster.Kubectl
 	tryKubectl = cluster.TryKubectl
 	upgrade    = cluster.InstallChart
-	say        = cluster.Say
+	say        = cluster.Progressf
 	inside     = cluster.HTTP
 	database   *postgres.Postgres
 )

@@ -103,9 +103,9 @@ var DriftCorrected = prometheus.NewCounterVec(prometheus.CounterOpts{
 		"if a field was removed.",
 }, []string{"kind", "manager"})
 
-// Tell records the change as an Event on the owning custom resource. If the change corrected drift, Tell also
+// RecordEvent records the change as an Event on the owning custom resource. If the change corrected drift, it also
 // increments the [DriftCorrected] metric once for each field manager that caused the drift.
-func (c *Change) Tell(w *status.Writer) {
+func (c *Change) RecordEvent(w *status.Writer) {
 	switch {
 	case c.Action == Contested:
 		w.Warning("FieldConflict", "%s", c.Message())

@@ -49,8 +49,8 @@ func (w *Watches[K]) Has(kind K) bool {
 	return found
 }
 
-// IsRefused reports whether a recent attempt to watch the kind failed with a Forbidden error.
-func (w *Watches[K]) IsRefused(kind K) bool {
+// IsForbidden reports whether a recent attempt to watch the kind failed with a Forbidden error.
+func (w *Watches[K]) IsForbidden(kind K) bool {
 	_, found := w.forbidden.Get(kind)
 	return found
 }
@@ -85,7 +85,7 @@ func (w *Watches[K]) EnsureAll(ctx context.Context, kinds ...K) (errs error) {
 func (w *Watches[K]) startOnce(ctx context.Context, kind K) error {
 	w.starting.Lock()
 	defer w.starting.Unlock()
-	if w.Has(kind) || w.IsRefused(kind) {
+	if w.Has(kind) || w.IsForbidden(kind) {
 		return nil
 	}
 	err := w.start(ctx, kind)

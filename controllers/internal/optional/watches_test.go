@@ -34,7 +34,7 @@ func TestWatchStartsOnceInstalledAndPermitted(t *testing.T) {
 
 		startErr = apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("no role"))
 		g.Expect(w.EnsureAll(t.Context(), probe, probe)).To(Succeed())
-		g.Expect(w.IsRefused(probe)).To(BeTrue())
+		g.Expect(w.IsForbidden(probe)).To(BeTrue())
 		g.Expect(attempts).To(Equal(2), "an error is retried at once, and a refusal is not")
 
 		startErr = nil

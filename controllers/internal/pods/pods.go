@@ -114,12 +114,12 @@ func Fail(d *appsv1.Deployment, problem *status.Error) {
 func AwaitsOldPods(d *appsv1.Deployment) bool {
 	recreates := d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType && ptr.Deref(d.Spec.Replicas, 1) > 0
 	isObserved := d.Status.ObservedGeneration > 0 && d.Status.ObservedGeneration >= d.Generation
-	return recreates && !d.Spec.Paused && isObserved && d.Status.UpdatedReplicas == 0 && !IsRefused(d)
+	return recreates && !d.Spec.Paused && isObserved && d.Status.UpdatedReplicas == 0 && !ArePodsRejected(d)
 }
 
-// IsRefused reports whether the API server rejects the pods of a Deployment, for example because of a quota or an
+// ArePodsRejected reports whether the API server rejects the pods of a Deployment, for example because of a quota or an
 // admission policy.
-func IsRefused(d *appsv1.Deployment) bool {
+func ArePodsRejected(d *appsv1.Deployment) bool {
 	return message(d, appsv1.DeploymentReplicaFailure, corev1.ConditionTrue) != ""
 }
 
@@ -151,7 +151,7 @@ func TimedOut(d *appsv1.Deployment) bool {
 // case if the condition predates the last apply, and Kubernetes has not yet tried to create a pod from the new
 // template. Kubernetes keeps reporting ProgressDeadlineExceeded until the next rollout makes progress.
 func isOfEarlierTemplate(d *appsv1.Deployment, c *appsv1.DeploymentCondition) bool {
-	if d.Status.UpdatedReplicas > 0 || IsRefused(d) || c.LastUpdateTime.IsZero() {
+	if d.Status.UpdatedReplicas > 0 || ArePodsRejected(d) || c.LastUpdateTime.IsZero() {
 		return false
 	}
 	return slices.ContainsFunc(d.ManagedFields, func(entry metav1.ManagedFieldsEntry) bool {

@@ -242,7 +242,7 @@ func (r *reconciler) next() func(context.Context) error {
 		return nil
 	case r.taken():
 		return r.adopt
-	case r.state.Current == nil && r.w.Refusal(synced) != nil:
+	case r.state.Current == nil && r.w.Rejection(synced) != nil:
 		return nil
 	}
 	return r.create
@@ -261,7 +261,7 @@ func (r *reconciler) nextForCurrent() func(context.Context) error {
 		return r.retire
 	case r.retiring != nil && r.sameName == r.retiring:
 		return r.renameRetired
-	case r.outdated() && r.w.Refusal(synced) == nil:
+	case r.outdated() && r.w.Rejection(synced) == nil:
 		return r.update
 	}
 	return nil
@@ -303,7 +303,7 @@ func (r *reconciler) result(ctx context.Context) error {
 	if r.current == nil || r.outdated() {
 		// A recently rejected request is blocking progress. If that rejection has expired in the meantime, return
 		// ErrStale to retry.
-		return cmp.Or(r.w.Refusal(synced), error(status.ErrStale))
+		return cmp.Or(r.w.Rejection(synced), error(status.ErrStale))
 	}
 	return nil
 }
@@ -312,7 +312,7 @@ func (r *reconciler) result(ctx context.Context) error {
 // the next resync.
 func (r *reconciler) remember(err error) {
 	if status.HasReason(err, invalid) {
-		r.w.RememberRefusal(synced, err)
+		r.w.RememberRejection(synced, err)
 	}
 }
 

@@ -13,12 +13,12 @@ import (
 
 var crdKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
 
-// DefinitionDeleted reports whether the resource is being deleted while its CRD is being deleted. In that case the user
+// CRDDeleted reports whether the resource is being deleted while its CRD is being deleted. In that case the user
 // has not asked to delete this particular resource, so its data must be kept.
 //
 // The result may be false if the CRD is already gone. The caller must therefore read the resource from the API server
 // afterwards, which fails in that case.
-func (w *Writer) DefinitionDeleted(ctx context.Context) (bool, error) {
+func (w *Writer) CRDDeleted(ctx context.Context) (bool, error) {
 	if !w.Deleting() {
 		return false, nil
 	}

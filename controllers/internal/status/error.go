@@ -95,10 +95,10 @@ func Unreadable(o metav1.Object, effect string) error {
 	return nil
 }
 
-// Refused converts an error with which the API server rejected an object into an Error for the given condition. Such
+// Rejected converts an error with which the API server rejected an object into an Error for the given condition. Such
 // rejections come from quotas, admission control or validation, and the message includes the API server's explanation.
 // The last parameter is a description of the rejected object. Any other error is returned unchanged.
-func Refused(err error, condition, what string) error {
+func Rejected(err error, condition, what string) error {
 	var known *Error
 	switch {
 	case err == nil || errors.As(err, &known):

@@ -11,17 +11,17 @@ type rejection struct {
 	until      time.Time
 }
 
-// RememberRefusal stores the error with which a terdut-server rejected a request, for one resync interval. Reporting
+// RememberRejection stores the error with which a terdut-server rejected a request, for one resync interval. Reporting
 // the error in the status triggers another reconcile, which must not repeat the request. The error is only kept in
 // memory. A new operator version may send a corrected request, so it should try again after a restart.
-func (w *Writer) RememberRefusal(condition string, err error) {
+func (w *Writer) RememberRejection(condition string, err error) {
 	w.rejections.Store(w.obj.GetUID(), rejection{err, condition, w.obj.GetGeneration(), w.Now().Add(w.Resync)})
 }
 
-// Refusal returns the error that [Writer.RememberRefusal] stored for the given condition, and schedules a reconcile for
+// Rejection returns the error that [Writer.RememberRejection] stored for the given condition, and schedules a reconcile for
 // when that error expires. It returns nil if the request may be sent again. That is the case after one resync interval,
 // after an operator restart, and when the spec or the `reconcile` annotation changes.
-func (w *Writer) Refusal(condition string) error {
+func (w *Writer) Rejection(condition string) error {
 	stored, _ := w.rejections.Load(w.obj.GetUID())
 	rejected, found := stored.(rejection)
 	if !found || rejected.condition != condition {

@@ -202,10 +202,10 @@ func TestRefusal(t *testing.T) {
 	} {
 		obj, now := edited(), time.Now()
 		r := &Reporter{Resync: time.Minute, Domain: domain, Now: func() time.Time { return now }}
-		r.For(obj).RememberRefusal("Synced", Stalled("Synced", "Invalid", "bad name"))
+		r.For(obj).RememberRejection("Synced", Stalled("Synced", "Invalid", "bad name"))
 		c.change(obj)
 		now = now.Add(c.after)
-		if got := r.For(obj).Refusal("Synced") != nil; got != c.want {
+		if got := r.For(obj).Rejection("Synced") != nil; got != c.want {
 			t.Errorf("%s: still refused is %v", name, got)
 		}
 	}

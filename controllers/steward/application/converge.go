@@ -142,7 +142,7 @@ func (p *pass) execute(ctx context.Context, choice *rollout.Choice, steps []deci
 		return nil, status.ErrStale
 	}
 
-	backup.AnnounceEnd(p.w, p.app, p.snap)
+	backup.WarnIfVolumeBackupsEnd(p.w, p.app, p.snap)
 	p.collect(adoption.Adopt(ctx, p.reader, p.w, p.applier, p.app, p.snap, results))
 	return results, nil
 }

@@ -82,7 +82,7 @@ func (x *executor) prune(ctx context.Context, ref kinds.Ref) error {
 	case ref.Kind == kinds.Revision && apierrors.IsForbidden(err):
 		return nil
 	case change != nil && ref.Kind != kinds.Revision:
-		change.Tell(x.w)
+		change.RecordEvent(x.w)
 	}
 	return err
 }

@@ -64,7 +64,7 @@ func stored(f *stewardtest.Fixture, release, file string) (objects []*unstructur
 		objects = append(objects, o)
 	}
 	if release == "0.2" {
-		f.Snap.Workload.Hash02 = f.Snap.Workload.Deployment.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
+		f.Snap.Workload.LegacyHash = f.Snap.Workload.Deployment.Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash]
 	}
 	return objects
 }
@@ -80,7 +80,7 @@ func TestUpgradeKeepsChildren(t *testing.T) {
 						expectKept(f, want)
 					}
 					f.Applied()
-					f.Snap.Workload.Hash02 = "" // it is computed only once
+					f.Snap.Workload.LegacyHash = "" // it is computed only once
 				}
 			})
 		})
@@ -147,7 +147,7 @@ func TestNewDefaultsComeWithARestart(t *testing.T) {
 		"a Secret": {func(f *stewardtest.Fixture) { f.Snap.Workload.Hash = "other" }, "Deployment shop"},
 		"a Secret during the upgrade": {func(f *stewardtest.Fixture) {
 			stored(f, "0.2", "full.yaml")
-			f.Snap.Workload.Hash02 = "other"
+			f.Snap.Workload.LegacyHash = "other"
 		}, "Deployment shop"},
 		"the password of the cache": {func(f *stewardtest.Fixture) { f.Facts.Cache.Pods.Hash = "other" }, "Deployment shop-cache"},
 		"the size of the database":  {func(f *stewardtest.Fixture) { f.App.Spec.Database.Size = "large" }, "Cluster shop-db"},

@@ -126,7 +126,7 @@ func observe(
 	}
 	found.Add(choice.RollbackProblem(app))
 	found.Add(errs)
-	backup.AnswerRequest(w, app, snap, &facts.Database, &facts.Backup, rep)
+	backup.UpdateRequestStatus(w, app, snap, &facts.Database, &facts.Backup, rep)
 	summarize(app, snap, choice, &facts.Route, rep, found.Err)
 	if status.HasReason(found.Err, v1alpha1.ReasonRolloutFailed, v1alpha1.ReasonRolledBack, v1alpha1.ReasonRollbackRefused) {
 		// Advance observedGeneration, so that tools that wait for this generation report the failure immediately.
@@ -179,7 +179,7 @@ func isExpectedWait(app *v1alpha1.Application, rep *report.Report, err error) bo
 func problemOfPart(err error, p part) error {
 	isAdvisory := v1alpha1.IsAdvisory(p.condition)
 	var problem *status.Error
-	if !errors.As(status.On(status.Refused(err, p.condition, "an object of the application"), p.condition), &problem) {
+	if !errors.As(status.On(status.Rejected(err, p.condition, "an object of the application"), p.condition), &problem) {
 		if !isAdvisory {
 			return err
 		}

@@ -101,7 +101,7 @@ func describeProblem(label string, problem *status.Error) string {
 
 func requestsDatabaseBackup(t *testing.T) *stewardtest.Fixture {
 	f := stewardtest.WithBackupRequest(t)
-	f.AnswerBackupRequest()
+	f.UpdateBackupStatus()
 	return f
 }
 

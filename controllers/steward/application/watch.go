@@ -84,7 +84,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, unl
 	for _, kind := range append([]*kinds.Kind{kinds.Revision}, kinds.Children...) {
 		// Ignore the error if the kind needs a permission that the RBAC role of an earlier operator version lacks. The
 		// first reconcile tries to start that watch again.
-		if _, watchErr := r.reader.Watches.Ensure(ctx, kind); !kind.NewRight {
+		if _, watchErr := r.reader.Watches.Ensure(ctx, kind); !kind.NeedsNewPermission {
 			err = errors.Join(err, watchErr)
 		}
 	}
@@ -96,7 +96,7 @@ func (r *Reconciler) watch(
 	ctx context.Context, mgr ctrl.Manager, c controller.Controller, unlabeled ctrlcache.Cache, kind *kinds.Kind,
 ) error {
 	// Check the permission first. An informer that may not list its kind never syncs, which would block all reconciles.
-	if kind.NewRight {
+	if kind.NeedsNewPermission {
 		if err := r.mayList(ctx, kind); err != nil {
 			return err
 		}

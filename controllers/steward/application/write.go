@@ -201,13 +201,13 @@ func recordEvents(w *status.Writer, app *v1alpha1.Application, c child.Child, ch
 	newSpec := ready == nil || ready.ObservedGeneration != app.Generation
 	switch {
 	case change.Action != apply.Created:
-		withoutExpectedDrift(change, newSpec).Tell(w)
+		withoutExpectedDrift(change, newSpec).RecordEvent(w)
 	case w.IsApplied() && slices.Contains(app.Status.Children, c.String()):
 		w.Warning(v1alpha1.EventDriftCorrected, "%s, which had been deleted", change.Message())
 	// A new Application, which has no Ready condition yet, gets no Event for each child. They are listed in
 	// status.children.
 	case ready != nil:
-		change.Tell(w)
+		change.RecordEvent(w)
 	}
 }
 

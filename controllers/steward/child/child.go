@@ -68,7 +68,7 @@ type Child struct {
 }
 
 // Stop is the reason why a child must not start pods. There is no value for a database cutover, because package cutover
-// stops the processes itself. See [spec.IsStoppedForSwitch].
+// stops the processes itself. See [spec.IsStoppedForCutover].
 type Stop string
 
 const (

@@ -69,7 +69,7 @@ func ChooseTemplate(
 	// can be detected then is a change of the Secret values.
 	secretsHash := existing.Hash
 	if current.HashesWholeSecrets() {
-		secretsHash = existing.Hash02
+		secretsHash = existing.LegacyHash
 	}
 	appliedHash := annotations[v1alpha1.AnnotationSecretsHash]
 	isUnchanged := hash == recorded || (recorded == "" && secretsHash == appliedHash)

@@ -74,7 +74,7 @@ func TestOldDefaultsStayUntilPodsRestart(t *testing.T) {
 	app := shop(t, "")
 	old := defaults.Of(nil)
 	build := func(d defaults.Set) *child.PodTemplate { return emptyPod(app, d) }
-	existing := live.Pods{Hash: "keys", Hash02: "secrets"}
+	existing := live.Pods{Hash: "keys", LegacyHash: "secrets"}
 	deploy := func(template *child.PodTemplate, annotations map[string]string) defaults.Set {
 		existing.Deployment = apply.As[appsv1.Deployment](child.Deployment(app, "shop", "shop", false, template, annotations))
 		return defaults.Of(template.Annotations)
@@ -83,7 +83,7 @@ func TestOldDefaultsStayUntilPodsRestart(t *testing.T) {
 
 	deploy(child.WithHash(build(old), "secrets"), nil)
 	g.Expect(deploy(child.ChooseTemplate(app, existing, build))).To(Equal(old), "the upgrade")
-	existing.Hash02 = ""
+	existing.LegacyHash = ""
 	g.Expect(deploy(child.ChooseTemplate(app, existing, build))).To(Equal(old), "a resync")
 	g.Expect(existing.Deployment.Spec.Template.Annotations).To(HaveKeyWithValue(v1alpha1.AnnotationSecretsHash, "secrets"))
 	existing.Hash = "rotated"

@@ -37,10 +37,10 @@ var interventionPhases = sets.New(
 	"Cluster cannot proceed to reconciliation due to an unknown plugin being required",
 )
 
-// AsksForHelp reports whether the Cluster is in a phase that calls for manual intervention. CloudNativePG may report
+// ReportsManualIntervention reports whether the Cluster is in a phase that calls for manual intervention. CloudNativePG may report
 // such a phase while a failed bootstrap is still being retried, so use [HasGivenUp] to find out whether intervention is
 // really needed.
-func (s *ClusterStatus) AsksForHelp() bool { return interventionPhases.Has(s.Phase) }
+func (s *ClusterStatus) ReportsManualIntervention() bool { return interventionPhases.Has(s.Phase) }
 
 // HasGivenUp reports whether a Cluster cannot make progress without manual intervention. The members parameter lists
 // the pods of the Cluster.
@@ -54,7 +54,7 @@ func HasGivenUp(cluster *Cluster, members []corev1.Pod) bool {
 	awaitsNextPod := len(members) == 0 && strings.HasPrefix(cluster.Status.PhaseReason, bootstrapFailed)
 	isRetried := awaitsNextPod || slices.ContainsFunc(members, retriesBootstrap)
 	if cluster.Status.Phase != phaseUnrecoverable || !isRetried {
-		return cluster.Status.AsksForHelp()
+		return cluster.Status.ReportsManualIntervention()
 	}
 	return FailedAttempts(OwnPods(cluster, members)) >= maxAttempts && !AcceptsWrites(cluster)
 }

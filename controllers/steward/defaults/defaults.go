@@ -24,19 +24,19 @@ type Set int
 const (
 	// unnumbered is the set of operator version 0.2, which did not record a number on its objects.
 	unnumbered Set = iota + 1
-	// Release03 is the set of defaults introduced in operator version 0.3.
-	Release03
-	// Release04 is the set of defaults introduced in operator version 0.4.
-	Release04
+	// RestrictedPods is the set of operator version 0.3. Its main change is a restrictive security context for pods.
+	RestrictedPods
+	// SafeFailover is the set of operator version 0.4. Its main change is a database failover that loses no commits.
+	SafeFailover
 
 	// Latest is the set of defaults for newly created objects.
-	Latest = Release04
+	Latest = SafeFailover
 	// ForClaims is the set recorded on every PersistentVolumeClaim. Later sets do not change anything about claims.
-	ForClaims = Release03
+	ForClaims = RestrictedPods
 )
 
 // byVersion maps the valid values of the take-defaults annotation, which are operator versions, to their sets.
-var byVersion = map[string]Set{"0.3": Release03, "0.4": Release04}
+var byVersion = map[string]Set{"0.3": RestrictedPods, "0.4": SafeFailover}
 
 // Of returns the set of defaults recorded in an object's annotations. An object without a valid number has the oldest
 // set. A number written by a newer operator version is treated as [Latest].

@@ -15,7 +15,7 @@ import (
 // if the pods may start.
 func CannotStart(app *v1alpha1.Application, snap *live.Snapshot, p spec.Process) *status.Error {
 	return cmp.Or(p.CheckImage(), p.CheckSidecars(), p.CheckMounts(),
-		workloadConflict(app, snap, p), MissingData(app, snap), SwitchWithoutRestore(app, snap),
+		workloadConflict(app, snap, p), MissingData(app, snap), CutoverWithoutRestore(app, snap),
 		missingKey(app, snap), CheckUses(app, snap, p.Uses()))
 }
 

@@ -22,16 +22,16 @@ func IgnoresRestore(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return !isBeingRestored && !ptr.Equal(source, app.Spec.Database.Restore)
 }
 
-// SwitchWithoutRestore blocks a cutover, the move of the workload to another database, if the target database would not
+// CutoverWithoutRestore blocks a cutover, the move of the workload to another database, if the target database would not
 // contain the requested backup. This happens when spec.database.restore is set but the target already exists with other
 // data. It returns nil in all other cases, including when the workload already uses that database.
-func SwitchWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
+func CutoverWithoutRestore(app *v1alpha1.Application, snap *live.Snapshot) *status.Error {
 	if app.Spec.Workload == nil || !IgnoresRestore(app, snap) {
 		return nil
 	}
 	database := spec.Database(app)
 	current := databaseOfWorkload(snap)
-	if spec.WorkloadOf(app).DatabaseSecret() != database.Secret || !spec.IsSwitch(current, database.Secret) {
+	if spec.WorkloadOf(app).DatabaseSecret() != database.Secret || !spec.IsCutover(current, database.Secret) {
 		return nil
 	}
 	if snap.Database.DeletionTimestamp != nil {

@@ -92,7 +92,7 @@ func doubtfulKeys(app *v1alpha1.Application, snap *live.Snapshot, s spec.DataSer
 		return nil
 	}
 	data, begun := parseFolder(folder)
-	hasOurName := strings.HasSuffix(data, spec.FolderName(app.Namespace, s.Name)) || data == spec.FolderName04(app.Namespace, s.Name)
+	hasOurName := strings.HasSuffix(data, spec.FolderName(app.Namespace, s.Name)) || data == spec.LegacyFolderName(app.Namespace, s.Name)
 	return slices.DeleteFunc(GeneratedKeys(app, snap), func(key v1alpha1.GeneratedKey) bool {
 		generated := generatedAt(app, snap, key)
 		matchesData := hasOurName && (begun.After(generated) || begun.After(app.CreationTimestamp.Time))

@@ -17,7 +17,7 @@ func TestFailedVolumeRestoreIsRepeatedOnce(t *testing.T) {
 	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobFailed)
 	f.Expect(guard.VolumeRestoreProblem(f.App, f.Snap)).To(
 		MatchError(HaveSuffix("try again with kubectl terdut reconcile -n prod application/shop")))
-	f.AskToRetry()
+	f.RequestRetry()
 	f.Expect(f.Child("Job shop.restore").Obsolete).To(BeTrue())
 	f.Expect(f.Child("PersistentVolumeClaim shop-data").Obsolete).To(BeFalse())
 	f.Expect(guard.VolumeRestoreProblem(f.App, f.Snap).Stalled).To(BeFalse(), "status --wait would give up at once")

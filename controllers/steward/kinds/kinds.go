@@ -20,9 +20,9 @@ type Kind struct {
 	// Unfiltered is true if the informer cache also contains the objects of this kind that lack the operator's label.
 	// Kinds with a Provider are always cached unfiltered, regardless of this field.
 	Unfiltered bool
-	// NewRight is true if the RBAC role of an earlier operator version lacks permissions for this kind. The operator
+	// NeedsNewPermission is true if the RBAC role of an earlier operator version lacks permissions for this kind. The operator
 	// starts watching the kind only after it has checked that it may list it.
-	NewRight bool
+	NeedsNewPermission bool
 	// HoldsData is true if objects of this kind store data. They have no owner reference, and package retention is
 	// responsible for deleting them.
 	HoldsData bool
@@ -56,7 +56,7 @@ var (
 	CronJob          = child("batch/v1", "CronJob", Kind{Form: Typed})
 	Claim            = child("v1", "PersistentVolumeClaim", Kind{Form: Unstructured, HoldsData: true})
 	HTTPRoute        = child("gateway.networking.k8s.io/v1", "HTTPRoute", Kind{Provider: "the Gateway API", Form: Unstructured})
-	Ingress          = child("networking.k8s.io/v1", "Ingress", Kind{Form: Typed, NewRight: true})
+	Ingress          = child("networking.k8s.io/v1", "Ingress", Kind{Form: Typed, NeedsNewPermission: true})
 
 	Cluster = child("postgresql.cnpg.io/v1", "Cluster", Kind{
 		Provider: cloudNativePG, Form: Unstructured, HoldsData: true,
@@ -82,7 +82,7 @@ var (
 
 	ServiceMonitor     = child("monitoring.coreos.com/v1", "ServiceMonitor", Kind{Provider: prometheusOperator})
 	PodMonitor         = child("monitoring.coreos.com/v1", "PodMonitor", Kind{Provider: prometheusOperator})
-	Probe              = child("monitoring.coreos.com/v1", "Probe", Kind{Provider: prometheusOperator, NewRight: true})
+	Probe              = child("monitoring.coreos.com/v1", "Probe", Kind{Provider: prometheusOperator, NeedsNewPermission: true})
 	PrometheusRule     = child("monitoring.coreos.com/v1", "PrometheusRule", Kind{Provider: prometheusOperator})
 	AlertmanagerConfig = child("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", Kind{Provider: prometheusOperator})
 
@@ -91,8 +91,8 @@ var (
 	})
 
 	Secret       = kind("v1", "Secret", Kind{})
-	LimitRange   = kind("v1", "LimitRange", Kind{Form: Typed, NewRight: true})
-	Revision     = kind("apps/v1", "ControllerRevision", Kind{NewRight: true})
+	LimitRange   = kind("v1", "LimitRange", Kind{Form: Typed, NeedsNewPermission: true})
+	Revision     = kind("apps/v1", "ControllerRevision", Kind{NeedsNewPermission: true})
 	Backup       = kind("postgresql.cnpg.io/v1", "Backup", Kind{Provider: cloudNativePG, Form: Unstructured})
 	ObjectStore  = kind("barmancloud.cnpg.io/v1", "ObjectStore", Kind{Provider: "the barman-cloud plugin", Form: Unstructured})
 	ScaledObject = kind("keda.sh/v1alpha1", "ScaledObject", Kind{Provider: "KEDA", Form: Unstructured})

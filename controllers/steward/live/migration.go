@@ -98,9 +98,9 @@ func (m Migration) Result() revision.Migration {
 	return revision.Migration{ID: id, Result: revision.Failed, Job: m.Job.UID, Inherited: m.Job.Annotations[AnnotationInherited]}
 }
 
-// AnswersRetry reports whether the migration Job was created in response to the current value of the Application's
+// MatchesRetryRequest reports whether the migration Job was created in response to the current value of the Application's
 // `reconcile` annotation.
-func (m Migration) AnswersRetry(app *v1alpha1.Application) bool {
+func (m Migration) MatchesRetryRequest(app *v1alpha1.Application) bool {
 	return m.Job != nil && matchesRetryRequest(app, m.Job.Annotations)
 }
 

@@ -190,7 +190,7 @@ func (reader *Reader) readExisting(ctx context.Context, app *v1alpha1.Applicatio
 	for _, kind := range kinds.Children {
 		// The operator's role may have lacked the permission for this built-in kind at startup. Objects of the kind may
 		// exist, so start the watch if the permission has been granted since.
-		if kind.NewRight && kind.Provider == "" {
+		if kind.NeedsNewPermission && kind.Provider == "" {
 			if _, err := reader.Watches.Ensure(ctx, kind); err != nil {
 				return err
 			}

@@ -14,7 +14,7 @@ type Watches = optional.Watches[*kinds.Kind]
 // Unavailable returns the error to report for an object that cannot be applied, either because its CRD is not installed
 // or because the operator lacks the permissions for its kind.
 func (reader *Reader) Unavailable(ref kinds.Ref) error {
-	if reader.Watches.IsRefused(ref.Kind) || ref.Kind.Provider == "" {
+	if reader.Watches.IsForbidden(ref.Kind) || ref.Kind.Provider == "" {
 		return status.Waiting("", v1alpha1.ReasonDependencyNotInstalled,
 			"%s cannot be applied because the operator lacks permissions for this kind. Ask the platform team to "+
 				"update the operator's role", ref)

@@ -32,9 +32,9 @@ const (
 	exitDamaged = 25
 )
 
-// OwnersRefused is the termination message of a restore that restored all files but could not set their owners, because
+// ChownDenied is the termination message of a restore that restored all files but could not set their owners, because
 // the storage does not permit chown.
-const OwnersRefused = "owners-refused"
+const ChownDenied = "owners-refused"
 
 // These are the embedded shell scripts. A pod runs CommonScript, followed by either BackupScript or RestoreScript.
 var (

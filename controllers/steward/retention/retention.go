@@ -127,7 +127,7 @@ func (k Keeper) Delete(ctx context.Context, s spec.DataService, data client.Obje
 	if data.GetDeletionTimestamp() != nil {
 		return waiting
 	}
-	switch crdDeleted, err := k.Status.DefinitionDeleted(ctx); {
+	switch crdDeleted, err := k.Status.CRDDeleted(ctx); {
 	case err != nil:
 		return err
 	case crdDeleted:

@@ -37,8 +37,8 @@ type Choice struct {
 	// RollbackTo is the number of the revision to roll back to, as requested by a user or by spec.rollout.onFailure. It
 	// is 0 if no rollback is requested.
 	RollbackTo int64
-	// Refusal explains why the rollback to RollbackTo is rejected. It is empty if the rollback is not rejected.
-	Refusal string
+	// Rejection explains why the rollback to RollbackTo is rejected. It is empty if the rollback is not rejected.
+	Rejection string
 
 	// earlier caches the processes of the earlier revision that runs while Held is set, because reconstructing them
 	// from their live objects is slow. It is nil until they are first needed.

@@ -81,7 +81,7 @@ func TestFailedMigrationHoldsTheRevisionUntilARetrySucceeds(t *testing.T) {
 	f.record()
 	f.Expect(f.choose().MigrationHasFailed(f.App, f.Snap)).To(BeTrue(), "the failure outlives its Job")
 	f.Expect(f.image()).To(Equal("shop:1"))
-	f.AskToRetry()
+	f.RequestRetry()
 	f.record()
 	f.Expect(f.Snap.Revisions.History.Find(2).Migration.Result).To(Equal(revision.Retried))
 	f.endMigration(batchv1.JobComplete)

@@ -44,8 +44,8 @@ func EditedSinceFailure(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return hasFailed && last.Inherited != "" && last.Inherited != InheritedDigest(app)
 }
 
-// AsksForAttempt reports whether the user has requested another attempt at a failed migration, either through the
+// IsRetryRequested reports whether the user has requested another attempt at a failed migration, either through the
 // `reconcile` annotation or by editing settings that the migration inherits.
-func AsksForAttempt(app *v1alpha1.Application, snap *live.Snapshot) bool {
+func IsRetryRequested(app *v1alpha1.Application, snap *live.Snapshot) bool {
 	return snap.Retry || EditedSinceFailure(app, snap)
 }

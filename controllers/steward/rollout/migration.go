@@ -122,7 +122,7 @@ func HasRecordedFailure(snap *live.Snapshot, id string) bool {
 
 // MigrationHasFailed reports whether the migration in the spec has failed and no further attempt has been requested.
 func (choice *Choice) MigrationHasFailed(app *v1alpha1.Application, snap *live.Snapshot) bool {
-	if app.Spec.Migration == nil || choice.Migrated(app, snap) || AsksForAttempt(app, snap) {
+	if app.Spec.Migration == nil || choice.Migrated(app, snap) || IsRetryRequested(app, snap) {
 		return false
 	}
 	id := MigrationID(app, snap)

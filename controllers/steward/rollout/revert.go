@@ -42,7 +42,7 @@ func staysOnData(app *v1alpha1.Application, snap *live.Snapshot, running, target
 	case migratesVolume(app) && running.Volume != target.Volume:
 		return false
 	}
-	return !spec.IsSwitch(spec.DatabaseSecretOf(&workload.Spec.Template.Spec), spec.WorkloadOf(app).DatabaseSecret())
+	return !spec.IsCutover(spec.DatabaseSecretOf(&workload.Spec.Template.Spec), spec.WorkloadOf(app).DatabaseSecret())
 }
 
 // HowToSkipMigration returns a sentence that tells the user how to bypass a failed migration with a rollback. The

@@ -44,15 +44,15 @@ func (choice *Choice) isRequestedRollback(app *v1alpha1.Application) bool {
 func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snapshot) {
 	switch {
 	case choice.RollbackTo != choice.Applied.Number && choice.isRequestedRollback(app):
-		choice.Refusal = choice.checkRollback(app, snap)
+		choice.Rejection = choice.checkRollback(app, snap)
 	case choice.RollbackTo != choice.Applied.Number:
-		choice.Refusal = cmp.Or(checkSameDatabase(app, snap, choice.RollbackTo), choice.checkRollback(app, snap))
+		choice.Rejection = cmp.Or(checkSameDatabase(app, snap, choice.RollbackTo), choice.checkRollback(app, snap))
 	// The replaced database or volume needs a migration, but no migration runs during a rollback.
 	case choice.AwaitsMigrationOfNewData(app, snap):
-		choice.Refusal = lacksData(app, snap, choice.recordOf(app, snap, choice.Applied))
+		choice.Rejection = lacksData(app, snap, choice.recordOf(app, snap, choice.Applied))
 	}
-	if choice.Refusal == "" && choice.RollbackTo == choice.Applied.Number && choice.awaitsAcceptance(app) {
-		choice.Refusal = checkStart(app, snap, choice.recordOf(app, snap, choice.Applied))
+	if choice.Rejection == "" && choice.RollbackTo == choice.Applied.Number && choice.awaitsAcceptance(app) {
+		choice.Rejection = checkStart(app, snap, choice.recordOf(app, snap, choice.Applied))
 	}
 	cause := "whose rollout has failed. Correct the spec, or retry the rollout with " + spec.RetryCommand(app)
 	if choice.isRequestedRollback(app) {
@@ -60,11 +60,11 @@ func (choice *Choice) chooseRollback(app *v1alpha1.Application, snap *live.Snaps
 			"kubectl terdut rollback --cancel -n %s application/%s", choice.Wanted.Number, app.Namespace, app.Name)
 	}
 	switch {
-	case choice.Refusal != "":
+	case choice.Rejection != "":
 		choice.Held = status.Stalled("", v1alpha1.ReasonRollbackRefused,
 			"the rollback is rejected because revision %d cannot run: %s. Revision %[1]d was meant to run instead of "+
 				"revision %[3]d, %[4]s",
-			choice.RollbackTo, choice.Refusal, choice.Wanted.Number, cause)
+			choice.RollbackTo, choice.Rejection, choice.Wanted.Number, cause)
 	case snap.Migration.Running():
 		choice.Held = spec.Progressing("the migration to finish before rolling back to revision %d", choice.RollbackTo)
 	default:
@@ -103,15 +103,15 @@ func checkSameDatabase(app *v1alpha1.Application, snap *live.Snapshot, number in
 	}
 	old := spec.RecordedDatabaseSecret(&content.Processes[0])
 	current := spec.WorkloadOf(app).DatabaseSecret()
-	if !spec.IsSwitch(current, old) {
+	if !spec.IsCutover(current, old) {
 		return ""
 	}
-	return SwitchRefusal(app, number, old, current)
+	return CutoverRejection(app, number, old, current)
 }
 
-// SwitchRefusal returns the message that rejects a rollback to a revision with a different database. Such a rollback is
+// CutoverRejection returns the message that rejects a rollback to a revision with a different database. Such a rollback is
 // allowed only if a user names the revision explicitly, and the message lists the user's options.
-func SwitchRefusal(app *v1alpha1.Application, targetRevision int64, old, current string) string {
+func CutoverRejection(app *v1alpha1.Application, targetRevision int64, old, current string) string {
 	return fmt.Sprintf("the revision uses the old database (Secret %s), not the current one (Secret %s). To keep the "+
 		"current one, set a working image in the manifest. To go back without newer rows, set the old database in "+
 		"the manifest, or run kubectl terdut rollback -n %s application/%s --to %d",

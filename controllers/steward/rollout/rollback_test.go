@@ -29,7 +29,7 @@ func TestRollbackIsRefused(t *testing.T) {
 			f.requestRollback(1)
 			f.Expect(f.image()).To(Equal("shop:1"))
 			change(f)
-			f.Expect(f.choose().Refusal).To(Equal(want))
+			f.Expect(f.choose().Rejection).To(Equal(want))
 			f.Expect(f.image()).To(Equal("shop:2"))
 		})
 	}
@@ -52,6 +52,6 @@ func TestFailedRolloutIsRolledBackByPolicy(t *testing.T) {
 	f.Expect(f.image()).To(Equal("shop:1"))
 	f.Expect(f.choose().RollbackProblem(f.App)).To(
 		MatchError(ContainSubstring("revision 1 runs instead of revision 2, whose rollout has failed")))
-	f.AskToRetry()
+	f.RequestRetry()
 	f.Expect(f.image()).To(Equal("shop:2"))
 }

@@ -30,7 +30,7 @@ func (choice *Choice) Status(
 	history := snap.Revisions.History
 	out := &v1alpha1.RevisionStatus{Wanted: choice.Wanted.Number, ID: choice.Wanted.ID}
 	if choice.RollbackTo != 0 {
-		out.Rollback = &v1alpha1.RollbackStatus{To: choice.RollbackTo, Refusal: status.Shorten(choice.Refusal)}
+		out.Rollback = &v1alpha1.RollbackStatus{To: choice.RollbackTo, Refusal: status.Shorten(choice.Rejection)}
 	}
 	before := ptr.Deref(app.Status.Revision, v1alpha1.RevisionStatus{})
 	out.Running = before.Running
@@ -76,8 +76,8 @@ func (choice *Choice) RollbackProblem(app *v1alpha1.Application) error {
 // command, or explains why the rollback is rejected. It returns "" if there is no other revision that has served, or if
 // a rollback is already in progress.
 func (choice *Choice) HowToRollBack(app *v1alpha1.Application, snap *live.Snapshot) string {
-	if choice.Refusal != "" {
-		return fmt.Sprintf(". The rollback to revision %d is rejected: %s", choice.RollbackTo, choice.Refusal)
+	if choice.Rejection != "" {
+		return fmt.Sprintf(". The rollback to revision %d is rejected: %s", choice.RollbackTo, choice.Rejection)
 	}
 	last := snap.Revisions.History.LastServed().Number
 	if last == 0 || last == choice.Run.Number || choice.RollbackTo != 0 {

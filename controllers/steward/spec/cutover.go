@@ -17,16 +17,16 @@ import (
 // annotation when no pod uses the old database any more, or if the cutover is no longer due.
 const AnnotationOldDatabase = v1alpha1.Domain + "/old-database"
 
-// IsSwitch reports whether a change from one credentials Secret to another is a cutover to a different database. At
+// IsCutover reports whether a change from one credentials Secret to another is a cutover to a different database. At
 // least one of the two Secrets must belong to a database that the operator manages. A change between two user-provided
 // Secrets is not a cutover, because they are usually two versions of the same credentials.
-func IsSwitch(from, to string) bool {
+func IsCutover(from, to string) bool {
 	return from != to && from != "" && to != "" && (Provider(from) != "" || Provider(to) != "")
 }
 
-// IsStoppedForSwitch reports whether the operator has started to stop the processes for a database cutover, and the
+// IsStoppedForCutover reports whether the operator has started to stop the processes for a database cutover, and the
 // workload's pod template still refers to the old database.
-func IsStoppedForSwitch(workload *appsv1.Deployment) bool {
+func IsStoppedForCutover(workload *appsv1.Deployment) bool {
 	old := workload.Annotations[AnnotationOldDatabase]
 	return old != "" && old == DatabaseSecretOf(&workload.Spec.Template.Spec)
 }
@@ -78,7 +78,7 @@ func (p Process) DatabaseSecret() string {
 //     longer reads that Secret.
 func (p Process) HasLeftDatabase(secret string) bool {
 	if named := p.DatabaseSecret(); named != "" {
-		return IsSwitch(secret, named)
+		return IsCutover(secret, named)
 	}
 	return Provider(secret) != "" && !slices.ContainsFunc(p.Uses(), func(use Use) bool { return use.Name == secret })
 }

@@ -7,9 +7,9 @@ import "strings"
 // folder name.
 func FolderName(namespace, name string) string { return namespace + "." + name }
 
-// FolderName04 returns the base name of a backup folder in the format of operator versions up to 0.4, which used a
+// LegacyFolderName returns the base name of a backup folder in the format of operator versions up to 0.4, which used a
 // hyphen as the separator. New folders use [FolderName].
-func FolderName04(namespace, name string) string { return namespace + "-" + name }
+func LegacyFolderName(namespace, name string) string { return namespace + "-" + name }
 
 // IsFolderOf reports whether a backup folder is named after the given namespace. It recognizes both the current format
 // (namespace.name) and the legacy format (namespace-name).
@@ -17,7 +17,7 @@ func IsFolderOf(namespace, folder string) bool {
 	if owner, _, found := strings.Cut(folder, "."); found {
 		return owner == namespace
 	}
-	return strings.HasPrefix(folder, FolderName04(namespace, ""))
+	return strings.HasPrefix(folder, LegacyFolderName(namespace, ""))
 }
 
 // EarlierFolderAdvice is appended to every message that suggests restoring from a previous WAL archive or restic

@@ -178,10 +178,10 @@ func CacheUses(app *v1alpha1.Application) []Use {
 	return nil
 }
 
-// SecretsOfFormat02 returns the inputs from which operator version 0.2 computed the hash in the workload's pod
+// LegacyHashedSecrets returns the inputs from which operator version 0.2 computed the hash in the workload's pod
 // template: entire Secrets, sorted by name. Recomputing that hash reveals whether a value changed while the operator
 // was being upgraded. It returns nil unless the Deployment was last applied by version 0.2.
-func SecretsOfFormat02(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
+func LegacyHashedSecrets(app *v1alpha1.Application, deployment *appsv1.Deployment) []Use {
 	if app.Spec.Workload == nil || deployment == nil {
 		return nil
 	}

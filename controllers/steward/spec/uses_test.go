@@ -52,9 +52,9 @@ func TestRelease02HashedWholeSecrets(t *testing.T) {
 	g := NewWithT(t)
 	app := shop(t, "workload: {envFrom: [{secretRef: {name: a}}, {configMapRef: {name: b}}]}, cache: {}")
 	deployment := &appsv1.Deployment{}
-	g.Expect(fmt.Sprint(spec.SecretsOfFormat02(app, deployment))).To(Equal("[Secret a Secret shop Secret shop-cache]"))
+	g.Expect(fmt.Sprint(spec.LegacyHashedSecrets(app, deployment))).To(Equal("[Secret a Secret shop Secret shop-cache]"))
 	deployment.Annotations = map[string]string{defaults.AnnotationTemplateHash: "applied since"}
-	g.Expect(spec.SecretsOfFormat02(app, deployment)).To(BeEmpty())
+	g.Expect(spec.LegacyHashedSecrets(app, deployment)).To(BeEmpty())
 }
 
 func TestSourcesOfPod(t *testing.T) {

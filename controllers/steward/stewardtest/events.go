@@ -88,8 +88,8 @@ func (f *Fixture) TakeDefaults(version string) {
 	f.App.Annotations = map[string]string{v1alpha1.AnnotationTakeDefaults: version}
 }
 
-// AskToRetry requests a retry of failed operations, as "kubectl terdut reconcile" does.
-func (f *Fixture) AskToRetry() {
+// RequestRetry requests a retry of failed operations, as "kubectl terdut reconcile" does.
+func (f *Fixture) RequestRetry() {
 	metav1.SetMetaDataAnnotation(&f.App.ObjectMeta, v1alpha1.AnnotationReconcile, "again")
 	f.Snap.Retry = true
 }

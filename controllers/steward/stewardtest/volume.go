@@ -75,9 +75,9 @@ func (f *Fixture) ResticExits(job *batchv1.Job, code int32, message string) {
 	f.Snap.Volume.Pods = []corev1.Pod{pod}
 }
 
-// AnswerBackupRequest computes the next status.backup as a reconcile would, stores it in the Application and returns
+// UpdateBackupStatus computes the next status.backup as a reconcile would, stores it in the Application and returns
 // it.
-func (f *Fixture) AnswerBackupRequest() *v1alpha1.BackupStatus {
+func (f *Fixture) UpdateBackupStatus() *v1alpha1.BackupStatus {
 	f.App.Status.Backup = backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, nil)
 	return f.App.Status.Backup
 }

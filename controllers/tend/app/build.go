@@ -82,5 +82,5 @@ func (r *Reconciler) annotate(ctx context.Context, app *v1alpha1.App) (bool, err
 		return false, nil
 	}
 	err := client.IgnoreNotFound(apply.Patch(ctx, r.Client, app.DeepCopy(), func(o *v1alpha1.App) { o.Annotations = want }))
-	return err == nil, status.Refused(err, v1alpha1.ConditionReady, "the App's annotations that record the latest build")
+	return err == nil, status.Rejected(err, v1alpha1.ConditionReady, "the App's annotations that record the latest build")
 }

@@ -24,7 +24,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, app *v1alph
 	if !w.HasFinalizer() {
 		return nil
 	}
-	crdDeleted, err := w.DefinitionDeleted(ctx)
+	crdDeleted, err := w.CRDDeleted(ctx)
 	if err != nil {
 		return err
 	}

@@ -27,17 +27,17 @@ func (r *Reconciler) apply(
 		batch := r.Applier.For(app)
 		seen, err := batch.Cached(ctx, object)
 		if err != nil {
-			return status.Refused(err, condition, "an object of the sandbox")
+			return status.Rejected(err, condition, "an object of the sandbox")
 		}
 		change, err := batch.Apply(ctx, object, seen)
 		if errors.Is(err, apply.ErrNotOwned) {
 			return status.Conflict(condition, v1alpha1.ReasonNameConflict, "%s. Delete the conflicting object",
 				status.Shorten(err.Error()))
 		} else if err != nil {
-			return status.Refused(err, condition, "an object of the sandbox")
+			return status.Rejected(err, condition, "an object of the sandbox")
 		}
 		if change != nil {
-			change.Tell(w)
+			change.RecordEvent(w)
 		}
 	}
 	return nil

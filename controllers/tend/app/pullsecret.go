@@ -49,7 +49,7 @@ func (r *Reconciler) applyPullSecret(ctx context.Context, box sandbox.Sandbox) e
 		_, err = apply.Secret(ctx, r.Client, replica, want.WithType(replica.Type))
 	}
 	if err != nil {
-		return status.Refused(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err),
+		return status.Rejected(fmt.Errorf("copy Secret %s to %s: %w", from, namespace, err),
 			v1alpha1.ConditionAccessReady, "the image pull Secret")
 	}
 	return r.usePullSecret(ctx, box, from.Name, true)

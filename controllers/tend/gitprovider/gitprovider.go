@@ -21,7 +21,7 @@ type Repository interface {
 	File(ctx context.Context, ref, path string) (File, error)
 	// Branch returns the SHA and the message of the latest commit on a branch.
 	Branch(ctx context.Context, name string) (sha, message string, err error)
-	// Commit creates a new branch with one commit, and returns the commit's SHA. It returns a [Refused] error if the
+	// Commit creates a new branch with one commit, and returns the commit's SHA. It returns a [Rejected] error if the
 	// branch already exists.
 	Commit(ctx context.Context, commit Commit) (sha string, err error)
 	// DeleteBranch deletes a branch.
@@ -31,7 +31,7 @@ type Repository interface {
 	Find(ctx context.Context, base, branch string) (int64, error)
 	// Open creates a pull request, and returns its number.
 	Open(ctx context.Context, proposal Proposal) (int64, error)
-	// RequestReview requests a review of a pull request from a team or group. It returns a [Refused] error if the
+	// RequestReview requests a review of a pull request from a team or group. It returns a [Rejected] error if the
 	// server does not accept that group as a reviewer.
 	RequestReview(ctx context.Context, number int64, group string) error
 	// PullRequest returns the current state of a pull request.
@@ -116,22 +116,22 @@ type PullRequest struct {
 	EndedAt *time.Time
 }
 
-// Refused is the error for a request that the Git server understood but rejected. Retrying the same request will not
+// Rejected is the error for a request that the Git server understood but rejected. Retrying the same request will not
 // help.
-type Refused struct {
+type Rejected struct {
 	Status  int
 	Message string
 }
 
 // Error implements the error interface.
-func (r *Refused) Error() string {
+func (r *Rejected) Error() string {
 	return fmt.Sprintf("rejected with status %d: %s", r.Status, r.Message)
 }
 
 // Status returns the HTTP status code with which the Git server rejected a request. It returns 0 if err is not a
-// [Refused] error.
+// [Rejected] error.
 func Status(err error) int {
-	if refused, ok := errors.AsType[*Refused](err); ok {
+	if refused, ok := errors.AsType[*Rejected](err); ok {
 		return refused.Status
 	}
 	return 0
@@ -151,7 +151,7 @@ var protection = regexp.MustCompile(`(?i)protected|rule violation|cannot delete`
 // IsProtected reports whether err means that a branch protection rule prevented the deletion of a branch. It also
 // checks the error message, because not all Git servers use HTTP status 403 for this.
 func IsProtected(err error) bool {
-	refused, ok := errors.AsType[*Refused](err)
+	refused, ok := errors.AsType[*Rejected](err)
 	return ok && (refused.Status == http.StatusForbidden || protection.MatchString(refused.Message))
 }
 

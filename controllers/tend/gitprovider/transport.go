@@ -146,7 +146,7 @@ func (t *transport) send(request *http.Request) (bufferedResponse, error) {
 	return bufferedResponse{response.StatusCode, response.Header, body}, errors.Join(err, response.Body.Close())
 }
 
-// failure converts an unsuccessful response to an error. The error is a *Refused, except for rate limits, request
+// failure converts an unsuccessful response to an error. The error is a *Rejected, except for rate limits, request
 // timeouts and server errors, where a retry may succeed.
 func (t *transport) failure(result bufferedResponse) error {
 	var errorBody struct {
@@ -164,14 +164,14 @@ func (t *transport) failure(result bufferedResponse) error {
 	message = fmt.Sprintf("%.500s", strings.ReplaceAll(message, t.token, "***"))
 	switch {
 	case result.status < http.StatusBadRequest:
-		return &Refused{result.status, "redirected to " + result.header.Get("Location")}
+		return &Rejected{result.status, "redirected to " + result.header.Get("Location")}
 	case result.status == http.StatusTooManyRequests, result.status == http.StatusForbidden && strings.Contains(message, "rate limit"):
 		t.limitedUntil.Store(t.now().Unix() + t.retryAfter(result.header))
 		return t.limited()
 	case result.status >= http.StatusInternalServerError, result.status == http.StatusRequestTimeout:
 		return fmt.Errorf("status %d: %s", result.status, message)
 	}
-	return &Refused{result.status, message}
+	return &Rejected{result.status, message}
 }
 
 // retryAfter returns the number of seconds until a rate limit ends, according to the response headers. It defaults to

@@ -20,15 +20,15 @@ func checkExpiry(app *v1alpha1.App, now time.Time) error {
 		return reject(v1alpha1.ReasonExpired, "%s, because the App has expired. Set a later spec.expiry, or ask the "+
 			"platform team for a waiver (a date in the %s annotation). Then change spec.promotion.request",
 			rejected, v1alpha1.AnnotationResume)
-	case WasRefusedAsExpired(app):
+	case WasRejectedAsExpired(app):
 		return reject(v1alpha1.ReasonExpired, "%s while the App was expired. %s", rejected, newRequestAdvice)
 	}
 	return nil
 }
 
-// WasRefusedAsExpired reports whether the Promotion condition records that the request in the spec was rejected because
+// WasRejectedAsExpired reports whether the Promotion condition records that the request in the spec was rejected because
 // the App had expired.
-func WasRefusedAsExpired(app *v1alpha1.App) bool {
+func WasRejectedAsExpired(app *v1alpha1.App) bool {
 	c := meta.FindStatusCondition(app.Status.Conditions, v1alpha1.ConditionPromotion)
 	if c == nil || c.Reason != v1alpha1.ReasonExpired || !IsNew(app) {
 		return false

@@ -63,7 +63,7 @@ func (r *pullRequest) read(ctx context.Context) (err error) {
 		r.pull, err = r.repository.PullRequest(ctx, r.number)
 	}
 	if existed := r.number != 0 || r.accepted().URL != ""; err == nil && existed && r.pull.Branch != branch {
-		return &gitprovider.Refused{Status: http.StatusNotFound, Message: "the repository has no pull request for branch " + branch}
+		return &gitprovider.Rejected{Status: http.StatusNotFound, Message: "the repository has no pull request for branch " + branch}
 	}
 	return err
 }

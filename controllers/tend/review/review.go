@@ -98,7 +98,7 @@ func (p *promoter) savePromotion(ctx context.Context) error {
 	p.app.Status.State = state
 	// Do not overwrite the Promotion condition if it reports that the new request was rejected because the App had
 	// expired. The condition is the only record of that rejection.
-	if promotion.WasRefusedAsExpired(p.app) {
+	if promotion.WasRejectedAsExpired(p.app) {
 		return p.w.Save(ctx)
 	}
 	return p.w.SaveConditions(ctx, condition)

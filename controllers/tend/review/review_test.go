@@ -377,12 +377,12 @@ func TestRequestsPerHour(t *testing.T) {
 		w.class.Spec.Git.Provider, w.reporter.Resync = v1alpha1.GitHub, 10*time.Minute
 		w.expectReconcile("InReview InReview")
 		hour := func() (sent, counted int) {
-			w.sent, w.git.Counted = 0, 0
+			w.sent, w.git.UncachedResponses = 0, 0
 			for range 360 {
 				<-time.After(10 * time.Second) // on the fake clock
 				w.expectReconcile("InReview InReview")
 			}
-			return w.sent, w.git.Counted
+			return w.sent, w.git.UncachedResponses
 		}
 		sent, counted := hour()
 		w.Expect([]int{sent, counted}).To(Equal([]int{24, 0}))

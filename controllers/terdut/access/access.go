@@ -129,7 +129,7 @@ func (r *Resolver) resolveTeam(ctx context.Context, member record.Resource) (*Ta
 	// A new team is created under a temporary name, and is deleted again if its final name turns out to be taken. Wait
 	// for the rename before creating any object in the team. A resource whose object is already in the team does not
 	// have to wait.
-	if recorded == nil || (record.IsUnnamed(team) && !record.IsIn(member, team)) {
+	if recorded == nil || (record.HasProvisionalName(team) && !record.IsIn(member, team)) {
 		return nil, waiting(v1alpha1.ReasonWaitingForTeam, "the team of TerdutTeam %q has not been created on the "+
 			"server yet", key.Name)
 	}

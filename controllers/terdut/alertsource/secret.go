@@ -65,7 +65,7 @@ func (m *member) isOurs(secret *corev1.Secret) bool {
 		return owner == m.ownerName()
 	}
 	return secret.Labels[v1alpha1.LabelManagedBy] == v1alpha1.ManagedBy &&
-		(secret.Name == v1alpha1.WebhookSecretName(m.source.Name) || secrets.IsWebhookOfFormat01(secret))
+		(secret.Name == v1alpha1.WebhookSecretName(m.source.Name) || secrets.IsLegacyWebhook(secret))
 }
 
 func (m *member) ownerName() string { return "TerdutAlertSource/" + m.source.Name }

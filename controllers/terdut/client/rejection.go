@@ -9,12 +9,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// Refused reports whether the server rejected a write with a 4xx status, which means that nothing was changed. The
+// Rejected reports whether the server rejected a write with a 4xx status, which means that nothing was changed. The
 // following errors do not count, because they are not caused by the content of the write:
 //   - a 401, which rejects the operator's API key
 //   - a 408 (timeout) or a 429 (rate limit)
 //   - a failure of the GET request that reads the object back
-func Refused(err error) bool {
+func Rejected(err error) bool {
 	response, responded := errors.AsType[*terdutapi.Error](err)
 	if !responded || response.Method == http.MethodGet {
 		return false
@@ -48,7 +48,7 @@ func (r rejection) Unwrap() error { return r.error }
 // sending annotates the error from a rejected write with the kind of spec data that the request contained. It returns
 // nil and all other errors unchanged.
 func sending(sent specContent, err error) error {
-	if !Refused(err) {
+	if !Rejected(err) {
 		return err
 	}
 	return rejection{err, sent}

@@ -22,9 +22,9 @@ func (s *Server) Teams(ctx context.Context, fresh bool) ([]terdutapi.Team, error
 	return teams, explainProbe(err)
 }
 
-// HadNoTeamJustNow reports whether a list of teams from less than a second ago contains no matching team. It always
+// RecentlyHadNoTeam reports whether a list of teams from less than a second ago contains no matching team. It always
 // returns false unless several reconciles are sharing that list (see Share).
-func (s *Server) HadNoTeamJustNow(match func(*terdutapi.Team) bool) bool {
+func (s *Server) RecentlyHadNoTeam(match func(*terdutapi.Team) bool) bool {
 	return s.teams.recentlyHadNoMatch(match)
 }
 

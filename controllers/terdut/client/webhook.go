@@ -12,12 +12,12 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/terdutapi"
 )
 
-// WebhookAnswer is the result of testing whether a server accepts the webhook key of an integration.
-type WebhookAnswer int
+// WebhookResult is the result of testing whether a server accepts the webhook key of an integration.
+type WebhookResult int
 
 const (
 	// WebhookUnknown means that no request was sent, or that the response was inconclusive.
-	WebhookUnknown WebhookAnswer = iota
+	WebhookUnknown WebhookResult = iota
 	// WebhookAccepted means that the server accepted the key and returned a success status.
 	WebhookAccepted
 	// WebhookRejected means that terdut-server itself rejected the key with a 401. An error page from a proxy does not
@@ -73,7 +73,7 @@ func CanTryWebhook(address, key string) bool {
 
 // TryWebhook tests whether a server accepts a webhook key. Unlike the method of the same name on Server, it works even
 // if the operator has no API key for the server.
-func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer, address, key string) WebhookAnswer {
+func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer, address, key string) WebhookResult {
 	conn, err := c.connection(ctx, server)
 	if err != nil {
 		return WebhookUnknown
@@ -87,7 +87,7 @@ func (c *Clients) TryWebhook(ctx context.Context, server *v1alpha1.TerdutServer,
 // Tenants control the address and key arguments, so the request is never sent to the given address. The address only
 // determines whether the test is possible (see CanTryWebhook). The request always goes to the expected webhook path on
 // the server's own URL. It does not include an API key, and redirects are not followed.
-func (conn *connection) TryWebhook(ctx context.Context, address, key string) WebhookAnswer {
+func (conn *connection) TryWebhook(ctx context.Context, address, key string) WebhookResult {
 	if !CanTryWebhook(address, key) {
 		return WebhookUnknown
 	}

@@ -135,7 +135,7 @@ func (m *member) desiredPolicy(ctx context.Context, fresh bool) (policy terdutap
 // the cache, and records the team in the rule's status. It skips the write if the policy turns out to match already.
 func (m *member) replace(ctx context.Context) error {
 	m.w.OutOfSync()
-	if err := m.w.Refusal(v1alpha1.ConditionSynced); err != nil {
+	if err := m.w.Rejection(v1alpha1.ConditionSynced); err != nil {
 		return err
 	}
 	if err := m.w.RefreshSameSpec(ctx); err != nil {
@@ -157,9 +157,9 @@ func (m *member) replace(ctx context.Context) error {
 		return err
 	}
 	err = m.at.SetPolicy(ctx, m.at.TeamID, desired)
-	if terdut.Refused(err) {
+	if terdut.Rejected(err) {
 		m.rule.Status.Remote = before
-		m.w.RememberRefusal(v1alpha1.ConditionSynced, err)
+		m.w.RememberRejection(v1alpha1.ConditionSynced, err)
 	}
 	if err != nil {
 		return err

@@ -35,7 +35,7 @@ func TestDeletedRuleClearsOnlyItsOwnPolicy(t *testing.T) {
 	}{
 		"refused":                      {attempts: []refserver.Fault{refuse}},
 		"an edit is refused":           {attempts: []refserver.Fault{nil, refuse}, recorded: true, cleared: true},
-		"the answer is lost":           {attempts: []refserver.Fault{refserver.LoseAnswer}, recorded: true, cleared: true},
+		"the answer is lost":           {attempts: []refserver.Fault{refserver.LoseResponse}, recorded: true, cleared: true},
 		"refused with an older record": {attempts: []refserver.Fault{fail, refuse}, recorded: true},
 		"the same after a move":        {attempts: []refserver.Fault{fail, refuse}, moved: true, recorded: true},
 	} {

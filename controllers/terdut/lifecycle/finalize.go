@@ -25,7 +25,7 @@ import (
 const cleanupRetry = 10 * time.Second
 
 // Reasons for removing a resource's finalizer without deleting its objects from the server. They are the values of the
-// reason label of the Released metric.
+// reason label of the SkippedCleanups metric.
 const (
 	forceOrphan       = "ForceOrphan"
 	crdDeleted        = "CRDDeleted"
@@ -43,9 +43,9 @@ var orphanedBecause = map[string]string{
 	serverTerminating: "the namespace of its TerdutServer is being deleted and the server is not responding",
 }
 
-// Released is a metric that counts the custom resources whose finalizer was removed without deleting their objects from
+// SkippedCleanups is a metric that counts the custom resources whose finalizer was removed without deleting their objects from
 // the server.
-var Released = prometheus.NewCounterVec(prometheus.CounterOpts{
+var SkippedCleanups = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Name: "terdut_released_without_cleanup_total", Help: "Number of resources that were deleted without removing " +
 		"their objects from terdut-server.",
 }, []string{"kind", "reason"})
@@ -62,7 +62,7 @@ func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, 
 	if !w.HasFinalizer() {
 		return nil
 	}
-	isCRDDeleted, err := w.DefinitionDeleted(ctx)
+	isCRDDeleted, err := w.CRDDeleted(ctx)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func Finalize(ctx context.Context, resolver *access.Resolver, w *status.Writer, 
 	if orphaned != "" {
 		w.Warning(v1alpha1.EventOrphaned, "the objects that this resource created are left on the server because %s",
 			orphanedBecause[orphaned])
-		Released.WithLabelValues(record.KindOf(resource), orphaned).Inc()
+		SkippedCleanups.WithLabelValues(record.KindOf(resource), orphaned).Inc()
 	}
 	return w.RemoveFinalizer(ctx)
 }

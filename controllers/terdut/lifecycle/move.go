@@ -141,7 +141,7 @@ func (r *Reconciler[T]) removeAllFormer(ctx context.Context, w *status.Writer, r
 	if len(all) == 0 || !w.HasFinalizer() || v1alpha1.IsOn(resource, v1alpha1.AnnotationForceOrphan) {
 		return nil
 	}
-	if isCRDDeleted, err := w.DefinitionDeleted(ctx); isCRDDeleted || err != nil {
+	if isCRDDeleted, err := w.CRDDeleted(ctx); isCRDDeleted || err != nil {
 		return err
 	}
 	var errs error

@@ -175,7 +175,7 @@ func serverState(server *v1alpha1.TerdutServer) string {
 func teamState(team *v1alpha1.TerdutTeam) string {
 	cannotPage := ptr.Deref(paging.Current(team), metav1.Condition{})
 	return fmt.Sprint(
-		identity(team), record.IsUnnamed(team), record.Ready(team).Reason,
+		identity(team), record.HasProvisionalName(team), record.Ready(team).Reason,
 		team.DeletionTimestamp.IsZero(), record.IsCleaningUp(team), cannotPage.Message)
 }
 

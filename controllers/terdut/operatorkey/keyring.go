@@ -245,7 +245,7 @@ func (k *Keeper) write(ctx context.Context, server *v1alpha1.TerdutServer, ring 
 	ring.issuer = cmp.Or(ring.issuer, terdut.Host(server))
 	secret, err := apply.Secret(ctx, k.Client, ring.live, ring.render())
 	if err != nil {
-		return status.Refused(err, v1alpha1.ConditionBootstrapped, fmt.Sprintf("Secret %q with the operator's key", ring.name.Name))
+		return status.Rejected(err, v1alpha1.ConditionBootstrapped, fmt.Sprintf("Secret %q with the operator's key", ring.name.Name))
 	}
 	*ring = *k.remember(server, secret)
 	return nil

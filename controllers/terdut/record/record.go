@@ -128,9 +128,9 @@ type Recorder struct {
 // name for the stand-in that covers for it while it is being replaced.
 func (r *Recorder) Provisional() string { return provisionalName(r.Resource) }
 
-// IsUnnamed reports whether the server-side object recorded in a resource's status still has the temporary name under
+// HasProvisionalName reports whether the server-side object recorded in a resource's status still has the temporary name under
 // which it was created.
-func IsUnnamed(resource Resource) bool {
+func HasProvisionalName(resource Resource) bool {
 	recorded := Of(resource)
 	return recorded != nil && recorded.Name != wantedName(resource) && recorded.Name == provisionalName(resource)
 }

@@ -18,7 +18,7 @@ func legacyKeyOwner(secret *corev1.Secret) (id, created string) {
 	return cmp.Or(a[v1alpha1.AnnotationIntegrationID], a[v1alpha1.AnnotationUserID]), a[v1alpha1.AnnotationIntegrationCreatedAt]
 }
 
-// IsWebhookOfFormat01 reports whether a Secret contains an integration's webhook key that operator version 0.1 wrote.
-func IsWebhookOfFormat01(secret *corev1.Secret) bool {
+// IsLegacyWebhook reports whether a Secret contains an integration's webhook key that operator version 0.1 wrote.
+func IsLegacyWebhook(secret *corev1.Secret) bool {
 	return secret.Annotations[v1alpha1.AnnotationIntegrationID] != ""
 }

@@ -52,7 +52,7 @@ type heldSecret struct {
 // if it does not exist.
 func (o *Outbox) Write(ctx context.Context, live *corev1.Secret, want *corev1ac.SecretApplyConfiguration) (*corev1.Secret, error) {
 	secret, err := apply.Secret(ctx, o.Client, live, want)
-	return secret, status.Refused(err, o.Condition, fmt.Sprintf("Secret %q", *want.Name))
+	return secret, status.Rejected(err, o.Condition, fmt.Sprintf("Secret %q", *want.Name))
 }
 
 // WriteKey applies a Secret that contains a new key. It ignores the cancellation of ctx, so that the key is stored even

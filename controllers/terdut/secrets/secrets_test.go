@@ -36,7 +36,7 @@ func TestKeyOwner(t *testing.T) {
 	g.Expect(KeyOwnerOf(withKey(nil))).To(BeZero())
 
 	old := withKey(map[string]string{v1alpha1.Domain + "/integration-id": "5"})
-	g.Expect(IsWebhookOfFormat01(old)).To(BeTrue())
+	g.Expect(IsLegacyWebhook(old)).To(BeTrue())
 	g.Expect(KeyOwnerOf(old).Is(5, created)).To(BeTrue())
 }
 

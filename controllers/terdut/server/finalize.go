@@ -38,7 +38,7 @@ func (r *Reconciler) finalize(ctx context.Context, w *status.Writer, server *v1a
 	if err := r.orphanChildren(ctx, server); err != nil {
 		return err
 	}
-	crdDeleted, err := w.DefinitionDeleted(ctx)
+	crdDeleted, err := w.CRDDeleted(ctx)
 	if err != nil {
 		return err
 	}

@@ -96,7 +96,7 @@ func TestChangedPassword(t *testing.T) {
 			before := s.podTemplate()
 			pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "home", Name: "pager-1", Labels: before.Labels}, Spec: before.Spec}
 			s.Expect(s.user.Create(s.ctx, pod)).To(Succeed())
-			s.world.Report(idOf("Pod home/pager-1"), new(workload.Healthy(&pod.Spec, pod.CreationTimestamp.Time)))
+			s.world.SetTypedStatus(idOf("Pod home/pager-1"), new(workload.Healthy(&pod.Spec, pod.CreationTimestamp.Time)))
 
 			s.patch("Secret home/db", "stringData: {password: second}")
 			if restarts == "true" {

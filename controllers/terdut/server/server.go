@@ -199,7 +199,7 @@ func (r *Reconciler) applyChild(
 	}
 	change, err := batch.Apply(ctx, child, seen)
 	if err == nil && change != nil {
-		withoutLegacyDrift(server, change).Tell(w)
+		withoutLegacyDrift(server, change).RecordEvent(w)
 	}
 	return err
 }
@@ -212,7 +212,7 @@ func (r *Reconciler) prune(
 	routes.SetGroupVersionKind(route.Kind.GroupVersion().WithKind(route.Kind.Kind + "List"))
 	pruned, err := r.Applier.For(server).Prune(ctx, rendered, &appsv1.DeploymentList{}, &corev1.ServiceList{}, routes)
 	for i := range pruned {
-		pruned[i].Tell(w)
+		pruned[i].RecordEvent(w)
 	}
 	return explainApplyError(err)
 }
@@ -224,7 +224,7 @@ func explainApplyError(err error) error {
 		return status.Conflict(v1alpha1.ConditionAvailable, v1alpha1.ReasonNameConflict,
 			"%s: delete or rename that object, or choose another name for this TerdutServer", status.Shorten(err.Error())).Because(err)
 	}
-	return status.Refused(err, v1alpha1.ConditionAvailable, "one of the TerdutServer's objects")
+	return status.Rejected(err, v1alpha1.ConditionAvailable, "one of the TerdutServer's objects")
 }
 
 // warnUnwatched records a warning Event if spec.allowedTeams admits other namespaces while the operator is restricted

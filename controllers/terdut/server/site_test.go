@@ -128,7 +128,7 @@ func (s *site) settle() {
 		s.world.Step()
 		for _, id := range s.world.IDs("Deployment") {
 			if s.podsRun {
-				s.world.Report(id, new(workload.RolledOut(world.View[appsv1.Deployment](s.world, id))))
+				s.world.SetTypedStatus(id, new(workload.RolledOut(world.View[appsv1.Deployment](s.world, id))))
 			}
 		}
 		for _, id := range append(s.world.IDs("TerdutServer"), s.world.IDs("TerdutTeam")...) {

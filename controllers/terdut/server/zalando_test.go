@@ -212,7 +212,7 @@ func TestRenamedUserWithoutRestartOnRotation(t *testing.T) {
 	// The pod is replaced, and its successor cannot log in.
 	s.podsRun = false
 	deployment := world.View[appsv1.Deployment](s.world, idOf(theDeployment))
-	s.world.Report(idOf(theDeployment), &appsv1.DeploymentStatus{ObservedGeneration: deployment.Generation, Replicas: 1})
+	s.world.SetTypedStatus(idOf(theDeployment), &appsv1.DeploymentStatus{ObservedGeneration: deployment.Generation, Replicas: 1})
 	s.settle()
 	s.Expect(s.connection()).To(Equal("postgres://pg/terdut as " + passwordSecret + "/username"))
 

@@ -201,7 +201,7 @@ func (k Keys) replace(
 	ctx context.Context, w *status.Writer, team *v1alpha1.TerdutTeam, at *terdut.Server,
 	old []terdutapi.ServiceAccount, secret *corev1.Secret, isNew bool,
 ) error {
-	if err := w.Refusal(v1alpha1.ConditionCredentialsReady); err != nil {
+	if err := w.Rejection(v1alpha1.ConditionCredentialsReady); err != nil {
 		return err
 	}
 	// The uncached checks in confirm are not needed for the first key of a team that this reconcile has created:
@@ -231,7 +231,7 @@ func (k Keys) replace(
 	// If the server rejected the request as invalid, do not repeat it until the next resync. A missing endpoint is
 	// retried sooner, because that response may come from a proxy during an outage.
 	if errors.Is(err, terdutapi.ErrInvalid) {
-		w.RememberRefusal(v1alpha1.ConditionCredentialsReady, err)
+		w.RememberRejection(v1alpha1.ConditionCredentialsReady, err)
 	}
 	// The account exists, but was not in the list of service accounts, so that list was out of date. The next attempt
 	// requests it again.

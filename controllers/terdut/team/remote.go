@@ -59,7 +59,7 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 	// The finalizer is added before any write is sent to the server. Without the finalizer, there can be no team from
 	// an earlier request whose response was lost. A very recent list is then good enough, which saves one list request
 	// per team when many TerdutTeams are created together.
-	if !k.w.HasFinalizer() && k.at.HadNoTeamJustNow(isRelevant) {
+	if !k.w.HasFinalizer() && k.at.RecentlyHadNoTeam(isRelevant) {
 		fresh = false
 	}
 	teams, err := k.at.Teams(ctx, fresh)
@@ -78,7 +78,7 @@ func (k *kind) List(ctx context.Context, fresh bool) ([]remote.Object, error) {
 }
 
 func (k *kind) Create(ctx context.Context, name string) (remote.Object, error) {
-	if rejection := k.w.Refusal(v1alpha1.ConditionSynced); status.HasReason(rejection, v1alpha1.ReasonNameConflict) {
+	if rejection := k.w.Rejection(v1alpha1.ConditionSynced); status.HasReason(rejection, v1alpha1.ReasonNameConflict) {
 		return remote.Object{}, rejection
 	}
 	// Any existing CannotPage condition describes the team that the server has lost, not the one that is about to be

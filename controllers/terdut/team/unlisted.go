@@ -26,7 +26,7 @@ import (
 func (k *kind) reconcile(ctx context.Context) error {
 	conflict := remote.Reconcile(ctx, k.w, k.team, k)
 	isRejected := errors.Is(conflict, terdutapi.ErrConflict)
-	if !status.HasReason(conflict, v1alpha1.ReasonNameConflict) || (!isRejected && !record.IsUnnamed(k.team)) {
+	if !status.HasReason(conflict, v1alpha1.ReasonNameConflict) || (!isRejected && !record.HasProvisionalName(k.team)) {
 		return conflict
 	}
 	teams, err := k.at.Teams(ctx, true)
@@ -43,7 +43,7 @@ func (k *kind) reconcile(ctx context.Context) error {
 	}
 	undone, err := k.undoCreation(ctx, teams)
 	if undone && !isListed {
-		k.w.RememberRefusal(v1alpha1.ConditionSynced, conflict)
+		k.w.RememberRejection(v1alpha1.ConditionSynced, conflict)
 	}
 	return errors.Join(conflict, err)
 }
@@ -67,7 +67,7 @@ func (k *kind) explainTakenName(teams []terdutapi.Team) error {
 // escalation rule, a dead man's switch or an alert source already has an object in it. If the new team was meant to
 // replace a team that seemed lost, the lost team is recorded in the status again.
 func (k *kind) undoCreation(ctx context.Context, teams []terdutapi.Team) (undone bool, err error) {
-	if !record.IsUnnamed(k.team) {
+	if !record.HasProvisionalName(k.team) {
 		return false, nil
 	}
 	if used, usedErr := k.hasMembers(ctx); used || usedErr != nil {
@@ -113,7 +113,7 @@ func (k *kind) keepLostRecord(next *remote.Record) {
 	switch lost := record.Of(k.team); {
 	case next == nil || next.Name != k.Provisional():
 		k.team.Status.Former = nil
-	case lost != nil && !record.IsUnnamed(k.team):
+	case lost != nil && !record.HasProvisionalName(k.team):
 		k.team.Status.Former = []v1alpha1.FormerObject{{
 			Server: lost.Server, TeamID: lost.ID, ID: lost.ID, CreatedAt: lost.CreatedAt, Name: lost.Name, OwnerUID: lost.OwnerUID,
 		}}

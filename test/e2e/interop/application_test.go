@@ -43,7 +43,7 @@ func (a application) await(ctx context.Context, conditionType, reason string) me
 		condition := meta.FindStatusCondition(app.Status.Conditions, conditionType)
 		g.Expect(condition).NotTo(BeNil(), "%s has no condition %s", a.name, conditionType)
 		if condition.Message != last.Message {
-			cluster.Say("      %s: %s=%s, %s: %s", a.name, conditionType, condition.Status, condition.Reason, condition.Message)
+			cluster.Progressf("      %s: %s=%s, %s: %s", a.name, conditionType, condition.Status, condition.Reason, condition.Message)
 		}
 		last = *condition
 		g.Expect(last.ObservedGeneration).To(Equal(app.Generation))
@@ -71,6 +71,6 @@ func (a application) status(ctx context.Context) string {
 	GinkgoHelper()
 	output, err := cluster.Run(exec.CommandContext(ctx, "go", "run", "./cmd/kubectl-terdut", "status", "-n", a.namespace))
 	Expect(output).To(ContainSubstring(a.name), "%v", err) // it exits with an error if something is not ready
-	cluster.Say("$ kubectl terdut status -n %s\n%s", a.namespace, output)
+	cluster.Progressf("$ kubectl terdut status -n %s\n%s", a.namespace, output)
 	return output
 }

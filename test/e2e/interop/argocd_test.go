@@ -25,7 +25,7 @@ type gitOps struct {
 
 // startGitOps starts both beside the node, until the container of specs ends.
 func startGitOps(ctx context.Context) *gitOps {
-	cluster.Say("starting Gitea and Argo CD")
+	cluster.Progressf("starting Gitea and Argo CD")
 	git, err := gitea.StartAt(ctx, node.Address)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(git.Stop)
@@ -74,7 +74,7 @@ func (o *gitOps) await(ctx context.Context, name, sync, health string) (status a
 		g.Expect(err).NotTo(HaveOccurred())
 		if line := fmt.Sprint(status.Sync.Status, ", ", status.Health.Status, ": ", status.OperationState.Message, " ", status.Conditions); line != shown {
 			shown = line
-			cluster.Say("      Argo CD, %s: %s", name, line)
+			cluster.Progressf("      Argo CD, %s: %s", name, line)
 		}
 		g.Expect([]string{status.Sync.Status, status.Health.Status, status.OperationState.Phase}).To(Equal([]string{sync, health, "Succeeded"}), "%+v", status)
 		g.Expect(status.Conditions).To(BeEmpty())

@@ -112,7 +112,7 @@ var _ = Describe("cert-manager", Label("cert-manager"), Ordered, ContinueOnFailu
 		applyAPI(ctx, route("api.example.org", "/api", "misspelt"))
 		Expect(api.await(ctx, "RouteReady", "CertificateMissing").Message).To(ContainSubstring("describe certificaterequests"))
 		Eventually(ctx, describeRequests).Should(ContainSubstring(`"misspelt" not found`))
-		cluster.Say("      describe certificate names the cause too: %t", strings.Contains(
+		cluster.Progressf("      describe certificate names the cause too: %t", strings.Contains(
 			cluster.Kubectl(ctx, "describe certificate api.route.tls -n", namespace), "not found"))
 		Expect(ask("https://api.example.org/api/version")(ctx)).Error().To(MatchError(ContainSubstring("certificate")))
 
@@ -147,7 +147,7 @@ func installCertManager(ctx context.Context) *x509.CertPool {
 		cluster.Kubectl(ctx, "wait --for=condition=Established -f", source+"/deploy/crds")
 		cluster.Kubectl(ctx, "create namespace cert-manager")
 		cluster.CreateCertificate(ctx, "cert-manager", "authority", "authority")
-		Expect(node.RunBeside(cluster.Dir, "cert-manager")).To(Succeed())
+		Expect(node.RunOnFirstNode(cluster.Dir, "cert-manager")).To(Succeed())
 		cluster.Apply(ctx, "", "{apiVersion: cert-manager.io/v1, kind: ClusterIssuer, metadata: {name: authority}, "+
 			"spec: {ca: {secretName: authority}}}")
 	})

@@ -198,7 +198,7 @@ END`)
 		Expect(slowScript.end(ctx, 0)).To(HaveSuffix("whole\n"))
 
 		Eventually(ctx, func() []string { return strings.Fields(commandPods(ctx)) }).Should(HaveLen(2))
-		cluster.Say("$ kubectl get jobs\n%s", cluster.Kubectl(ctx, "get jobs -l", steward.LabelCommand, "-n", namespace))
+		cluster.Progressf("$ kubectl get jobs\n%s", cluster.Kubectl(ctx, "get jobs -l", steward.LabelCommand, "-n", namespace))
 		Expect(shop.sql(ctx, checksum)).To(HavePrefix("100000|"))
 		Expect(staying.ExitCode()).To(Equal(-1), staying.text)
 		Expect(cluster.Kubectl(ctx, "get -o jsonpath={.status.active} -n", namespace, detached)).To(Equal("1"))

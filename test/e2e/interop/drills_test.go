@@ -132,7 +132,7 @@ var _ = Describe("A restore drill", Label("drills"), Ordered, ContinueOnFailure,
 		})
 		drill(ctx, "RestoreFailed", failed, annotate(ctx, steward.AnnotationDrill))
 		stop()
-		cluster.Say("      the restore has had %d attempts", attempts)
+		cluster.Progressf("      the restore has had %d attempts", attempts)
 		Expect(attempts).To(BeNumerically(">=", 3))
 	})
 
@@ -144,7 +144,7 @@ var _ = Describe("A restore drill", Label("drills"), Ordered, ContinueOnFailure,
 	})
 
 	It("has not disturbed the database", func(ctx SpecContext) {
-		cluster.Say("      %d of %d writes have failed", failures.Load(), writes.Load())
+		cluster.Progressf("      %d of %d writes have failed", failures.Load(), writes.Load())
 		Expect(figures.Value("interop", "drill-writes-failed", int(failures.Load()), "")).To(Succeed())
 		Expect(failures.Load()).To(BeZero())
 		Expect(writes.Load()).NotTo(BeZero())
@@ -160,7 +160,7 @@ func awaitDrill(ctx context.Context, app application, since time.Time) (result *
 		status := app.get(ctx).Status
 		if c := meta.FindStatusCondition(status.Conditions, "RestoreVerified"); c != nil && c.Message != shown {
 			shown = c.Message
-			cluster.Say("      %s: %s", c.Reason, c.Message)
+			cluster.Progressf("      %s: %s", c.Reason, c.Message)
 		}
 		if status.Drill != nil {
 			result = status.Drill.Last

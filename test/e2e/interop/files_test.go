@@ -116,7 +116,7 @@ var _ = Describe("restic", Label("files"), Ordered, ContinueOnFailure, func() {
 		gitea.page(ctx, repository)
 		Expect(figures.Value("interop", "restore-gitea-seconds", int(time.Since(begin).Seconds()), "s")).To(Succeed())
 		lost := files.Difference(gitea.storedFiles(ctx))
-		cluster.Say("      %d of %d files are lost or changed", lost.Len(), files.Len())
+		cluster.Progressf("      %d of %d files are lost or changed", lost.Len(), files.Len())
 		Expect(figures.Value("interop", "restore-files-lost", lost.Len(), "")).To(Succeed())
 		Expect(lost).To(BeEmpty())
 		expectAll(ctx)

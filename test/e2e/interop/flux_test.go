@@ -60,7 +60,7 @@ type fluxShop struct {
 // startFlux starts Gitea and two controllers of Flux beside the node, until the spec ends. They deploy into a namespace.
 func startFlux(ctx context.Context, namespace string) fluxShop {
 	GinkgoHelper()
-	cluster.Say("starting Gitea and Flux")
+	cluster.Progressf("starting Gitea and Flux")
 	git, err := gitea.StartAt(ctx, node.Address)
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(git.Stop)
@@ -139,6 +139,6 @@ func (f fluxShop) reconcile(ctx context.Context, kind string) (ready *metav1.Con
 		ready = meta.FindStatusCondition(object.Status.Conditions, "Ready")
 		g.Expect(ready).To(HaveField("Status", Not(Equal(metav1.ConditionUnknown))))
 	}).Should(Succeed())
-	cluster.Say("      Flux, %s: %s: %s", kind, ready.Reason, ready.Message)
+	cluster.Progressf("      Flux, %s: %s: %s", kind, ready.Reason, ready.Message)
 	return ready
 }

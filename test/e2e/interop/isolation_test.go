@@ -189,7 +189,7 @@ func expectMigration(ctx context.Context, app application) {
 	}).Should(Succeed())
 	Expect(app.get(ctx).Status).To(haveCondition("MigrationReady", "Ready", "has succeeded"))
 	log := cluster.Kubectl(ctx, "logs --container=wait job/shop-migration -n", app.namespace)
-	cluster.Say("      %s", strings.ReplaceAll(strings.TrimSpace(log), "\n", "; "))
+	cluster.Progressf("      %s", strings.ReplaceAll(strings.TrimSpace(log), "\n", "; "))
 }
 
 // expectRoutedWrite stores the last number through the Gateway, and expects the database to have all of them.

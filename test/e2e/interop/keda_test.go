@@ -152,7 +152,7 @@ var _ = Describe("KEDA", Label("keda"), Ordered, ContinueOnFailure, func() {
 		Eventually(ctx, cluster.Kubectl).WithArguments("get pods -n", namespace).Should(ContainSubstring("SchedulingGated"))
 		staysStopped(ctx, "shop", worker)
 		Eventually(ctx, shop.get).Should(HaveField("Status.Phase", "Suspended"))
-		cluster.Say("%s", cluster.Kubectl(ctx, "get sapp,pods -n", namespace))
+		cluster.Progressf("%s", cluster.Kubectl(ctx, "get sapp,pods -n", namespace))
 
 		shop.patch(ctx, `{"suspended":false}`)
 		shop.await(ctx, "Ready", "Ready")
@@ -206,7 +206,7 @@ var _ = Describe("KEDA", Label("keda"), Ordered, ContinueOnFailure, func() {
 		shop.await(ctx, "Ready", "Ready")
 		Eventually(ctx, runningPods).WithArguments(namespace).Should(HaveLen(2))
 		stop()
-		cluster.Say("      in %.0f s, the pods have had these databases: %q", time.Since(began).Seconds(), history)
+		cluster.Progressf("      in %.0f s, the pods have had these databases: %q", time.Since(began).Seconds(), history)
 		Expect(history).To(Equal([]string{"shop-db-app", "", "copy-db-app"}))
 	})
 })

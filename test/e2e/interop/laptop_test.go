@@ -116,7 +116,7 @@ func (t typed) await(ctx context.Context, expression string) {
 func (t typed) end(ctx context.Context, code int) string {
 	GinkgoHelper()
 	Eventually(ctx, t.Exited).Should(BeClosed(), t.text)
-	cluster.Say("$ %s\n%s[exit code %d]", t.line, t.text(), t.ExitCode())
+	cluster.Progressf("$ %s\n%s[exit code %d]", t.line, t.text(), t.ExitCode())
 	Expect(t.ExitCode()).To(Equal(code))
 	return string(t.Out.Contents())
 }
@@ -145,7 +145,7 @@ func (l laptop) openWindow(ctx context.Context) window {
 	w.dir = GinkgoT().TempDir()
 	w.tmux(ctx, "new-session", "-d", "-x", "120", "-y", "40", "env", "PS1=$ ", "bash", "--noprofile", "--norc")
 	DeferCleanup(func(ctx SpecContext) {
-		cluster.Say("in a terminal:\n%s", w.screen(ctx))
+		cluster.Progressf("in a terminal:\n%s", w.screen(ctx))
 		w.tmux(ctx, "kill-server")
 	})
 	return w

@@ -40,7 +40,7 @@ var _ = Describe("A health check that asks the database", Label("scaling", "live
 		annotateDatabase(`cnpg.io/fencedInstances=["*"]`)
 		Eventually(ctx, container).WithArguments(control, "{.restartCount}").Should(MatchRegexp(`^[1-9]`))
 		Eventually(ctx, container).WithArguments(shop.name, state).Should(Equal("true,false,0"))
-		cluster.Say("      started, ready, restarts: %s with livenessPath, %s with liveness alone",
+		cluster.Progressf("      started, ready, restarts: %s with livenessPath, %s with liveness alone",
 			container(ctx, shop.name, state), container(ctx, control, state))
 
 		By("replacing the pod during the outage")

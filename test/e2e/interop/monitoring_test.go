@@ -113,7 +113,7 @@ var _ = Describe("The Prometheus operator", Label("monitoring"), Ordered, Contin
 			for range 15 {
 				g.Expect(errors.Join(plain.send(ctx, http.MethodGet, "/"), dotted.send(ctx, http.MethodGet, "/"))).To(Succeed())
 			}
-			cluster.Say("      pending: %v; firing: %v", criticalAlerts(ctx, g, "pending"), criticalAlerts(ctx, g, "firing"))
+			cluster.Progressf("      pending: %v; firing: %v", criticalAlerts(ctx, g, "pending"), criticalAlerts(ctx, g, "firing"))
 			g.Expect(incidents(ctx)).To(ContainElements(names))
 		}).WithTimeout(alertTimeout).WithPolling(15 * time.Second).Should(Succeed())
 		Expect(incidents(ctx)).To(ConsistOf(names))

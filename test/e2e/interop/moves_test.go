@@ -80,11 +80,11 @@ var _ = Describe("Backups that move", Label("moves"), Ordered, ContinueOnFailure
 
 		shop.await(ctx, "VolumeBackupReady", "Ready")
 		archive := awaitBackup(ctx, shop)
-		cluster.Say("      backed up %.0f s after the move", time.Since(begin).Seconds())
+		cluster.Progressf("      backed up %.0f s after the move", time.Since(begin).Seconds())
 		alice.succeed(ctx, "kubectl terdut backup shop --list")
 		Expect(listArchives(ctx, bucket)).To(ContainElements(archive, shop.get(ctx).Status.Volume.Repository))
 		Expect(instance(ctx, shop)).To(Equal(running), "the database has restarted")
-		cluster.Say("      the database has not restarted: %s", running)
+		cluster.Progressf("      the database has not restarted: %s", running)
 	}
 	editStore := func(ctx context.Context, bucket string) {
 		GinkgoHelper()
@@ -101,7 +101,7 @@ var _ = Describe("Backups that move", Label("moves"), Ordered, ContinueOnFailure
 		for unit, read := range map[string]func(context.Context, application) sets.Set[string]{"rows": rows, "files": files} {
 			written := read(ctx, shop)
 			lost := written.Difference(read(ctx, target)).Len()
-			cluster.Say("      %d of %d %s are lost", lost, written.Len(), unit)
+			cluster.Progressf("      %d of %d %s are lost", lost, written.Len(), unit)
 			Expect(figures.Value("interop", figure+"-"+unit+"-lost", lost, "")).To(Succeed())
 			Expect(written).NotTo(BeEmpty())
 			Expect(lost).To(BeZero())
@@ -152,7 +152,7 @@ var _ = Describe("Backups that move", Label("moves"), Ordered, ContinueOnFailure
 		cluster.Kubectl(ctx, "delete pod moved-db-1 back-db-1 --now --timeout=2m -n", namespace)
 		for app, want := range saved {
 			Expect(want.Difference(rows(ctx, app)).Len()).To(BeZero())
-			cluster.Say("      %s has its %d rows, %.0f s after the loss of its pod", app.name, want.Len(), time.Since(begin).Seconds())
+			cluster.Progressf("      %s has its %d rows, %.0f s after the loss of its pod", app.name, want.Len(), time.Since(begin).Seconds())
 		}
 		Expect(instance(ctx, back)).NotTo(Equal(running))
 		Expect(back.await(ctx, "DatabaseReady", "Ready").Message).To(ContainSubstring("was restored from"))

@@ -134,7 +134,7 @@ func (e *example) startRequests(ctx context.Context, figure string) (finish func
 	return func() {
 		GinkgoHelper()
 		stop()
-		cluster.Say("      %d of %d requests lost", len(lost), sent)
+		cluster.Progressf("      %d of %d requests lost", len(lost), sent)
 		Expect(figures.Value("interop", figure+"-requests", sent, "")).To(Succeed())
 		Expect(figures.Value("interop", figure+"-requests-lost", len(lost), "")).To(Succeed())
 		Expect(lost).To(BeEmpty())

@@ -138,7 +138,7 @@ var _ = Describe("docs/start/production.md", Label(platform), Ordered, ContinueO
 		cluster.Kubectl(ctx, "scale deployments --all --replicas=0 -n", cluster.Namespace)
 		resolved := &terdutapi.ListIncidentsParams{Status: new(terdutapi.IncidentResolved)}
 		Eventually(ctx, server.ListIncidents).WithTimeout(9 * time.Minute).WithArguments(resolved).Should(theTest)
-		cluster.Say("the incident is resolved at %s", time.Now().UTC().Format(time.TimeOnly))
+		cluster.Progressf("the incident is resolved at %s", time.Now().UTC().Format(time.TimeOnly))
 	})
 })
 
@@ -211,7 +211,7 @@ func redirectOf(ctx context.Context, url string) (string, error) {
 		return "", err
 	}
 	answer := fmt.Sprintf("%d %s", response.StatusCode, response.Header.Get("Location"))
-	cluster.Say("      %s: %s", url, answer)
+	cluster.Progressf("      %s: %s", url, answer)
 	return answer, response.Body.Close()
 }
 

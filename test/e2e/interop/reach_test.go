@@ -86,7 +86,7 @@ func expectConnections(ctx context.Context, targets []target, sources ...source)
 			_, _ = fmt.Fprintln(table, s.name+"\t"+strings.Join(seen[i], "\t"))
 		}
 		_ = table.Flush()
-		cluster.Say("who reached whom:\n%s", &text)
+		cluster.Progressf("who reached whom:\n%s", &text)
 	}()
 	Eventually(ctx, func() (wrong []string) {
 		for i, s := range sources {

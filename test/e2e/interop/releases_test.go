@@ -78,7 +78,7 @@ func (s releasedShop) plugin(ctx context.Context, command string) string {
 	args := []string{command, "-n", s.namespace, "application/" + s.name, "--as=alice"}
 	output, err := cluster.Run(exec.CommandContext(ctx, "go", append([]string{"run", "./cmd/kubectl-terdut"}, args...)...))
 	Expect(err).NotTo(HaveOccurred())
-	cluster.Say("$ kubectl terdut %s\n%s", strings.Join(args, " "), output)
+	cluster.Progressf("$ kubectl terdut %s\n%s", strings.Join(args, " "), output)
 	return output
 }
 
@@ -86,7 +86,7 @@ func (s releasedShop) plugin(ctx context.Context, command string) string {
 func (s releasedShop) table(ctx context.Context) string {
 	GinkgoHelper()
 	output := cluster.Kubectl(ctx, "get sapp --as=alice -n", s.namespace)
-	cluster.Say("$ kubectl get sapp -n %s\n%s", s.namespace, output)
+	cluster.Progressf("$ kubectl get sapp -n %s\n%s", s.namespace, output)
 	return output
 }
 
@@ -191,7 +191,7 @@ func (r *versionRequests) finish(ctx context.Context) {
 	GinkgoHelper()
 	r.stop()
 	Eventually(ctx, r.request).WithPolling(50 * time.Millisecond).Should(Succeed())
-	cluster.Say("      %d of %d requests lost, answered by %v", len(r.errors), r.sent, sets.List(r.versions))
+	cluster.Progressf("      %d of %d requests lost, answered by %v", len(r.errors), r.sent, sets.List(r.versions))
 	Expect(r.sent).To(BeNumerically(">", 100))
 }
 
@@ -220,7 +220,7 @@ func (s releasedShop) watchPods(ctx context.Context) *podHistory {
 		defer GinkgoRecover()
 		context.AfterFunc(ctx, events.Stop)
 		if err := h.record(events.ResultChan()); ctx.Err() == nil {
-			cluster.Say("the watch of the pods has ended early: %v", err)
+			cluster.Progressf("the watch of the pods has ended early: %v", err)
 			Fail("the history of the pods is incomplete")
 		}
 	})

@@ -48,7 +48,7 @@ var _ = Describe("kubectl terdut backup", Label("commands", "requests"), Ordered
 		files, err := cluster.Exec(ctx, namespace, "deployment/"+app.name, "sh", "-c", "echo /media/*; cat /media/*")
 		Expect(err).NotTo(HaveOccurred())
 		all := app.sql(ctx, checksum) + "\n" + files
-		cluster.Say("      %s has %q", app.name, all)
+		cluster.Progressf("      %s has %q", app.name, all)
 		return all
 	}
 

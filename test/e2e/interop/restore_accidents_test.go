@@ -45,7 +45,7 @@ var _ = Describe("The recipes of the restore page", Label("restore", "accidents"
 		GinkgoHelper()
 		want := sets.New(strings.Split(rows, "\n")...)
 		found := sets.New(strings.Split(shop.sql(ctx, allOrders), "\n")...)
-		cluster.Say("      %s: %d of %d rows are right", figure, want.Intersection(found).Len(), want.Len())
+		cluster.Progressf("      %s: %d of %d rows are right", figure, want.Intersection(found).Len(), want.Len())
 		Expect(figures.Value("interop", figure+"-rows-lost", want.Difference(found).Len(), "")).To(Succeed())
 		Expect(want.SymmetricDifference(found)).To(BeEmpty())
 	}

@@ -124,7 +124,7 @@ var _ = Describe("Recipes for data", Label("restore", "data-recipes"), Ordered, 
 			changePassword(ctx, alice, shop, payments)
 		}
 		acknowledged, outage := payments.finish(ctx)
-		cluster.Say("      the longest time without a payment was %s", outage.Round(time.Second))
+		cluster.Progressf("      the longest time without a payment was %s", outage.Round(time.Second))
 		expectTables(ctx, "password-change", shop, orders, acknowledged)
 	})
 

@@ -170,7 +170,7 @@ func expectTables(ctx context.Context, figure string, app application, orders, p
 	foundOrders := readRows(ctx, app)
 	foundPayments := strings.Fields(app.sql(ctx, "SET ROLE app; SELECT id FROM payments"))
 	lost := sets.New(orders...).Insert(payments...).Delete(foundOrders...).Delete(foundPayments...).Len()
-	cluster.Say("      %s: %d of %d rows are lost", figure, lost, len(orders)+len(payments))
+	cluster.Progressf("      %s: %d of %d rows are lost", figure, lost, len(orders)+len(payments))
 	Expect(figures.Value("interop", figure+"-rows-lost", lost, "")).To(Succeed())
 	Expect(lost).To(BeZero())
 	Expect(foundOrders).To(HaveLen(len(orders)))

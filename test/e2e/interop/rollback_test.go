@@ -108,5 +108,5 @@ func (a argoShop) awaitHealthy(ctx context.Context) {
 
 func (a argoShop) awaitFailed(ctx context.Context) {
 	GinkgoHelper()
-	cluster.Say("      Argo CD says: %s", a.ops.sync(ctx, "shop", "Degraded").HealthOf("Application").Message)
+	cluster.Progressf("      Argo CD says: %s", a.ops.sync(ctx, "shop", "Degraded").HealthOf("Application").Message)
 }

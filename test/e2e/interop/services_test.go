@@ -36,7 +36,7 @@ type example struct {
 func applyExample(ctx context.Context, file, name string, images ...node.Image) *example {
 	GinkgoHelper()
 	installGateway(ctx)
-	cluster.Say("loading the images of %s", file)
+	cluster.Progressf("loading the images of %s", file)
 	cluster.Load(ctx, images...)
 	cluster.LoadSamplePostgres(ctx)
 	newNamespace(ctx, file)

@@ -52,7 +52,7 @@ var _ = Describe("An upgrade without the site's values", Label("backups", "site-
 		restoreValues(ctx)
 		Eventually(ctx, backupMessage).ShouldNot(ContainSubstring("warning"))
 		acknowledged, outage := payments.finish(ctx)
-		cluster.Say("      %d payments, at most %s apart", len(acknowledged), outage)
+		cluster.Progressf("      %d payments, at most %s apart", len(acknowledged), outage)
 		Expect(state()).To(Equal(before), "the database has restarted or changed")
 		Expect(archiveOf(ctx, shop)).To(Equal(archive))
 

@@ -41,7 +41,7 @@ var _ = Describe("A standby whose first clone fails", Label("backups"), func() {
 		if programs.CloudNativePG() != "cnpg-1.30" {
 			Eventually(ctx, phase).Should(ContainSubstring("unrecoverable"))
 		}
-		cluster.Say("      after one failed attempt, the phase is: %s", phase(ctx))
+		cluster.Progressf("      after one failed attempt, the phase is: %s", phase(ctx))
 
 		Consistently(ctx, func(g Gomega) {
 			status := shop.get(ctx).Status

@@ -47,7 +47,7 @@ var _ = JustAfterEach(func(ctx SpecContext) {
 
 var _ = ReportAfterEach(func(report SpecReport) {
 	if report.State != types.SpecStateSkipped {
-		cluster.Say("%s, %3.0f s: %s", report.State, report.RunTime.Seconds(), report.FullText())
+		cluster.Progressf("%s, %3.0f s: %s", report.State, report.RunTime.Seconds(), report.FullText())
 	}
 })
 
@@ -59,7 +59,7 @@ func installOperator(ctx context.Context) {
 		return
 	}
 	Expect(imageErr).NotTo(HaveOccurred(), "run make test-image first")
-	cluster.Say("installing the operator")
+	cluster.Progressf("installing the operator")
 	Expect(node.LoadArchive(ctx, cluster.OperatorArchive)).To(Succeed())
 	cluster.InstallChart(ctx, "--create-namespace", "--values=testdata/values.yaml",
 		fmt.Sprintf("--set-string=podAnnotations.built=%d", image.ModTime().Unix()))

@@ -99,7 +99,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 		manifest := filepath.Join(GinkgoT().TempDir(), "shop.yaml")
 		Expect(os.WriteFile(manifest, []byte(cluster.Read(testdata+"shop.yaml")+"  "+vectorDatabase("18")), 0o600)).To(Succeed())
 		output, err := cluster.Run(exec.CommandContext(ctx, "go", "run", "./cmd/kubectl-terdut", "plan", "-n", namespace, "-f", manifest))
-		cluster.Say("$ kubectl terdut plan -n %s -f shop.yaml\n%s", namespace, output)
+		cluster.Progressf("$ kubectl terdut plan -n %s -f shop.yaml\n%s", namespace, output)
 		Expect(output, err).To(ContainSubstring("stops the database"))
 	})
 
@@ -116,7 +116,7 @@ var _ = Describe("A major upgrade", Label("upgrade"), Ordered, ContinueOnFailure
 		items := readItems(ctx, shop)
 		stored := strings.Fields(shop.sql(ctx, "SELECT id FROM payments"))
 		lost := sets.New(itemsBefore...).Delete(items...).Len() + sets.New(acknowledged...).Delete(stored...).Len()
-		cluster.Say("      %d rows before the upgrade, and %d payments acknowledged around it", len(itemsBefore), len(acknowledged))
+		cluster.Progressf("      %d rows before the upgrade, and %d payments acknowledged around it", len(itemsBefore), len(acknowledged))
 		Expect(figures.Value("interop", "upgrade-rows-lost", lost, "")).To(Succeed())
 		Expect(figures.Value("interop", "upgrade-seconds", int(outage.Seconds()), "s")).To(Succeed())
 		Expect(lost).To(BeZero())

@@ -33,8 +33,8 @@ const (
 	BootstrapAPIKey Difference = "bootstrap answers api_key"
 	// SwitchPath does not serve dead man's switches at the documented path.
 	SwitchPath Difference = "another path for switches"
-	// GroupKeysInAnswers uses different property names for a team's OIDC groups in responses.
-	GroupKeysInAnswers Difference = "other group keys in answers"
+	// GroupKeysInResponses uses different property names for a team's OIDC groups in responses.
+	GroupKeysInResponses Difference = "other group keys in answers"
 	// NoPolicyIs404 responds with 404 instead of an empty policy if a team has no escalation policy.
 	NoPolicyIs404 Difference = "404 for no policy"
 	// WritesForbidden responds with 403 to changes of a team's escalation policy, dead man's switches and integrations.
@@ -82,7 +82,7 @@ var All = map[Difference]func(*refserver.Server) refserver.FaultFunc{
 	NoTeams:              noTeams,
 	BootstrapAPIKey:      bootstrapAPIKey,
 	SwitchPath:           switchPath,
-	GroupKeysInAnswers:   groupKeysInResponses,
+	GroupKeysInResponses: groupKeysInResponses,
 	NoPolicyIs404:        noPolicyIs404,
 	WritesForbidden:      writesForbidden,
 	OtherUnitRequired:    otherUnitRequired,

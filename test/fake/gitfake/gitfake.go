@@ -25,8 +25,8 @@ type Server struct {
 	Branches map[string]*Commit
 	// Pulls lists all pull requests in the order of their numbers, starting at 1.
 	Pulls []*Pull
-	// Counted is the number of responses with a status other than 304 Not Modified.
-	Counted int
+	// UncachedResponses is the number of responses with a status other than 304 Not Modified.
+	UncachedResponses int
 	// DiffLimit is the maximum number of changed files that the GitLab API lists for a merge request. Zero means no
 	// limit.
 	DiffLimit int

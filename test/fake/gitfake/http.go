@@ -38,7 +38,7 @@ func (s *Server) RoundTrip(r *http.Request) (*http.Response, error) {
 	w := httptest.NewRecorder()
 	s.mux.ServeHTTP(w, r)
 	if w.Code != http.StatusNotModified {
-		s.Counted++
+		s.UncachedResponses++
 	}
 	return w.Result(), nil
 }

@@ -23,7 +23,7 @@ import (
 // CloudNativePG registers a fake controller for CloudNativePG Clusters. Each hook may modify the status before it is
 // written. If a hook returns false, the controller skips the Cluster until the Cluster changes again.
 func CloudNativePG(mgr ctrl.Manager, hooks ...func(*cnpg.Cluster, *cnpg.Status) bool) error {
-	return Operate(mgr, cnpg.APIVersion, "Cluster", func(cluster *cnpg.Cluster) (any, []client.Object) {
+	return RegisterController(mgr, cnpg.APIVersion, "Cluster", func(cluster *cnpg.Cluster) (any, []client.Object) {
 		status := cluster.Healthy()
 		serves := !cluster.IsIgnored()
 		for _, hook := range hooks {
@@ -39,15 +39,15 @@ func CloudNativePG(mgr ctrl.Manager, hooks ...func(*cnpg.Cluster, *cnpg.Status) 
 // RabbitMQ registers a fake controller that creates the credentials Secret of each RabbitmqCluster and reports the
 // RabbitmqCluster as healthy.
 func RabbitMQ(mgr ctrl.Manager) error {
-	return Operate(mgr, "rabbitmq.com/v1beta1", "RabbitmqCluster", func(queue *metav1.PartialObjectMetadata) (any, []client.Object) {
+	return RegisterController(mgr, "rabbitmq.com/v1beta1", "RabbitmqCluster", func(queue *metav1.PartialObjectMetadata) (any, []client.Object) {
 		return rabbitmq.Healthy(queue), []client.Object{rabbitmq.Secret(queue)}
 	})
 }
 
-// Operate registers a fake controller for a custom resource. The serve function computes the status and the child
+// RegisterController registers a fake controller for a custom resource. The serve function computes the status and the child
 // objects of a resource. The controller creates the children that are missing, and then writes the status. If the
 // status is nil, it does neither.
-func Operate[T any](mgr ctrl.Manager, apiVersion, kind string, serve func(*T) (status any, children []client.Object)) error {
+func RegisterController[T any](mgr ctrl.Manager, apiVersion, kind string, serve func(*T) (status any, children []client.Object)) error {
 	sample := &unstructured.Unstructured{}
 	sample.SetAPIVersion(apiVersion)
 	sample.SetKind(kind)

@@ -51,8 +51,8 @@ func JSONError(status int, message string) Fault {
 	return func(w http.ResponseWriter, _ *http.Request, _ http.Handler) { writeError(w, status, message) }
 }
 
-// TooMany returns a fault that responds with 429 Too Many Requests and a Retry-After header.
-func TooMany(retryAfter time.Duration) Fault {
+// TooManyRequests returns a fault that responds with 429 Too Many Requests and a Retry-After header.
+func TooManyRequests(retryAfter time.Duration) Fault {
 	return func(w http.ResponseWriter, _ *http.Request, _ http.Handler) {
 		w.Header().Set("Retry-After", strconv.Itoa(int(retryAfter/time.Second)))
 		writeError(w, http.StatusTooManyRequests, "too many requests")
@@ -74,9 +74,9 @@ func Hang(_ http.ResponseWriter, r *http.Request, _ http.Handler) {
 	panic(http.ErrAbortHandler)
 }
 
-// LoseAnswer is a fault that simulates a lost response. The server processes the request, but the connection is closed
+// LoseResponse is a fault that simulates a lost response. The server processes the request, but the connection is closed
 // before the client receives a response.
-func LoseAnswer(_ http.ResponseWriter, r *http.Request, next http.Handler) {
+func LoseResponse(_ http.ResponseWriter, r *http.Request, next http.Handler) {
 	next.ServeHTTP(httptest.NewRecorder(), r)
 	panic(http.ErrAbortHandler)
 }

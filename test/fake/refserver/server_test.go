@@ -103,7 +103,7 @@ func TestLoseAnswer(t *testing.T) {
 	g, server, _ := start(t, refserver.Options{})
 	_, key, err := server.AddUser("root")
 	g.Expect(err).NotTo(HaveOccurred())
-	server.SetFault(refserver.Below("/api/teams", refserver.LoseAnswer))
+	server.SetFault(refserver.Below("/api/teams", refserver.LoseResponse))
 	_, err = clientWithKey(g, server, key).CreateTeam(t.Context(), "made")
 	g.Expect(err).To(MatchError(terdutapi.ErrNoAnswer))
 	g.Expect(server.Teams()).To(HaveLen(1))

@@ -23,9 +23,9 @@ const (
 	Huge = "huge"
 )
 
-// PlayFlaw sets a pod's status to simulate the failure that the image tag of its first container selects, such as
+// SimulateFlaw sets a pod's status to simulate the failure that the image tag of its first container selects, such as
 // [Crashes]. It leaves the pod unchanged if the tag does not end in one of the failure suffixes.
-func PlayFlaw(pod *corev1.Pod) {
+func SimulateFlaw(pod *corev1.Pod) {
 	image := pod.Spec.Containers[0].Image
 	failed := Exited(1)
 	if pod.Spec.RestartPolicy == corev1.RestartPolicyAlways {

@@ -102,9 +102,9 @@ func Claims(spec *corev1.PodSpec) (names []string) {
 	return names
 }
 
-// Holds reports whether a pod blocks the deletion of a PersistentVolumeClaim. A pod that uses the claim blocks it from
+// BlocksClaimDeletion reports whether a pod blocks the deletion of a PersistentVolumeClaim. A pod that uses the claim blocks it from
 // the time it is scheduled until the pod object is removed, even if its containers have terminated.
-func Holds(pod *corev1.Pod, claim metav1.Object) bool {
+func BlocksClaimDeletion(pod *corev1.Pod, claim metav1.Object) bool {
 	return pod.Spec.NodeName != "" && pod.Namespace == claim.GetNamespace() && slices.Contains(Claims(&pod.Spec), claim.GetName())
 }
 

@@ -51,7 +51,7 @@ var (
 func Start(ctx context.Context, name string) {
 	suite, Dir = name, filepath.Join(Root, "."+name)
 	if os.Getenv("NODE") == "" {
-		Say("starting a node")
+		Progressf("starting a node")
 		logs := filepath.Join(Dir, "node")
 		check(os.RemoveAll(Dir))
 		check(os.MkdirAll(logs, 0o755))
@@ -71,8 +71,8 @@ func Stop() error {
 	return Node.Stop()
 }
 
-// Say prints a progress message directly to standard output, bypassing Ginkgo's output buffering.
-func Say(format string, args ...any) {
+// Progressf prints a progress message directly to standard output, bypassing Ginkgo's output buffering.
+func Progressf(format string, args ...any) {
 	fmt.Printf("%s: %s\n", suite, fmt.Sprintf(format, args...))
 }
 
@@ -118,7 +118,7 @@ func Run(cmd *exec.Cmd) (string, error) {
 	begin := time.Now()
 	output, err := cmd.Output()
 	if took := time.Since(begin); took > 10*time.Second {
-		Say("      %.0f s: %.100s", took.Seconds(), line)
+		Progressf("      %.0f s: %.100s", took.Seconds(), line)
 	}
 	if err != nil {
 		err = fmt.Errorf("%s: %w: %s", line, err, stderr.String())
@@ -180,10 +180,10 @@ func Dump(ctx context.Context, dir string) {
 	for _, name := range node.Names() {
 		if _, err := Run(exec.CommandContext(ctx, "cp", "-r", node.PodLogs(name), dir)); err != nil {
 			// Copying can fail if a pod is removed in the meantime, so only report the error.
-			Say("%v", err)
+			Progressf("%v", err)
 		}
 	}
-	Say("logs are in %s", dir)
+	Progressf("logs are in %s", dir)
 }
 
 func check(err error) {

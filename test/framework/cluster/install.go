@@ -55,7 +55,7 @@ func InstallOnce(name string, install func()) {
 	if _, err := os.Stat(record); err == nil {
 		return
 	}
-	Say("installing %s", name)
+	Progressf("installing %s", name)
 	install()
 	gomega.Expect(os.WriteFile(record, nil, 0o600)).To(gomega.Succeed())
 }

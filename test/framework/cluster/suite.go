@@ -22,7 +22,7 @@ func RunSuite(t *testing.T, description string, timeout time.Duration) {
 	gomega.EnforceDefaultTimeoutsWhenUsingContexts()
 	ginkgo.RunSpecs(t, description)
 	if os.Getenv("KEEP") != "" && Node != nil {
-		Say("the cluster runs until Ctrl-C; NODE=%s joins its first node", os.Getenv("NODE_PID"))
+		Progressf("the cluster runs until Ctrl-C; NODE=%s joins its first node", os.Getenv("NODE_PID"))
 		<-ctrl.SetupSignalHandler().Done()
 	}
 	if err := Stop(); err != nil {

@@ -28,7 +28,7 @@ type Sequence struct {
 //   - Value is the new value in YAML.
 //   - Object identifies the Kubernetes object to inspect afterwards, as "apiVersion Kind name".
 //   - Shows is a JSONPath template to evaluate on that object, and Want is the expected result.
-type Change struct{ Path, Value, Object, Shows, Want string }
+type Change struct{ Path, Value, Object, JSONPath, Want string }
 
 // Patch returns the change as a JSON merge patch.
 func (c Change) Patch() ([]byte, error) {

@@ -29,11 +29,11 @@ func (n *Node) Drain(ctx context.Context, name string, timeout time.Duration, se
 	return n.kubectl(ctx, "drain", name, "--delete-emptydir-data", "--pod-selector="+selector, "--timeout="+timeout.String())
 }
 
-// Cut simulates a network partition by disconnecting a node that was created with [Node.Add]. The node's processes and
+// Disconnect simulates a network partition by disconnecting a node that was created with [Node.Add]. The node's processes and
 // pods keep running, and can still reach each other.
-func Cut(ctx context.Context, name string) error { return setLink(ctx, name, "down") }
+func Disconnect(ctx context.Context, name string) error { return setLink(ctx, name, "down") }
 
-// Reconnect restores the network connection of a node that [Cut] has disconnected.
+// Reconnect restores the network connection of a node that [Disconnect] has disconnected.
 func Reconnect(ctx context.Context, name string) error { return setLink(ctx, name, "up") }
 
 func setLink(ctx context.Context, name, state string) error {

@@ -39,7 +39,7 @@ func Names() []string {
 	return names
 }
 
-// PodLogs returns the directory that contains the logs of a node's pods. The directory remains readable while [Cut] has
+// PodLogs returns the directory that contains the logs of a node's pods. The directory remains readable while [Disconnect] has
 // disconnected the node.
 func PodLogs(name string) string { return root(name) + "/var/log/pods" }
 

@@ -189,9 +189,9 @@ func (n *Node) run(h host, name string, args ...string) error {
 	return errors.Join(err, log.Close())
 }
 
-// RunBeside starts a program as a background process on the first node, outside of any pod. The program has cluster
+// RunOnFirstNode starts a program as a background process on the first node, outside of any pod. The program has cluster
 // administrator permissions, and keeps running as long as the node does.
-func RunBeside(logs, name string) error { return (&Node{Logs: logs}).run(first, name) }
+func RunOnFirstNode(logs, name string) error { return (&Node{Logs: logs}).run(first, name) }
 
 // log returns the path of the log file of a program on a host.
 func (n *Node) log(h host, program string) string {

@@ -235,9 +235,9 @@ func (e *Env) StartModules(options controllers.Options, wrap ...func(http.RoundT
 	return nil
 }
 
-// StartNeighbours starts a manager for fake controllers, such as those in test/fake/neighbours. The add function
+// StartFakeControllers starts a manager for fake controllers, such as those in test/fake/neighbours. The add function
 // registers the controllers. They run with cluster administrator permissions until [Env.Stop] is called.
-func (e *Env) StartNeighbours(add func(ctrl.Manager) error) error {
+func (e *Env) StartFakeControllers(add func(ctrl.Manager) error) error {
 	options := ctrl.Options{Scheme: controllers.Scheme()}
 	options.Controller.MaxConcurrentReconciles = 4
 	_, err := e.run(e.config, options, func(_ context.Context, mgr ctrl.Manager) error { return add(mgr) })

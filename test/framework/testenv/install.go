@@ -51,7 +51,7 @@ func (e *Env) New(t *testing.T, options refserver.Options) *Install {
 func (e *Env) Alone(t *testing.T, options refserver.Options) *Install {
 	t.Helper()
 	x := &Install{WithT: gomega.NewWithT(t), t: t, env: e}
-	x.Platform, x.Tenant = x.Namespace("platform", nil), x.Namespace("tenant", map[string]string{Admitted: "true"})
+	x.Platform, x.Tenant = x.Namespace("platform", nil), x.Namespace("tenant", map[string]string{AdmittedLabel: "true"})
 	x.Server = NewServer(x.Platform)
 	peer, err := e.Network.Serve(x.Platform, x.Server.Name, options)
 	x.Expect(err).NotTo(gomega.HaveOccurred())
@@ -118,15 +118,17 @@ func (e *Env) abandon(namespace string) error {
 	return nil
 }
 
-// NewFull returns a TerdutTeam named Payments in the tenant namespace, together with an escalation rule, a dead man's
+// NewTeamResources returns a TerdutTeam named Payments in the tenant namespace, together with an escalation rule, a dead man's
 // switch and an alert source. It does not create them.
-func (x *Install) NewFull() *Full { return NewFull(x.Server, x.Tenant, "payments", "Payments") }
+func (x *Install) NewTeamResources() *TeamResources {
+	return NewTeamResources(x.Server, x.Tenant, "payments", "Payments")
+}
 
-// Full creates the team and the related resources that [Install.NewFull] returns, and waits until all of them are
+// CreateTeamResources creates the team and the related resources that [Install.NewTeamResources] returns, and waits until all of them are
 // Ready.
-func (x *Install) Full() *Full {
+func (x *Install) CreateTeamResources() *TeamResources {
 	x.t.Helper()
-	f := x.NewFull()
+	f := x.NewTeamResources()
 	x.Create(f.Objects()...)
 	x.Ready(f.Objects()...)
 	return f
@@ -135,7 +137,7 @@ func (x *Install) Full() *Full {
 // NewTeam returns a TerdutTeam for this Install's server, without creating it. The resource's name is the display name
 // in lower case.
 func (x *Install) NewTeam(namespace, displayName string) *v1alpha1.TerdutTeam {
-	return NewFull(x.Server, namespace, strings.ToLower(displayName), displayName).Team
+	return NewTeamResources(x.Server, namespace, strings.ToLower(displayName), displayName).Team
 }
 
 // Create creates the objects as the cluster administrator.
@@ -221,13 +223,13 @@ func (x *Install) Gone(objects ...client.Object) {
 func (x *Install) Ready(objects ...client.Object) {
 	x.t.Helper()
 	for _, o := range objects {
-		x.Is(o, "Ready", "True Ready")
+		x.AwaitCondition(o, "Ready", "True Ready")
 	}
 }
 
-// Is waits until a condition of an object matches the want argument. The condition is formatted as "Status Reason:
+// AwaitCondition waits until a condition of an object matches the want argument. The condition is formatted as "Status Reason:
 // message", and the want argument must be a prefix of that text.
-func (x *Install) Is(o client.Object, conditionType, want string) {
+func (x *Install) AwaitCondition(o client.Object, conditionType, want string) {
 	x.t.Helper()
 	x.Eventually(func() string { return x.Condition(o, conditionType) }).
 		Should(gomega.HavePrefix(want), func() string { return describe(o) })

@@ -27,8 +27,8 @@ type Peer struct {
 	down atomic.Bool
 }
 
-// Down starts or ends a simulated outage. While the server is down, requests to it fail with "connection refused".
-func (p *Peer) Down(down bool) { p.down.Store(down) }
+// SetDown starts or ends a simulated outage. While the server is down, requests to it fail with "connection refused".
+func (p *Peer) SetDown(down bool) { p.down.Store(down) }
 
 // Serve starts a new reference server, and routes the requests for a TerdutServer's Service to it. Until Serve is
 // called, requests for that Service fail with a DNS error.

@@ -13,21 +13,21 @@ import (
 const (
 	// ServerName is the name of every TerdutServer that [NewServer] returns.
 	ServerName = "terdut"
-	// Admitted is the namespace label that allows the teams in a namespace to use a TerdutServer from [NewServer]. Its
+	// AdmittedLabel is the namespace label that allows the teams in a namespace to use a TerdutServer from [NewServer]. Its
 	// value must be "true".
-	Admitted = "example.com/oncall"
+	AdmittedLabel = "example.com/oncall"
 	// DatabaseSecret is the name of the Secret that contains a TerdutServer's database password.
 	DatabaseSecret = "db"
 )
 
-// NewServer returns a TerdutServer that accepts teams from all namespaces with the [Admitted] label.
+// NewServer returns a TerdutServer that accepts teams from all namespaces with the [AdmittedLabel] label.
 func NewServer(namespace string) *v1alpha1.TerdutServer {
 	s := &v1alpha1.TerdutServer{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: ServerName}}
 	s.Spec.Database.DSN = "postgres://terdut@db:5432/terdut"
 	s.Spec.Database.PasswordSecretRef = &v1alpha1.SecretKeyRef{Name: DatabaseSecret}
 	s.Spec.Notify = &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com", FallbackTopic: "oncall"}
 	s.Spec.AllowedTeams.Namespaces = v1alpha1.AllowedNamespaces{
-		From: v1alpha1.FromSelector, Selector: &metav1.LabelSelector{MatchLabels: map[string]string{Admitted: "true"}},
+		From: v1alpha1.FromSelector, Selector: &metav1.LabelSelector{MatchLabels: map[string]string{AdmittedLabel: "true"}},
 	}
 	return s
 }
@@ -37,20 +37,20 @@ func NewSecret(namespace, name, key, value string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{key: []byte(value)}}
 }
 
-// Full is a complete on-call setup: a TerdutTeam with an escalation rule, a dead man's switch and an alert source. All
+// TeamResources is a complete on-call setup: a TerdutTeam with an escalation rule, a dead man's switch and an alert source. All
 // four resources have the same name.
-type Full struct {
+type TeamResources struct {
 	Team   *v1alpha1.TerdutTeam
 	Rule   *v1alpha1.TerdutEscalationRule
 	Switch *v1alpha1.TerdutDeadmanSwitch
 	Source *v1alpha1.TerdutAlertSource
 }
 
-// NewFull returns a TerdutTeam for the given server, together with an escalation rule, a dead man's switch and an alert
+// NewTeamResources returns a TerdutTeam for the given server, together with an escalation rule, a dead man's switch and an alert
 // source. It does not create them.
-func NewFull(server *v1alpha1.TerdutServer, namespace, name, displayName string) *Full {
+func NewTeamResources(server *v1alpha1.TerdutServer, namespace, name, displayName string) *TeamResources {
 	about, of := metav1.ObjectMeta{Namespace: namespace, Name: name}, v1alpha1.LocalRef{Name: name}
-	f := &Full{
+	f := &TeamResources{
 		Team: &v1alpha1.TerdutTeam{ObjectMeta: about}, Rule: &v1alpha1.TerdutEscalationRule{ObjectMeta: about},
 		Switch: &v1alpha1.TerdutDeadmanSwitch{ObjectMeta: about}, Source: &v1alpha1.TerdutAlertSource{ObjectMeta: about},
 	}
@@ -73,10 +73,14 @@ func Level(timeout v1alpha1.Duration, users ...string) v1alpha1.EscalationLevel 
 }
 
 // Children returns the team's escalation rule, dead man's switch and alert source.
-func (f *Full) Children() []client.Object { return []client.Object{f.Rule, f.Switch, f.Source} }
+func (f *TeamResources) Children() []client.Object {
+	return []client.Object{f.Rule, f.Switch, f.Source}
+}
 
 // Objects returns the TerdutTeam, followed by its escalation rule, dead man's switch and alert source.
-func (f *Full) Objects() []client.Object { return append([]client.Object{f.Team}, f.Children()...) }
+func (f *TeamResources) Objects() []client.Object {
+	return append([]client.Object{f.Team}, f.Children()...)
+}
 
 // NewBackupStore returns an ObjectStore resource of the Barman Cloud plugin, with the name "backups".
 func NewBackupStore(namespace string) client.Object {

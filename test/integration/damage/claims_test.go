@@ -65,7 +65,7 @@ func TestClaimDeletedAfterCronRun(t *testing.T) {
 	claim := w.claim(app)
 	deleted := claim.GetUID()
 	w.Delete(claim)
-	w.Is(app, "VolumeReady", "False NotReady: PersistentVolumeClaim shop-data is being deleted")
+	w.AwaitCondition(app, "VolumeReady", "False NotReady: PersistentVolumeClaim shop-data is being deleted")
 	w.Expect(w.Read(pod)).To(Succeed())
 
 	w.Change(app, func() { app.Spec.Suspended = true })

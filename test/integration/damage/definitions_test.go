@@ -46,7 +46,7 @@ func TestDeletedDefinitionsKeepData(t *testing.T) {
 			w := newWorld(t, "terdut", "steward")
 			install(w)
 			w.start().serve()
-			full, app := w.Full(), w.application("shop", "database: {}")
+			full, app := w.CreateTeamResources(), w.application("shop", "database: {}")
 			data := []client.Object{w.claim(app), w.existing("postgresql.cnpg.io/v1", "Cluster", w.Tenant, "shop-db")}
 			key, teams := w.Key(), w.Peer.Teams()
 
@@ -77,7 +77,7 @@ func TestDeletedDefinitionsKeepData(t *testing.T) {
 func TestStartOverDeletedDefinition(t *testing.T) {
 	w := newWorld(t, "terdut").start()
 	w.serve()
-	team := w.Full().Team
+	team := w.CreateTeamResources().Team
 	w.stop()
 	t.Cleanup(w.installDefinitions)
 	definition := w.definition(team)
@@ -91,7 +91,7 @@ func TestOtherKindsAreGone(t *testing.T) {
 	w := newWorld(t, "terdut").start()
 	w.serve()
 	before := w.watchErrors("v1alpha1.TerdutTeam")
-	w.deleteDefinitions(w.NewFull().Objects()...)
+	w.deleteDefinitions(w.NewTeamResources().Objects()...)
 	w.Eventually(w.watchErrors).WithArguments("v1alpha1.TerdutTeam").Should(BeNumerically(">", before))
 	w.Delete(w.Server)
 	w.Gone(w.Server)

@@ -83,7 +83,7 @@ caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}`
 func TestAlmostAnInteger(t *testing.T) {
 	w := newWorld(t, "terdut", "steward", "tend").start()
 	w.serve()
-	full := w.Full()
+	full := w.CreateTeamResources()
 	rule := w.set(full.Rule, "spec.repeatCount", almostThree)
 	w.Eventually(func() any { return w.Peer.Escalation(full.Team.Status.TeamID).RepeatCount }).Should(BeEquivalentTo(3))
 	w.Expect(w.get(rule, "spec.repeatCount")).To(Equal(almostThree))
@@ -124,7 +124,7 @@ func TestUnreadableApplication(t *testing.T) {
 func TestUnreadableServerAndRule(t *testing.T) {
 	w := newWorld(t, "terdut").start()
 	w.serve()
-	full := w.Full()
+	full := w.CreateTeamResources()
 	w.stallsOn(w.damage(w.Server, "spec.replicas"), "spec.replicas")
 	w.stallsOn(w.damage(full.Rule, "spec.repeatCount"), "spec.repeatCount")
 	team := w.NewTeam(w.Tenant, "Other")
@@ -142,7 +142,7 @@ func TestUnreadableClassAndApp(t *testing.T) {
 	w := newWorld(t, "tend").start()
 	app, class, quota := w.sandbox()
 	w.damage(class, "spec.caps.pods")
-	w.Is(app, "Ready", "False Invalid: the platform team has to change AppClass "+class.Name+", because the value of spec.caps.pods")
+	w.AwaitCondition(app, "Ready", "False Invalid: the platform team has to change AppClass "+class.Name+", because the value of spec.caps.pods")
 	w.Event(class, "Warning Invalid", "spec.caps.pods")
 	w.Expect(w.get(quota, "spec.hard.pods")).To(Equal("20"))
 	w.set(class, "spec.caps.pods", int64(10))

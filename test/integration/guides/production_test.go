@@ -98,7 +98,7 @@ func startProductionCluster(t *testing.T) *cluster {
 	g.Eventually(administrator.run, stepTimeout, "1s").WithArguments(t.Context(), "kubectl wait crds --all --for=condition=Established").
 		Should(ContainSubstring("condition met"))
 	g.Expect(neighbours.CloudNativePG(c.manager)).To(Succeed())
-	g.Expect(neighbours.Operate(c.manager, "gateway.networking.k8s.io/v1", "HTTPRoute", acceptRoute)).To(Succeed())
+	g.Expect(neighbours.RegisterController(c.manager, "gateway.networking.k8s.io/v1", "HTTPRoute", acceptRoute)).To(Succeed())
 	return c
 }
 

@@ -20,19 +20,19 @@ func TestWatchedNamespaces(t *testing.T) {
 		s.Credentials = &v1alpha1.ServerCredentials{Mode: v1alpha1.CredentialsMirrored}
 	})
 	bind(t, x)
-	elsewhere := x.NewTeam(x.Namespace("stranger", map[string]string{testenv.Admitted: "true"}), "Elsewhere")
+	elsewhere := x.NewTeam(x.Namespace("stranger", map[string]string{testenv.AdmittedLabel: "true"}), "Elsewhere")
 	x.Create(elsewhere)
 	start(t, x)
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	x.Event(x.Server, "Warning NamespaceNotWatched")
 	x.Eventually(func() string { return x.Secret(x.Tenant, v1alpha1.MirrorSecretName("terdut", x.Platform))["key"] }).Should(Equal(x.Key()))
 
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: x.Tenant}}
-	x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
+	x.Change(namespace, func() { delete(namespace.Labels, testenv.AdmittedLabel) })
 	x.Wake(f.Team) // in place of the resync: this operator cannot watch Namespaces, and does not poll a settled team
-	x.Is(f.Team, "Ready", "False RefNotPermitted")
-	x.Change(namespace, func() { namespace.Labels[testenv.Admitted] = "true" })
+	x.AwaitCondition(f.Team, "Ready", "False RefNotPermitted")
+	x.Change(namespace, func() { namespace.Labels[testenv.AdmittedLabel] = "true" })
 	x.Ready(f.Objects()...)
 
 	x.Expect(x.Read(elsewhere)).To(Succeed())
@@ -48,7 +48,7 @@ func TestTwoOperators(t *testing.T) {
 	bind(t, x)
 	startWithResync(t, x, time.Second)
 	stop := startWithResync(t, x, time.Second)
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	once(x, f)
 	x.Expect(x.WritesInResyncs()).To(BeEmpty())
@@ -65,15 +65,15 @@ func TestKindsThatAreNotInstalled(t *testing.T) {
 	start(t, x)
 	x.Server.Spec.Database = v1alpha1.ServerDatabase{PostgresClusterRef: &v1alpha1.DatabaseClusterRef{Name: "pg"}}
 	x.Create(x.Server)
-	x.Is(x.Server, "DatabaseReady", "False CRDNotInstalled")
+	x.AwaitCondition(x.Server, "DatabaseReady", "False CRDNotInstalled")
 	x.Expect(env.InstallCRDs("acid.zalan.do_postgresqls.yaml")).To(Succeed())
 	x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "1") // else it looks again after 30 seconds
-	x.Is(x.Server, "DatabaseReady", "False ClusterNotReady")
+	x.AwaitCondition(x.Server, "DatabaseReady", "False ClusterNotReady")
 }
 
 // once expects each object once on the server, a webhook key that works, and one key of the
 // operator besides the one of the bootstrap.
-func once(x *testenv.Install, f *testenv.Full) {
+func once(x *testenv.Install, f *testenv.TeamResources) {
 	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
 	id := x.Peer.Teams()[0].ID
 	x.Expect(x.Peer.Escalation(id).Levels).To(HaveLen(1))

@@ -25,14 +25,14 @@ import (
 // A restore from a backup gives objects without status, and also new UIDs and no owner
 // references. No object on the server and no key changes.
 func TestRestore(t *testing.T) {
-	for name, restore := range map[string]func(*testing.T, *testenv.Install, *testenv.Full){"without status": loseStatus, "into a new cluster": recreate} {
+	for name, restore := range map[string]func(*testing.T, *testenv.Install, *testenv.TeamResources){"without status": loseStatus, "into a new cluster": recreate} {
 		t.Run(name, func(t *testing.T) {
 			x := env.New(t, refserver.Options{})
 			x.Server.Spec.AllowedTeams.Adopt = []v1alpha1.AdoptionGrant{{Namespace: x.Tenant}}
 			x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"), x.Server)
 			bind(t, x)
 			stop := start(t, x)
-			f := x.Full()
+			f := x.CreateTeamResources()
 			x.Ready(x.Server)
 			state := func() []any {
 				id := x.Peer.Teams()[0].ID
@@ -53,7 +53,7 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-func loseStatus(_ *testing.T, x *testenv.Install, f *testenv.Full) {
+func loseStatus(_ *testing.T, x *testenv.Install, f *testenv.TeamResources) {
 	x.ChangeStatus(x.Server, func() { x.Server.Status = v1alpha1.TerdutServerStatus{} })
 	x.ChangeStatus(f.Team, func() { f.Team.Status = v1alpha1.TerdutTeamStatus{} })
 	x.ChangeStatus(f.Rule, func() { f.Rule.Status = v1alpha1.TerdutEscalationRuleStatus{} })
@@ -62,7 +62,7 @@ func loseStatus(_ *testing.T, x *testenv.Install, f *testenv.Full) {
 }
 
 // recreate deletes all objects, and creates them again as a backup has them.
-func recreate(t *testing.T, x *testenv.Install, f *testenv.Full) {
+func recreate(t *testing.T, x *testenv.Install, f *testenv.TeamResources) {
 	about := func(namespace, name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Namespace: namespace, Name: name}
 	}
@@ -127,7 +127,7 @@ func TestKilledAtEachWrite(t *testing.T) {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
 			x := env.Install(t, refserver.Options{})
 			bind(t, x)
-			f := x.NewFull()
+			f := x.NewTeamResources()
 			x.Create(f.Objects()...)
 			k := &killed{}
 			k.left.Store(int64(n))
@@ -142,7 +142,7 @@ func TestKilledAtEachWrite(t *testing.T) {
 	}
 }
 
-func allReady(x *testenv.Install, f *testenv.Full) bool {
+func allReady(x *testenv.Install, f *testenv.TeamResources) bool {
 	for _, o := range append(f.Objects(), x.Server) {
 		if !strings.HasPrefix(x.Condition(o, "Ready"), "True") {
 			return false

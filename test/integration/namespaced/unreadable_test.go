@@ -32,15 +32,15 @@ func TestUnreadableNamespaceIsNotEmpty(t *testing.T) {
 	x.Create(rival, fresh, guest)
 	namesTheCause := And(ContainSubstring("may not read namespace "+x.Tenant), ContainSubstring("correct watchNamespaces"))
 	x.Ready(fresh)
-	x.Is(rival, "Synced", "False NameConflict")
+	x.AwaitCondition(rival, "Synced", "False NameConflict")
 	x.Expect(x.Condition(rival, "Synced")).To(namesTheCause)
-	x.Is(guest, "Ready", "False WaitingForServer")
+	x.AwaitCondition(guest, "Ready", "False WaitingForServer")
 	x.Expect(x.Condition(guest, "Ready")).To(namesTheCause)
 
 	x.Delete(rival, fresh, guest)
 	x.Gone(rival, fresh, guest)
 	x.Delete(x.Server)
-	x.Is(x.Server, "Ready", "False TeamsAttached")
+	x.AwaitCondition(x.Server, "Ready", "False TeamsAttached")
 	x.Expect(x.Condition(x.Server, "Ready")).To(namesTheCause)
 	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
 }

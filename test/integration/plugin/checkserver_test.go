@@ -22,7 +22,7 @@ import (
 func TestCheckServerByName(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
 	x.Ready(x.Server)
-	x.Full()
+	x.CreateTeamResources()
 	teams := x.Peer.Teams()
 	x.Expect(terdut(t, nil, 1, "check-server terdut -n %s", x.Platform)).To(And(
 		ContainSubstring("http://terdut.%s.svc:8080", x.Platform), ContainSubstring("nothing was sent")))

@@ -114,7 +114,7 @@ func TestPlanShowsWarningsOfRules(t *testing.T) {
 func TestTerminal(t *testing.T) {
 	x := env.New(t, refserver.Options{})
 	x.Create(x.Server)
-	x.Is(x.Server, "Ready", "False SecretNotFound")
+	x.AwaitCondition(x.Server, "Ready", "False SecretNotFound")
 	problem := "TerdutServer " + x.Platform + "/terdut is not ready: SecretNotFound"
 	on := func(command string, variables ...string) string {
 		stdout, _, _ := shell(t, "script -qec 'kubectl-terdut "+command+"' /dev/null", variables...)
@@ -138,7 +138,7 @@ func TestTerminal(t *testing.T) {
 // TestStatusAndAnnotations looks at a server with its team, and at what the commands that change something do.
 func TestStatusAndAnnotations(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Expect(terdut(t, nil, 0, "status -n %s terdutserver/terdut", x.Platform)).To(And(
 		MatchRegexp(`^TerdutServer \S+/terdut is ready\n`), MatchRegexp(`(?m)^Database +True +\w`), MatchRegexp(`(?m)^TerdutTeam \S+/payments +True +Ready$`),
 		MatchRegexp(`(?m)^  TerdutAlertSource \S+/payments +True +Ready$`)))
@@ -180,7 +180,7 @@ func TestStatusAndAnnotations(t *testing.T) {
 	x.Expect(code).To(BeZero(), "the shell does not hang")
 
 	terdut(t, nil, 0, "pause tteam/payments -n %s", x.Tenant)
-	x.Is(f.Team, "Paused", "True")
+	x.AwaitCondition(f.Team, "Paused", "True")
 	x.Expect(terdut(t, nil, 2, "status -n %s", x.Tenant)).To(MatchRegexp(`(?m)^TerdutTeam .* \(paused\)$`))
 	x.Expect(terdut(t, nil, 0, "reconcile terdutteam.terdut.ryuvia.com payments -n %s", x.Tenant)).To(ContainSubstring("it is paused: nothing happens"))
 	terdut(t, nil, 0, "resume tteam/payments -n %s", x.Tenant)

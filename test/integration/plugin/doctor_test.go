@@ -131,7 +131,7 @@ type finding struct{ Resource, Problem, Command string }
 // TestDoctor wants no finding for a healthy installation, and then one for each mistake, with a command that works.
 func TestDoctor(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	x.Full()
+	x.CreateTeamResources()
 	outside := x.Namespace("outside", nil)
 	written := func(text string) string { return strings.ReplaceAll(text, "OUTSIDE", outside) }
 	x.Create(testenv.NewBackupStore(x.Tenant))

@@ -132,7 +132,7 @@ func newDesk(t *testing.T) *desk {
 func (d *desk) deploy() string {
 	const spec = `workload: {image: "example.com/shop:%d"}, migration: {args: [migrate]}, database: {}, onCall: {teamRef: {name: payments}}`
 	d.Create(testenv.NewSecret(d.Platform, testenv.DatabaseSecret, "password", "opens nothing"), d.Server, testenv.NewBackupStore(d.Tenant))
-	d.Full()
+	d.CreateTeamResources()
 	d.app = parse(d.Install, application(d.Tenant, "shop", fmt.Sprintf(spec, 1)))
 	d.Create(d.app)
 	settle(d.Install, d.app, "Ready")

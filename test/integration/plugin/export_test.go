@@ -202,7 +202,7 @@ func TestExportIsUndone(t *testing.T) {
 			kubectl(t, "-n %s create secret generic orders-prod-existing-key --from-literal=url=%s --from-literal=key=%s",
 				x.Platform, senders[0].URL, senders[0].Key)
 			kubectl(t, "apply --server-side -f %s", file)
-			adopted := testenv.NewFull(x.Server, x.Platform, "orders", "Orders")
+			adopted := testenv.NewTeamResources(x.Server, x.Platform, "orders", "Orders")
 			adopted.Switch.Name = "orders-watchdog"
 			adopted.Source.Name = "orders-prod"
 			x.Ready(adopted.Objects()...)

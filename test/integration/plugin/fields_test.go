@@ -49,7 +49,7 @@ func TestPlanOfEachField(t *testing.T) {
 			for _, c := range sequence.Changes {
 				object := strings.Fields(c.Object)
 				shows := func() string {
-					return strings.ReplaceAll(x.Field(objects.New(object[0], object[1], x.Tenant, object[2]), c.Shows), x.Tenant, "")
+					return strings.ReplaceAll(x.Field(objects.New(object[0], object[1], x.Tenant, object[2]), c.JSONPath), x.Tenant, "")
 				}
 				x.Expect(shows()).NotTo(Equal(c.Want), "before the change of "+c.Path)
 				patch, err := c.Patch()

@@ -47,7 +47,7 @@ func setUp(e *testenv.Env) error {
 		err,
 		os.Symlink(kubectl, filepath.Join(bin, "kubectl")),
 		e.InstallCRDs("*.cnpg.io_*", "monitoring.coreos.com_*", "rabbitmq.com_*", "databases.spotahome.com_*", "metrics.k8s.io_*"),
-		e.StartNeighbours(addNeighbours),
+		e.StartFakeControllers(addNeighbours),
 	)
 	if err != nil {
 		return err

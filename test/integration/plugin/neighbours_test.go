@@ -25,11 +25,11 @@ var withLogs sync.Map
 func addNeighbours(mgr ctrl.Manager) error {
 	return errors.Join(
 		neighbours.Pods(mgr, startPod), neighbours.Storage(mgr), neighbours.CloudNativePG(mgr, startDatabase), neighbours.RabbitMQ(mgr),
-		neighbours.Operate(mgr, cnpg.APIVersion, "Backup", completeRequested))
+		neighbours.RegisterController(mgr, cnpg.APIVersion, "Backup", completeRequested))
 }
 
 func startPod(pod *corev1.Pod) bool {
-	workload.PlayFlaw(pod)
+	workload.SimulateFlaw(pod)
 	if _, found := withLogs.Load(pod.Namespace); found {
 		pod.Spec.NodeName = ""
 	}

@@ -27,7 +27,7 @@ var tenantRights = []string{
 // TestTenantSeesItsPager follows an Application whose server goes down, and which then pages a team without a rule.
 func TestTenantSeesItsPager(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	for _, manifest := range tenantRights {
 		x.Create(parse(x, manifest))
 	}
@@ -39,9 +39,9 @@ func TestTenantSeesItsPager(t *testing.T) {
 	x.Expect(onCall()).To(HavePrefix("True Ready"))
 	server := "TerdutServer " + x.Platform + "/terdut"
 
-	x.Peer.Down(true)
+	x.Peer.SetDown(true)
 	x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "1")
-	x.Is(x.Server, v1alpha1.ConditionAvailable, "Unknown ServerUnreachable")
+	x.AwaitCondition(x.Server, v1alpha1.ConditionAvailable, "Unknown ServerUnreachable")
 	x.ChangeStatus(x.Server, func() { // teams do not report a short outage
 		down := meta.FindStatusCondition(x.Server.Status.Conditions, v1alpha1.ConditionAvailable)
 		down.LastTransitionTime.Time = time.Now().Add(-time.Minute)
@@ -55,7 +55,7 @@ func TestTenantSeesItsPager(t *testing.T) {
 	x.Expect(doctor).To(ContainSubstring("TerdutTeam " + x.Tenant + "/payments\n  ServerDown: "))
 	x.Expect(doctor).To(MatchRegexp("not checked, because you may not read them: .*Alertmanager.*" + server))
 	x.Event(app, "Warning", "ServerDown")
-	x.Peer.Down(false)
+	x.Peer.SetDown(false)
 	x.Eventually(onCall).Should(HavePrefix("True Ready"))
 
 	orders := parse(x, team("TENANT", "orders", "{namespace: PLATFORM, name: terdut}"))
@@ -75,7 +75,7 @@ func TestTenantSeesItsPager(t *testing.T) {
 
 func TestTenantSeesThatTheOperatorIsLockedOut(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	x.Full()
+	x.CreateTeamResources()
 	x.Create(parse(x, application("TENANT", "shop", "workload: {image: 'example.com/shop:1'}, onCall: {teamRef: {name: payments}}")))
 	app := &steward.Application{}
 	app.Namespace, app.Name = x.Tenant, "shop"
@@ -88,11 +88,11 @@ func TestTenantSeesThatTheOperatorIsLockedOut(t *testing.T) {
 
 	rejectBelow("/api/teams")
 	x.Eventually(onCall).Should(HavePrefix("False OperatorKeyRejected"))
-	x.Is(x.Server, v1alpha1.ConditionAvailable, "True Available")
+	x.AwaitCondition(x.Server, v1alpha1.ConditionAvailable, "True Available")
 	x.Expect(strings.Count(terdut(t, nil, 0, "status -n %s", x.Tenant), "Ready (may not page)")).To(Equal(2))
 
 	rejectBelow("/api")
-	x.Is(x.Server, v1alpha1.ConditionAvailable, "False AlertsRefused")
+	x.AwaitCondition(x.Server, v1alpha1.ConditionAvailable, "False AlertsRefused")
 	x.Ready(app)
 
 	rejectBelow("/nothing")
@@ -103,7 +103,7 @@ func TestTenantSeesThatTheOperatorIsLockedOut(t *testing.T) {
 // TestPagerOfTheSite removes the team from onCall with a typed update, and then asks for a test alert.
 func TestPagerOfTheSite(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	x.Full()
+	x.CreateTeamResources()
 	x.Create(parse(x, application("TENANT", "shop", "workload: {image: 'example.com/shop:1'}, onCall: {teamRef: {name: payments}}")))
 	app := &steward.Application{}
 	app.Namespace, app.Name = x.Tenant, "shop"
@@ -114,7 +114,7 @@ func TestPagerOfTheSite(t *testing.T) {
 		app.Spec.OnCall = &steward.OnCall{}
 		return env.Admin.Update(t.Context(), app)
 	}).Should(Succeed())
-	x.Is(app, steward.ConditionOnCallReady, "True Ready: urgent alerts are critical")
+	x.AwaitCondition(app, steward.ConditionOnCallReady, "True Ready: urgent alerts are critical")
 	x.Ready(app)
 	kubectl(t, "wait -n %s --for=delete tsrc/shop", x.Tenant)
 	kubectl(t, "wait -n %s --for=delete alertmanagerconfig/shop", x.Tenant)

@@ -84,7 +84,7 @@ func TestPlan(t *testing.T) {
 
 // createResources returns the settled resource of each change. The user developer may read and update these alone.
 func createResources(x *testenv.Install) (resources []*unstructured.Unstructured) {
-	x.Full()
+	x.CreateTeamResources()
 	x.Create(testenv.NewBackupStore(x.Tenant),
 		parse(x, `{apiVersion: tendtech.io/v1alpha1, kind: AppClass, metadata: {name: plan}, spec: {
 			policies: [{kind: NetworkPolicy, name: deny, spec: {podSelector: {}}}], caps: {cpu: "4", memory: 8Gi, storage: 20Gi, pods: 20}}}`),

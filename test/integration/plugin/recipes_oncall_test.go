@@ -128,7 +128,7 @@ func TestRecipeForAnUnreadableBootstrap(t *testing.T) {
 	w := onCallWorkplace{newWorkplace(t)}
 	w.Peer.SetFault(refserver.On(wire.Bootstrap, differences.InEnvelope("result")))
 	w.createServer()
-	w.Is(w.Server, "Stalled", "True UnexpectedAnswer")
+	w.AwaitCondition(w.Server, "Stalled", "True UnexpectedAnswer")
 
 	show, patch, _ := strings.Cut(w.code("keys.md", "Recover from an unreadable bootstrap", "bootstrap-answer"), "\n")
 	var response struct{ Result terdutapi.BootstrapResult }
@@ -143,7 +143,7 @@ func TestRecipeForADeletedServer(t *testing.T) {
 	teams := w.Peer.Teams()
 	key := w.webhookKey()
 	w.Delete(w.Server)
-	w.Is(w.Server, "Degraded", "True TeamsAttached")
+	w.AwaitCondition(w.Server, "Degraded", "True TeamsAttached")
 
 	w.as(platformTeam, w.code("deletion-and-restore.md", "Undo the deletion of a server", "force-orphan"))
 	w.as(platformTeam, "kubectl terdut status -f terdutserver.yaml --wait")
@@ -155,7 +155,7 @@ func TestRecipeForADeletedServer(t *testing.T) {
 
 func TestRecipeForAServerThatIsGone(t *testing.T) {
 	w := newOnCallWorkplace(t)
-	w.Peer.Down(true)
+	w.Peer.SetDown(true)
 	w.as(teamMember, "kubectl delete --wait=false -f team.yaml -f source.yaml")
 
 	w.as(teamMember, w.code("deletion-and-restore.md", "Skip the cleanup", "force-orphan"))

@@ -34,15 +34,15 @@ func TestMain(m *testing.M) {
 }
 
 // settled returns a server with a team and everything on it.
-func settled(t *testing.T) (*testenv.Install, *testenv.Full) {
+func settled(t *testing.T) (*testenv.Install, *testenv.TeamResources) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Eventually(func() (int32, error) { err := x.Read(x.Server); return x.Server.Status.AttachedTeams, err }).Should(BeEquivalentTo(1))
 	return x, f
 }
 
 // whole waits until the server has a team with everything on it.
-func whole(x *testenv.Install, f *testenv.Full) {
+func whole(x *testenv.Install, f *testenv.TeamResources) {
 	x.Eventually(func(g Gomega) {
 		g.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
 		team := x.Peer.Teams()[0].ID
@@ -70,7 +70,7 @@ func TestEverythingIsReadAgain(t *testing.T) {
 		"annotation": func(x *testenv.Install) { x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "1") },
 		"new pod": func(x *testenv.Install) {
 			x.Change(x.Server, func() { x.Server.Spec.Replicas = new(int32(0)) })
-			x.Is(x.Server, "Available", "False ScaledToZero")
+			x.AwaitCondition(x.Server, "Available", "False ScaledToZero")
 			x.Change(x.Server, func() { x.Server.Spec.Replicas = nil })
 		},
 		"emptied": func(x *testenv.Install) {

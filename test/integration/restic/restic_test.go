@@ -189,7 +189,7 @@ func TestStorageRefusesChown(t *testing.T) {
 
 	restored := s.newVolume("")
 	s.Expect(restored.restore("")).To(Equal(0))
-	s.Expect(restored.report()).To(ConsistOf(restic.OwnersRefused))
+	s.Expect(restored.report()).To(ConsistOf(restic.ChownDenied))
 	s.Expect(restored.root + "/data/.restore/done").To(BeAnExistingFile())
 	original.change("chown -Rh 0:0 media; chmod 2750 media/program")
 	s.Expect(restored.content()).To(Equal(original.content()))

@@ -56,7 +56,7 @@ func TestAdopt(t *testing.T) {
 	oldPods := w.serving()
 
 	w.shell(strings.ReplaceAll(deploy, "example.com/shop:1", unknownImage))
-	w.Is(w.app, "WorkloadReady", "False ImagePullFailed")
+	w.AwaitCondition(w.app, "WorkloadReady", "False ImagePullFailed")
 	w.Expect(w.serving()).To(ConsistOf(oldPods))
 
 	w.shell(deploy)

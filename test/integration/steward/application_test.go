@@ -107,8 +107,8 @@ func TestPodsWaitForCredentialsAndFollowThem(t *testing.T) {
 	w := newWorld(t, web+"\ndatabase: {}\ncache: {}\nqueue: {}")
 	broken.Store(w.Tenant, true)
 	w.Create(w.app)
-	w.Is(w.app, "CacheReady", "True Ready")
-	w.Is(w.app, "WorkloadReady", "False SecretNotFound: the pods start when the credentials of the database")
+	w.AwaitCondition(w.app, "CacheReady", "True Ready")
+	w.AwaitCondition(w.app, "WorkloadReady", "False SecretNotFound: the pods start when the credentials of the database")
 	w.Expect(w.get("apps/v1", "Deployment", "shop", "{.kind}")).To(BeEmpty())
 	broken.Delete(w.Tenant)
 	w.Annotate(w.data()[0], cnpg.AnnotationLoop, "enabled") // any change wakes the stand-in
@@ -130,11 +130,11 @@ func TestPodsWaitForCredentialsAndFollowThem(t *testing.T) {
 func TestCredentialsOfYourOwn(t *testing.T) {
 	w := newWorld(t, "workload: {image: example.com/shop:1, env: [{name: PGHOST, value: mine}]}\ndatabase: {secretRef: {name: own}}")
 	w.Create(w.app)
-	w.Is(w.app, "Ready", `False SecretNotFound: spec.database.secretRef: Secret "own" does not exist`)
+	w.AwaitCondition(w.app, "Ready", `False SecretNotFound: spec.database.secretRef: Secret "own" does not exist`)
 	own := testenv.NewSecret(w.Tenant, "own", "host", "db.example.com")
 	own.Data["uri"] = []byte{} // as a secret store leaves it for a value that is not set
 	w.Create(own)
-	w.Is(w.app, "Ready", `False SecretKeyMissing: spec.database.secretRef: Secret "own" has no key "uri"`)
+	w.AwaitCondition(w.app, "Ready", `False SecretKeyMissing: spec.database.secretRef: Secret "own" has no key "uri"`)
 	w.Change(own, func() { own.StringData = map[string]string{"uri": "postgres://db.example.com/shop"} })
 	w.Ready(w.app)
 	w.Expect(w.get("apps/v1", "Deployment", "shop", "{.spec.template.spec.containers[0].env[*].name}")).To(Equal("DATABASE_URL PGHOST"))
@@ -199,9 +199,9 @@ func TestScaledToZeroByOthers(t *testing.T) {
 		Spec:       autoscalingv1.HorizontalPodAutoscalerSpec{MaxReplicas: 5, ScaleTargetRef: autoscalingv1.CrossVersionObjectReference{APIVersion: "apps/v1", Kind: "Deployment", Name: "shop"}},
 	})
 	w.Change(w.app, func() { w.app.Spec.Scaling = &v1alpha1.Scaling{MinReplicas: 2, MaxReplicas: 3} })
-	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: spec.scaling has no effect")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: spec.scaling has no effect")
 	w.Expect(env.Admin.SubResource("scale").Update(t.Context(), w.deployment(), client.WithSubResourceBody(&autoscalingv1.Scale{}), client.FieldOwner("keda"))).To(Succeed())
-	w.Is(w.app, "Ready", "True Idle")
+	w.AwaitCondition(w.app, "Ready", "True Idle")
 	w.Expect(*w.deployment().Spec.Replicas).To(BeZero())
 	w.Expect(w.Events(w.app)).NotTo(ContainElement(ContainSubstring("Drift")))
 }

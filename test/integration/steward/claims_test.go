@@ -34,18 +34,18 @@ func TestInfeasibleSizeIsCorrected(t *testing.T) {
 
 	w.Change(w.app, func() { w.app.Spec.Volume.Storage = "10Ti" })
 	w.Eventually(requested).Should(Equal("10Ti"))
-	w.Is(w.app, v1alpha1.ConditionVolumeReady, "False Progressing")
+	w.AwaitCondition(w.app, v1alpha1.ConditionVolumeReady, "False Progressing")
 	w.ChangeStatus(claim, func() {
 		claim.Status.AllocatedResources = storage("10Ti")
 		claim.Status.AllocatedResourceStatuses = map[corev1.ResourceName]corev1.ClaimResourceStatus{
 			corev1.ResourceStorage: corev1.PersistentVolumeClaimControllerResizeInfeasible,
 		}
 	})
-	w.Is(w.app, v1alpha1.ConditionStalled, "True Invalid")
+	w.AwaitCondition(w.app, v1alpha1.ConditionStalled, "True Invalid")
 
 	w.Change(w.app, func() { w.app.Spec.Volume.Storage = "10Gi" })
 	w.Eventually(requested).Should(Equal("10Gi"))
-	w.Is(w.app, v1alpha1.ConditionVolumeReady, "False Progressing")
+	w.AwaitCondition(w.app, v1alpha1.ConditionVolumeReady, "False Progressing")
 	w.ChangeStatus(claim, func() { claim.Status.Capacity = storage("10Gi") })
 	w.Ready(w.app)
 }
@@ -64,7 +64,7 @@ func TestRestoredClaimKeepsItsClass(t *testing.T) {
 		Namespace: w.Tenant, Name: secret.Name, Labels: secret.Labels, Annotations: secret.Annotations,
 	}})
 	w.Create(w.app)
-	w.Is(w.app, v1alpha1.ConditionStalled, "True DataNotRestored")
+	w.AwaitCondition(w.app, v1alpha1.ConditionStalled, "True DataNotRestored")
 
 	restored := &corev1.PersistentVolumeClaim{Spec: saved.Spec, ObjectMeta: metav1.ObjectMeta{
 		Namespace: w.Tenant, Name: saved.Name, Labels: saved.Labels, Annotations: saved.Annotations,

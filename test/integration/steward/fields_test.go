@@ -32,7 +32,7 @@ func TestFailoverLeavesWithItsBlock(t *testing.T) {
 func TestLifeOfAnIngress(t *testing.T) {
 	w := newWorld(t, fields.Ingress.Spec)
 	w.Create(w.app)
-	w.Is(w.app, "Ready", "False RouteNotAccepted: Ingress shop has no address yet")
+	w.AwaitCondition(w.app, "Ready", "False RouteNotAccepted: Ingress shop has no address yet")
 	w.Change(w.app, func() {
 		w.app.Spec.Route.CertificateIssuer = "acme"
 		w.app.Spec.Route.Annotations = map[string]string{fields.RouteAnnotation: "staff"}
@@ -40,11 +40,11 @@ func TestLifeOfAnIngress(t *testing.T) {
 	ingress := w.object("networking.k8s.io/v1", "Ingress", "shop")
 	address := client.RawPatch(types.MergePatchType, []byte(`{"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.1"}]}}}`))
 	w.Expect(env.Admin.Status().Patch(t.Context(), ingress, address)).To(Succeed())
-	w.Is(w.app, "Ready", "False CertificateMissing")
+	w.AwaitCondition(w.app, "Ready", "False CertificateMissing")
 	certificate := testenv.NewSecret(w.Tenant, "shop.route.tls", "tls.crt", "certificate-of-shop-canary")
 	certificate.Annotations = map[string]string{"cert-manager.io/alt-names": "old.example.com"}
 	w.Create(certificate)
-	w.Is(w.app, "RouteReady", "True Ready")
+	w.AwaitCondition(w.app, "RouteReady", "True Ready")
 	w.Expect(meta.FindStatusCondition(w.app.Status.Conditions, "RouteReady").Message).
 		To(ContainSubstring("the certificate lacks shop.example.com"))
 	w.checkStalledIngress()
@@ -55,18 +55,18 @@ func TestLifeOfAnIngress(t *testing.T) {
 func TestFirstBackupOfAVolume(t *testing.T) {
 	w := newWorld(t, fields.Volume.Spec)
 	w.Create(testenv.NewSecret(w.Tenant, "restic", "password", "opens nothing"))
-	w.start().Is(w.app, "VolumeBackupReady", "True Ready")
+	w.start().AwaitCondition(w.app, "VolumeBackupReady", "True Ready")
 }
 
 func TestGatewayAPIArrivesLater(t *testing.T) {
 	w := newWorld(t, fields.Route.Spec)
 	w.Create(w.app)
-	w.Is(w.app, "Ready", "False DependencyNotInstalled: HTTPRoute shop needs the Gateway API, which is not installed: ask the platform team")
-	w.Is(w.app, "WorkloadReady", "True Ready")
+	w.AwaitCondition(w.app, "Ready", "False DependencyNotInstalled: HTTPRoute shop needs the Gateway API, which is not installed: ask the platform team")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready")
 	w.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
-	w.Is(w.app, "Ready", "False RouteNotAccepted")
+	w.AwaitCondition(w.app, "Ready", "False RouteNotAccepted")
 	w.Change(w.app, func() { w.app.Spec.Route.Gateway = nil })
-	w.Is(w.app, "RouteReady", "False RouteNotAccepted: the operator has no default Gateway")
+	w.AwaitCondition(w.app, "RouteReady", "False RouteNotAccepted: the operator has no default Gateway")
 	w.Expect(w.get("gateway.networking.k8s.io/v1", "HTTPRoute", "shop", "{.kind}")).To(Equal("HTTPRoute"), "people may still use it")
 	w.Change(w.app, func() { w.app.Spec.Route = nil })
 	w.Gone(w.object("gateway.networking.k8s.io/v1", "HTTPRoute", "shop"))
@@ -87,7 +87,7 @@ func (w *world) checkStalledIngress() {
 		{nil, "True Ready", "shop.example.com "},
 	} {
 		w.Change(w.app, func() { w.app.Spec.Route.Annotations = step.annotations })
-		w.Is(w.app, "RouteReady", step.condition)
+		w.AwaitCondition(w.app, "RouteReady", step.condition)
 		w.Eventually(shows).Should(Equal(step.want))
 	}
 }

@@ -18,7 +18,7 @@ func TestLargeFilesArriveWhole(t *testing.T) {
 		return w.get("v1", "ConfigMap", name, "{.data.*}")
 	}
 	w.Expect(mounted()).To(HaveLen(len(content)))
-	w.Is(w.app, "WorkloadReady", "True Ready")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready")
 
 	w.Change(w.app, func() { w.app.Spec.Workload.Files["/etc/large"] = content + "y" })
 	w.Ready(w.app)

@@ -29,17 +29,17 @@ func TestReadyFollowsWhatRuns(t *testing.T) {
 	w := newWorld(t, web+"\ndatabase: {}").start()
 	database := w.frozenCluster()
 	w.patchStatus(database, "{readyInstances: 0, instancesStatus: null, conditions: [{type: Ready, status: 'False'}]}")
-	w.Is(w.app, "Ready", "False NotReady: Cluster shop-db is not ready")
+	w.AwaitCondition(w.app, "Ready", "False NotReady: Cluster shop-db is not ready")
 	w.Annotate(database, cnpg.AnnotationLoop, "enabled")
-	w.Is(w.app, "Ready", "True Ready")
+	w.AwaitCondition(w.app, "Ready", "True Ready")
 	pods := &corev1.PodList{}
 	w.Expect(env.Admin.List(t.Context(), pods, client.InNamespace(w.Tenant))).To(Succeed())
 	pod := &pods.Items[0]
 	w.ChangeStatus(pod, func() { pod.Status.Conditions[0].Status = corev1.ConditionFalse })
-	w.Is(w.app, "Degraded", "True Progressing: Deployment shop: 1 of 2 pods are ready")
+	w.AwaitCondition(w.app, "Degraded", "True Progressing: Deployment shop: 1 of 2 pods are ready")
 	other := &pods.Items[1]
 	w.ChangeStatus(other, func() { other.Status.Conditions[0].Status = corev1.ConditionFalse })
-	w.Is(w.app, "Ready", "False Progressing: 0 of 2 pods are ready")
+	w.AwaitCondition(w.app, "Ready", "False Progressing: 0 of 2 pods are ready")
 	w.phase("Down")
 	for _, unready := range []*corev1.Pod{pod, other} {
 		w.ChangeStatus(unready, func() { unready.Status.Conditions[0].Status = corev1.ConditionTrue })
@@ -53,7 +53,7 @@ func TestDeletionNamesWhatItWaitsFor(t *testing.T) {
 	database := w.data()[0]
 	w.Change(database, func() { database.SetFinalizers([]string{"example.com/volume"}) })
 	w.Delete(w.app)
-	w.Is(w.app, "Ready", "False Progressing: Cluster shop-db is being deleted; its finalizers are [example.com/volume]")
+	w.AwaitCondition(w.app, "Ready", "False Progressing: Cluster shop-db is being deleted; its finalizers are [example.com/volume]")
 	w.Change(database, func() { database.SetFinalizers(nil) })
 	w.Gone(w.app, database)
 }
@@ -65,7 +65,7 @@ func TestFinalizerOfTheOriginalSteward(t *testing.T) {
 			w.app.Finalizers = []string{"platform.steward.sh/finalizer"}
 			w.app.Annotations = map[string]string{"platform.steward.sh/paused": paused}
 			w.Create(w.app)
-			w.Is(w.app, map[string]string{"false": "Ready", "true": "Paused"}[paused], "True")
+			w.AwaitCondition(w.app, map[string]string{"false": "Ready", "true": "Paused"}[paused], "True")
 			w.Delete(w.app)
 			w.Gone(w.app)
 		})

@@ -21,7 +21,7 @@ func TestBackupsUnderLimitRanges(t *testing.T) {
 	w := newWorld(t, "{workload: {image: example.com/shop:1}, volume: {storage: 1Gi, paths: {media: /media}}}")
 	w.Create(testenv.NewSecret(w.Tenant, "restic", "password", "opens nothing"))
 	w.start()
-	w.Is(w.app, v1alpha1.ConditionVolumeBackupReady, "True")
+	w.AwaitCondition(w.app, v1alpha1.ConditionVolumeBackupReady, "True")
 	cronJob := &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "shop.backup"}}
 	admit := func() error {
 		w.Expect(w.Read(cronJob)).To(Succeed())

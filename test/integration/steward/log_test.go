@@ -16,9 +16,9 @@ import (
 func TestLog(t *testing.T) {
 	w := newWorld(t, web+"\nonCall: {teamRef: {name: payments}}")
 	w.Create(testenv.NewSecret(w.Platform, testenv.DatabaseSecret, "password", "opens nothing"), w.Server)
-	team := w.Full()
+	team := w.CreateTeamResources()
 	w.start()
-	w.Is(w.app, "OnCallReady", "True Ready")
+	w.AwaitCondition(w.app, "OnCallReady", "True Ready")
 	all := append(team.Objects(), w.Server, w.app)
 	log := func() []string { return testenv.Logged(w.Tenant, w.Platform) }
 

@@ -51,7 +51,7 @@ func TestMain(m *testing.M) {
 		if err := e.Admin.Create(ctx, &schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "high"}}); err != nil {
 			return err
 		}
-		if err := e.StartNeighbours(addNeighbours); err != nil {
+		if err := e.StartFakeControllers(addNeighbours); err != nil {
 			return err
 		}
 		if _, err := e.StartOperator(controllers.Options{}); err != nil { // for the alert sources of Applications

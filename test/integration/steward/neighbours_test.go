@@ -39,7 +39,7 @@ func addNeighbours(mgr ctrl.Manager) error {
 }
 
 func startPod(pod *corev1.Pod) bool {
-	workload.PlayFlaw(pod)
+	workload.SimulateFlaw(pod)
 	if strings.Contains(pod.Spec.Containers[0].Image, ":"+unknownVersion) {
 		pod.Status = workload.PodStatus(&pod.Spec, time.Now(), workload.Waiting("ErrImagePull", ""))
 	}

@@ -88,14 +88,14 @@ func TestDatabaseOnALostNode(t *testing.T) {
 	w.addPod("shop-db-1", map[string]string{"cnpg.io/cluster": "shop-db"}, corev1.PodSpec{NodeName: "lost"}, onLostNode)
 
 	reports("True", "shop-db-1", "[shop-db-1, shop-db-3]", 2) // it has noticed the loss of the standby, not yet that of the primary
-	w.Is(w.app, "Ready", "False NodeLost: writes to Cluster shop-db wait: only 1 of 3 instances is ready, "+
+	w.AwaitCondition(w.app, "Ready", "False NodeLost: writes to Cluster shop-db wait: only 1 of 3 instances is ready, "+
 		"and a failover to it could lose commits: node lost does not answer")
 	w.phase("Down")
 	w.Event(w.app, "Warning NodeLost", "out-of-service")
 
 	reports("False", "shop-db-3", "[shop-db-2, shop-db-3]", 2)
-	w.Is(w.app, "DatabaseReady", "True Ready: Cluster shop-db serves with 2 of 3 instances")
-	w.Is(w.app, "Degraded", "True NodeLost: Cluster shop-db serves with 2 of 3 instances: node lost")
+	w.AwaitCondition(w.app, "DatabaseReady", "True Ready: Cluster shop-db serves with 2 of 3 instances")
+	w.AwaitCondition(w.app, "Degraded", "True NodeLost: Cluster shop-db serves with 2 of 3 instances: node lost")
 	w.phase("Degraded")
 	w.Expect(w.writes()).To(BeEmpty())
 
@@ -118,10 +118,10 @@ func TestPodsOnALostNode(t *testing.T) {
 	w.Expect(env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant))).To(Succeed())
 	w.Expect(list.Items).To(HaveLen(2))
 	w.patchStatus(&list.Items[0], onLostNode)
-	w.Is(w.app, "Degraded", "True NodeLost: Deployment shop: node stand-in does not answer")
-	w.Is(w.app, "WorkloadReady", "True Ready: 1 of 2 pods are ready")
+	w.AwaitCondition(w.app, "Degraded", "True NodeLost: Deployment shop: node stand-in does not answer")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready: 1 of 2 pods are ready")
 	w.patchStatus(&list.Items[1], onLostNode)
-	w.Is(w.app, "Ready", "False NodeLost: node stand-in does not answer")
+	w.AwaitCondition(w.app, "Ready", "False NodeLost: node stand-in does not answer")
 	w.phase("Down")
 }
 
@@ -134,7 +134,7 @@ func TestMigrationOnALostNode(t *testing.T) {
 		return list.Items, err
 	}).Should(ConsistOf(HaveField("Status.Phase", corev1.PodRunning)))
 	w.patchStatus(&list.Items[0], onLostNode)
-	w.Is(w.app, "Ready", "False NodeLost: the migration may still run on its node: node stand-in does not answer")
+	w.AwaitCondition(w.app, "Ready", "False NodeLost: the migration may still run on its node: node stand-in does not answer")
 }
 
 // The scheduler does not notice when the pods have gone that a pod was to join.
@@ -150,7 +150,7 @@ func TestStrandedPodIsReplaced(t *testing.T) {
 		refused("2 node(s) didn't match pod affinity rules"))
 	large := w.addPod("large", ofVolume, corev1.PodSpec{Affinity: template.Spec.Affinity}, refused("3 Insufficient memory"))
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = hugeImage })
-	w.Is(w.app, "Ready", "False Unschedulable")
+	w.AwaitCondition(w.app, "Ready", "False Unschedulable")
 	w.Expect(w.Read(stranded)).To(Succeed(), "it waits while another pod has the volume")
 
 	w.patchStatus(holder, "{phase: Succeeded}")

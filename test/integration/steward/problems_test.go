@@ -48,7 +48,7 @@ func TestProblems(t *testing.T) {
 				c.arrange(w)
 			}
 			w.Create(w.app)
-			w.Is(w.app, "Ready", c.want)
+			w.AwaitCondition(w.app, "Ready", c.want)
 			if strings.Contains(c.want, "the API server refuses") {
 				w.Consistently(w.mostAttempts, 5*time.Second).Should(BeNumerically("<=", maxAttempts), "a refused write is retried with backoff")
 				return
@@ -61,9 +61,9 @@ func TestProblems(t *testing.T) {
 func TestFailingPartHoldsBackNoOther(t *testing.T) {
 	w := newWorld(t, "workload: {image: '"+unknownImage+"', ports: [{name: http, containerPort: 80}]}\ndatabase: {}\ncache: {}\nqueue: {}")
 	w.Create(w.app)
-	w.Is(w.app, "WorkloadReady", "False ImagePullFailed")
+	w.AwaitCondition(w.app, "WorkloadReady", "False ImagePullFailed")
 	for _, part := range []string{"DatabaseReady", "CacheReady", "QueueReady", "MonitoringReady"} {
-		w.Is(w.app, part, "True Ready")
+		w.AwaitCondition(w.app, part, "True Ready")
 	}
 	w.Change(w.app, func() { w.app.Spec.Cache = nil })
 	w.Eventually(func() string { return w.get("apps/v1", "Deployment", "shop", "{..env[*].name}") }).ShouldNot(ContainSubstring("REDIS_URL"))
@@ -76,7 +76,7 @@ func TestSuspended(t *testing.T) {
 	w := newWorld(t, web+"\nscaling: {minReplicas: 2, maxReplicas: 5}\ndatabase: {}").start()
 	before := w.uids()
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Ready", "True Suspended")
+	w.AwaitCondition(w.app, "Ready", "True Suspended")
 	w.Expect(w.app.Status.Phase).To(Equal("Suspended"))
 	w.Gone(w.object("autoscaling/v2", "HorizontalPodAutoscaler", "shop"))
 	w.Expect(*w.deployment().Spec.Replicas).To(BeZero())
@@ -99,7 +99,7 @@ func TestRestrictedNamespace(t *testing.T) {
 // Alerts reach the escalation of a team, whose webhook only Alertmanager reads.
 func TestOnCall(t *testing.T) {
 	w := newWorld(t, web+"\nonCall: {teamRef: {name: payments}}\ndatabase: {}\ncache: {}")
-	f := w.NewFull()
+	f := w.NewTeamResources()
 	w.Create(testenv.NewSecret(w.Platform, testenv.DatabaseSecret, "password", "opens nothing"), w.Server, f.Team, f.Rule)
 	w.start()
 	w.Expect(w.Condition(w.app, v1alpha1.ConditionOnCallReady)).To(Equal(`True Ready: TerdutTeam "payments" accepts alerts; Alertmanager must select AlertmanagerConfig shop`))
@@ -126,7 +126,7 @@ func TestInvalidImageLeavesThePods(t *testing.T) {
 	w := newWorld(t, "workload: {image: example.com/shop:1, strategy: Recreate}").start()
 	before := w.deployment().Spec.Template
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:${TAG}" })
-	w.Is(w.app, "Stalled", "True Invalid: spec.workload.image")
+	w.AwaitCondition(w.app, "Stalled", "True Invalid: spec.workload.image")
 	w.Expect(w.deployment().Spec.Template).To(Equal(before))
 }
 
@@ -135,7 +135,7 @@ func TestInvalidTemplate(t *testing.T) {
 	w := newWorld(t, web).start()
 	before := w.deployment().Spec.Template
 	w.Change(w.app, func() { w.app.Spec.Workload.Env = []corev1.EnvVar{{Name: "A=B"}} })
-	w.Is(w.app, "Stalled", "True ApplyFailed")
+	w.AwaitCondition(w.app, "Stalled", "True ApplyFailed")
 	w.Expect(w.Condition(w.app, "Ready")).To(ContainSubstring("env[0].name"))
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.Eventually(func() int32 { return *w.deployment().Spec.Replicas }).Should(BeZero())

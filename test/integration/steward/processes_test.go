@@ -56,8 +56,8 @@ func TestFailedMigration(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Workload.Image, w.app.Spec.Workload.Files["/a"] = slowImage, "c" })
 	w.endMigrationPod(corev1.PodCondition{Type: corev1.DisruptionTarget, Status: corev1.ConditionTrue})
 	w.endMigrationPod()
-	w.Is(w.app, "Stalled", "True MigrationFailed: the migration for "+slowImage+" has failed with exit code 3")
-	w.Is(w.app, "WorkloadReady", "True Ready")
+	w.AwaitCondition(w.app, "Stalled", "True MigrationFailed: the migration for "+slowImage+" has failed with exit code 3")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready")
 	w.Expect(templates()).To(Equal(before))
 
 	hash := func() string { return w.deployment().Spec.Template.Annotations[v1alpha1.AnnotationSecretsHash] }
@@ -67,9 +67,9 @@ func TestFailedMigration(t *testing.T) {
 	w.Expect(templates()).NotTo(ContainSubstring(slowImage))
 
 	w.Reconcile(w.app)
-	w.Is(w.app, "Ready", "False MigrationInProgress: the migration is running")
-	w.Is(w.app, "WorkloadReady", "True Ready")
-	w.Is(w.app, "WorkersReady", "True Ready")
+	w.AwaitCondition(w.app, "Ready", "False MigrationInProgress: the migration is running")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready")
+	w.AwaitCondition(w.app, "WorkersReady", "True Ready")
 	w.Expect(w.writes()).To(BeEmpty())
 	w.endMigrationPod()
 
@@ -83,9 +83,9 @@ func TestFailedMigration(t *testing.T) {
 func TestRefusedJobLeavesThePods(t *testing.T) {
 	w := newWorld(t, web+"\njobs: [{name: tidy, schedule: '@daily', timeZone: Europe/Atlantis}]")
 	w.Create(w.app)
-	w.Is(w.app, "Stalled", "True ApplyFailed")
+	w.AwaitCondition(w.app, "Stalled", "True ApplyFailed")
 	w.Expect(w.Condition(w.app, "JobsReady")).To(ContainSubstring("timeZone"))
-	w.Is(w.app, "WorkloadReady", "True Ready")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready")
 }
 
 // applyDatabase reports, as CloudNativePG does, that a Database is applied, and returns it.
@@ -101,8 +101,8 @@ func (w *world) applyDatabase(name string) *unstructured.Unstructured {
 func TestMigrationWaitsForAdditionalDatabases(t *testing.T) {
 	w := newWorld(t, web+"\nmigration: {args: [migrate]}\ndatabase: {additionalDatabases: [job_queue]}")
 	w.Create(w.app)
-	w.Is(w.app, "Ready", "False Progressing: Database shop-db.job-queue is not ready: it is not created yet")
-	w.Is(w.app, "MigrationReady", "False Progressing: waiting for the database")
+	w.AwaitCondition(w.app, "Ready", "False Progressing: Database shop-db.job-queue is not ready: it is not created yet")
+	w.AwaitCondition(w.app, "MigrationReady", "False Progressing: waiting for the database")
 	w.applyDatabase("shop-db.job-queue")
 	w.Ready(w.app)
 }
@@ -110,8 +110,8 @@ func TestMigrationWaitsForAdditionalDatabases(t *testing.T) {
 func TestMigrationWaitsForExtensions(t *testing.T) {
 	w := newWorld(t, web+"\nmigration: {args: [migrate]}\ndatabase: {extensions: [vector]}")
 	w.Create(w.app)
-	w.Is(w.app, "Ready", "False Progressing: Database shop-db is not ready: the extensions are not installed")
-	w.Is(w.app, "MigrationReady", "False Progressing: waiting for the database")
+	w.AwaitCondition(w.app, "Ready", "False Progressing: Database shop-db is not ready: the extensions are not installed")
+	w.AwaitCondition(w.app, "MigrationReady", "False Progressing: waiting for the database")
 	extensions := w.applyDatabase("shop-db")
 	w.Ready(w.app)
 	w.Change(w.app, func() { w.app.Spec.Database.Extensions = nil })

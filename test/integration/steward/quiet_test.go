@@ -16,7 +16,7 @@ import (
 func TestQuietLife(t *testing.T) {
 	w := newWorld(t, web+"\ndatabase: {}\ncache: {}\nqueue: {}\nonCall: {teamRef: {name: payments}}")
 	w.Create(testenv.NewSecret(w.Platform, testenv.DatabaseSecret, "password", "opens nothing"), w.Server)
-	team := w.Full()
+	team := w.CreateTeamResources()
 	w.start()
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:2" })
 	w.Ready(w.app)

@@ -53,7 +53,7 @@ func TestTimedOutReleaseNamesItsCause(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = unknownImage })
 	w.Eventually(w.podsWithImage).WithArguments(unknownImage).Should(HaveLen(1))
 	w.replaceOldPod()
-	w.Is(w.app, "WorkloadReady", "False RolloutFailed: the rollout has made no progress for 30s: the image of container shop")
+	w.AwaitCondition(w.app, "WorkloadReady", "False RolloutFailed: the rollout has made no progress for 30s: the image of container shop")
 }
 
 // While a Deployment is paused, and after it is resumed, its Progressing condition names no ReplicaSet.
@@ -90,7 +90,7 @@ func TestCauseOfReleaseWithRecreate(t *testing.T) {
 	w.releaseImage(crashingImage, "False RolloutInProgress: new pods start when pod "+old.Name)
 
 	w.Annotate(old, neighbours.AnnotationBusy, "false")
-	w.Is(w.app, "WorkloadReady", "False CrashLooping")
+	w.AwaitCondition(w.app, "WorkloadReady", "False CrashLooping")
 }
 
 // The pods of the earlier revision fail too, so Kubernetes keeps the newer pod of the abandoned release.
@@ -155,7 +155,7 @@ webhooks:
 func (w *world) releaseImage(image, want string) {
 	w.t.Helper()
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = image })
-	w.Is(w.app, "WorkloadReady", want)
+	w.AwaitCondition(w.app, "WorkloadReady", want)
 }
 
 // podsWithImage returns the started pods that have an image and are not terminating.

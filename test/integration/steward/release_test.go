@@ -35,7 +35,7 @@ func TestAutoscalerThatCannotMeasure(t *testing.T) {
 	// The warning is due after five minutes without metrics. By then, only a timer can start a reconcile.
 	since := time.Now().Add(-5*time.Minute + 5*time.Second).Format(time.RFC3339)
 	w.patchStatus(hpa, fmt.Sprintf(state, "False", since))
-	w.Is(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: the autoscaler of Deployment shop cannot measure")
+	w.AwaitCondition(w.app, "WorkloadReady", "True Ready: 2 pods are ready; warning: the autoscaler of Deployment shop cannot measure")
 	w.Ready(w.app)
 	w.patchStatus(hpa, fmt.Sprintf(state, "True", since))
 	w.Eventually(func() string { return w.Condition(w.app, "WorkloadReady") }).ShouldNot(ContainSubstring("warning"))

@@ -20,7 +20,7 @@ func TestMajorUpgrade(t *testing.T) {
 	imageName := func() string { return w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", "{.spec.imageName}") }
 
 	w.Change(w.app, func() { w.app.Spec.Database.Version = unknownVersion })
-	w.Is(w.app, "DatabaseReady", "False ImagePullFailed: "+image+"81-standard-trixie")
+	w.AwaitCondition(w.app, "DatabaseReady", "False ImagePullFailed: "+image+"81-standard-trixie")
 	w.Expect(imageName()).To(Equal(image + "17-standard-trixie"))
 
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
@@ -28,7 +28,7 @@ func TestMajorUpgrade(t *testing.T) {
 		return w.get(cnpg.APIVersion, "Cluster", "shop-db", `{.metadata.annotations.cnpg\.io/hibernation} {.spec.imageName}`)
 	}).Should(Equal("on "+image+"17-standard-trixie"), "it stops first, which completes the old archive")
 	w.patchStatus(cluster, "{readyInstances: 0, conditions: [{type: Ready, status: 'True'}, {type: cnpg.io/hibernation, status: 'True'}]}")
-	w.Is(w.app, "DatabaseReady", "False Progressing: the database is stopped while its data is upgraded from PostgreSQL 17")
+	w.AwaitCondition(w.app, "DatabaseReady", "False Progressing: the database is stopped while its data is upgraded from PostgreSQL 17")
 	w.Expect(imageName()).To(Equal(image + "18-standard-trixie"))
 	w.Gone(w.object("batch/v1", "Job", "shop-db-image"))
 	w.Expect(w.get("platform.steward.sh/v1alpha1", "Application", "shop", "{.status.database.version} {.status.database.image}")).
@@ -36,7 +36,7 @@ func TestMajorUpgrade(t *testing.T) {
 
 	labels := map[string]string{"cnpg.io/cluster": "shop-db", "cnpg.io/jobRole": "major-upgrade"}
 	w.addPod("shop-db-1-major-upgrade-x", labels, corev1.PodSpec{}, "{phase: Failed}")
-	w.Is(w.app, "Stalled", "True UpgradeFailed")
+	w.AwaitCondition(w.app, "Stalled", "True UpgradeFailed")
 	w.Expect(w.Condition(w.app, "Stalled")).To(ContainSubstring(`set spec.database.version to "17"`))
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "17" })
 	w.Eventually(imageName).Should(Equal(image + "17-standard-trixie"))
@@ -62,7 +62,7 @@ func TestMajorUpgradeFromACatalog(t *testing.T) {
 	}
 
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "19" })
-	w.Is(w.app, "Stalled", "True Invalid: ClusterImageCatalog "+w.Tenant+" has no image of this version")
+	w.AwaitCondition(w.app, "Stalled", "True Invalid: ClusterImageCatalog "+w.Tenant+" has no image of this version")
 	w.Expect(major()).To(Equal("17"))
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
 	w.Eventually(major).Should(Equal("18"))

@@ -22,7 +22,7 @@ func TestLostClaimIsReplacedByTheUser(t *testing.T) {
 	w.Delete(lost)
 	removeFinalizers := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"finalizers":null}}`))
 	w.Expect(client.IgnoreNotFound(env.Admin.Patch(t.Context(), lost, removeFinalizers))).To(Succeed())
-	w.Is(w.app, v1alpha1.ConditionStalled, "True DataLost")
+	w.AwaitCondition(w.app, v1alpha1.ConditionStalled, "True DataLost")
 	w.Expect(w.Condition(w.app, v1alpha1.ConditionStalled)).To(ContainSubstring(owner + "=Application/shop"))
 	w.Expect(w.writes()).To(BeEmpty())
 

@@ -39,7 +39,7 @@ func TestSuspensionKeepsClaims(t *testing.T) {
 			w.Expect(before).To(HaveLen(int(c.replicas)))
 
 			w.Change(w.app, func() { w.app.Spec.Suspended = true })
-			w.Is(w.app, "Ready", "True Suspended")
+			w.AwaitCondition(w.app, "Ready", "True Suspended")
 			w.advance(time.Minute)
 			w.Eventually(w.pods).Should(HaveEach(HaveField("DeletionTimestamp", Not(BeNil()))))
 			c.deploy(w, c.values)
@@ -79,7 +79,7 @@ func TestClaimsOfAStoppedStatefulSet(t *testing.T) {
 			w.awaitLogs(0, "Retain")
 
 			w.Change(w.app, func() { w.app.Spec.Suspended = false })
-			w.Is(w.app, "Ready", "True Ready")
+			w.AwaitCondition(w.app, "Ready", "True Ready")
 			deploy(w, "replicas=2")
 			w.awaitLogs(2, "Delete")
 			w.Expect(w.claims()).To(Equal(before))

@@ -57,7 +57,7 @@ func TestDelete(t *testing.T) {
 func TestDeleteAfterHandover(t *testing.T) {
 	w := newWorld(t, alice+"\ndeletionPolicy: Delete").start()
 	w.Annotate(w.app, "tendtech.io/paused", "true") // or it takes the namespace back
-	w.Is(w.app, "Paused", "True")
+	w.AwaitCondition(w.app, "Paused", "True")
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
 	w.Annotate(namespace, "tendtech.io/app-ref", "another/uid")
 	w.Delete(w.app)

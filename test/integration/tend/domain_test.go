@@ -40,9 +40,9 @@ func TestDomain(t *testing.T) {
 	foreignIngress := parse(ingress + "rules: [{host: shop.example.com}]")
 	w.Create(older, certified, foreignRoute, foreignIngress)
 	w.Change(w.class, func() { w.class.Spec.Domain = "box.example.com" })
-	w.Is(w.app, "Ready", "False ForeignHostname: HTTPRoute "+foreignRoute.GetName())
+	w.AwaitCondition(w.app, "Ready", "False ForeignHostname: HTTPRoute "+foreignRoute.GetName())
 	w.Delete(foreignRoute)
-	w.Is(w.app, "Ready", "False ForeignHostname: Ingress "+foreignIngress.GetName())
+	w.AwaitCondition(w.app, "Ready", "False ForeignHostname: Ingress "+foreignIngress.GetName())
 	w.Delete(foreignIngress)
 	w.Eventually(func() string {
 		w.Expect(w.Read(w.app)).To(Succeed())

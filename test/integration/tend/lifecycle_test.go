@@ -117,8 +117,8 @@ func TestSpellingsStayAsTyped(t *testing.T) {
 	patch := `{"spec": {"expiry": "2020-03-31", "resourceCaps": {"cpu": 2, "storage": "10"}}}`
 	w.Expect(env.Admin.Patch(t.Context(), app, client.RawPatch(types.MergePatchType, []byte(patch)))).To(Succeed())
 	typed := app.DeepCopy()
-	w.Is(w.app, "Running", "False Expired")
-	w.Is(w.app, "CapsEnforced", "True Ready: 2 CPU, 8Gi memory, 10 storage, 20 pods; warning: no volume fits")
+	w.AwaitCondition(w.app, "Running", "False Expired")
+	w.AwaitCondition(w.app, "CapsEnforced", "True Ready: 2 CPU, 8Gi memory, 10 storage, 20 pods; warning: no volume fits")
 	w.Expect(w.Read(app)).To(Succeed())
 	w.Expect(app.Object["spec"]).To(Equal(typed.Object["spec"]))
 }

@@ -61,7 +61,7 @@ func TestExtraCaps(t *testing.T) {
 
 	// A misspelled name lifts no limit, and holds back neither the other quota nor a suspension.
 	change(`{"extraCaps":{"gpus":0},"priorityClasses":[]}`)
-	w.Is(w.app, "CapsEnforced", "False ApplyFailed")
+	w.AwaitCondition(w.app, "CapsEnforced", "False ApplyFailed")
 	w.Eventually(admit).WithArguments(patient).Should(refusedBy("tend-priority-classes"))
 	w.Expect(admit(w.pod("other", "", ""))).To(Succeed())
 	w.Expect(admit(extra[1])).To(refusedBy("tend-extra-caps"))
@@ -79,10 +79,10 @@ func TestExtraCaps(t *testing.T) {
 func TestHeld(t *testing.T) {
 	w := newWorld(t, alice).start().busy()
 	w.Annotate(w.app, v1alpha1.AnnotationHold, "under review")
-	w.Is(w.app, "Running", `False Requested: the platform team holds the sandbox ("under review")`)
+	w.AwaitCondition(w.app, "Running", `False Requested: the platform team holds the sandbox ("under review")`)
 	w.run(false)
 	w.Annotate(w.app, v1alpha1.AnnotationHold, "")
-	w.Is(w.app, "Running", "True Ready")
+	w.AwaitCondition(w.app, "Running", "True Ready")
 	w.run(true)
 }
 
@@ -120,7 +120,7 @@ func suspensionBoundsGrace(t *testing.T) {
 	}).Should(HaveLen(3))
 
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Running", "False Requested")
+	w.AwaitCondition(w.app, "Running", "False Requested")
 	w.shows(web, "{.spec.replicas}", "0")
 	w.hasGrace("slow", "300")
 	w.hasGrace("leaving", "300")
@@ -136,7 +136,7 @@ func suspensionBoundsGrace(t *testing.T) {
 	w.hasGrace("quick", "30")
 	w.hasGrace("database", "300")
 	w.advance(5 * time.Minute)
-	w.Is(w.app, "Running", "False Requested: the sandbox is suspended, because spec.suspended is true; "+
+	w.AwaitCondition(w.app, "Running", "False Requested: the sandbox is suspended, because spec.suspended is true; "+
 		"these pods are deleted, but their nodes have not stopped them: database, leaving, quick, slow, web-")
 	w.Expect(env.Admin.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(w.box), client.GracePeriodSeconds(0))).To(Succeed())
 	w.Eventually(func() string {

@@ -16,7 +16,7 @@ import (
 // TestMoveToAnotherClass moves an App to a class that does not exist yet. It gets the rules of that class, and keeps its data.
 func TestMoveToAnotherClass(t *testing.T) {
 	w := newWorld(t, alice+"\ndeletionPolicy: Delete").start()
-	w.Is(w.app, "ClassReady", "True Ready: AppClass "+w.class.Name+" applies")
+	w.AwaitCondition(w.app, "ClassReady", "True Ready: AppClass "+w.class.Name+" applies")
 	w.Create(manifest(w, w.box, `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},
   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}`))
 	w.Create(&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "settings"}})
@@ -38,12 +38,12 @@ func TestMoveToAnotherClass(t *testing.T) {
 	large.Spec.Caps.CPU = "16"
 	large.Spec.Policies = large.Spec.Policies[1:]
 	w.Change(w.app, func() { w.app.Spec.ClassRef.Name = large.Name })
-	w.Is(w.app, "ClassReady", "False ClassNotFound")
+	w.AwaitCondition(w.app, "ClassReady", "False ClassNotFound")
 	w.Expect(retiredPolicy()).To(Equal("default-deny"))
 
 	w.Create(large)
-	w.Is(w.app, "CapsEnforced", "True Ready: 16 CPU")
-	w.Is(w.app, "ClassReady", "True Ready: AppClass "+large.Name+" applies")
+	w.AwaitCondition(w.app, "CapsEnforced", "True Ready: 16 CPU")
+	w.AwaitCondition(w.app, "ClassReady", "True Ready: AppClass "+large.Name+" applies")
 	w.Eventually(retiredPolicy).Should(BeEmpty())
 	w.Ready(w.app)
 	w.Expect(identities()).To(Equal(before))
@@ -61,7 +61,7 @@ func TestRecipeForALargerClass(t *testing.T) {
 	w.follow(classesPage, "Give one sandbox more", "patch appclass",
 		"sandbox", w.class.Name, "large", large.Name, "invoice-bot", w.app.Name)
 
-	w.Is(w.app, "CapsEnforced", "True Ready: 8 CPU")
+	w.AwaitCondition(w.app, "CapsEnforced", "True Ready: 8 CPU")
 	w.Ready(w.app)
 	w.Expect(w.Read(w.class)).To(Succeed())
 	w.Expect(w.class.Spec.Caps.CPU).To(Equal("4"))

@@ -85,7 +85,7 @@ func (w *proposed) inReview() *proposed {
 	w.t.Helper()
 	w.token()
 	w.ask("1")
-	w.Is(w.app, "Promotion", "False InReview")
+	w.AwaitCondition(w.app, "Promotion", "False InReview")
 	return w
 }
 
@@ -184,7 +184,7 @@ var promotions = map[string]func(t *testing.T){
 		w.Expect(forge().Close(t.Context(), "alice", w.repository, w.requests()[0].Number)).To(Succeed())
 		w.becomes(v1alpha1.StateRejected, v1alpha1.Closed)
 		w.ask("2")
-		w.Is(w.app, "Promotion", "False InReview")
+		w.AwaitCondition(w.app, "Promotion", "False InReview")
 	},
 	"superseded": func(t *testing.T) {
 		w := propose(t, nil).inReview()
@@ -195,7 +195,7 @@ var promotions = map[string]func(t *testing.T){
 			}
 			return states
 		}).Should(Equal([]string{"open", "closed"}))
-		w.Is(w.app, "Promotion", "False InReview")
+		w.AwaitCondition(w.app, "Promotion", "False InReview")
 	},
 	"taken back": func(t *testing.T) {
 		w := propose(t, nil).inReview()
@@ -214,10 +214,10 @@ var promotions = map[string]func(t *testing.T){
 		request := w.requests()[0]
 		_, err := forge().Push(t.Context(), w.repository, request.Head.Ref, map[string]string{"more.txt": "without evidence"})
 		w.Expect(err).NotTo(HaveOccurred())
-		w.whilePolling(func() { w.Is(w.app, "Promotion", "False EvidenceChanged: the branch of") })
+		w.whilePolling(func() { w.AwaitCondition(w.app, "Promotion", "False EvidenceChanged: the branch of") })
 		w.ask("2") // the way out that the message names
 		w.Eventually(func() int { return len(w.requests()) }).Should(Equal(2))
-		w.Is(w.app, "Promotion", "False InReview")
+		w.AwaitCondition(w.app, "Promotion", "False InReview")
 	},
 	"merged with other commits": func(t *testing.T) {
 		w := propose(t, nil).inReview()
@@ -249,17 +249,17 @@ var promotions = map[string]func(t *testing.T){
 	"a declared image": func(t *testing.T) {
 		w := propose(t, nil).inReview()
 		w.Change(w.app, func() { w.app.Spec.Promotion.Image = "ci.example.com/shop" + digest })
-		w.Is(w.app, "Promotion", "False ImageNotAllowed")
+		w.AwaitCondition(w.app, "Promotion", "False ImageNotAllowed")
 		w.Change(w.class, func() { w.class.Spec.Production = &v1alpha1.ProductionRules{Registries: []string{"ci.example.com"}} })
-		w.Is(w.app, "Promotion", "False InReview: ci.example.com/shop@")
+		w.AwaitCondition(w.app, "Promotion", "False InReview: ci.example.com/shop@")
 	},
 	"no token": func(t *testing.T) {
 		w := propose(t, nil)
 		w.ask("1")
-		w.Is(w.app, "Promotion", "False SecretNotFound: Secret "+w.Platform+"/gitea with the key token does not exist")
+		w.AwaitCondition(w.app, "Promotion", "False SecretNotFound: Secret "+w.Platform+"/gitea with the key token does not exist")
 		w.Ready(w.app)
 		w.token()
-		w.Is(w.app, "Promotion", "False InReview")
+		w.AwaitCondition(w.app, "Promotion", "False InReview")
 	},
 }
 
@@ -279,10 +279,10 @@ func TestPromotion(t *testing.T) {
 		w.token()
 		forge().Down()
 		w.ask("1")
-		w.Is(w.app, "Promotion", "False Unreachable")
+		w.AwaitCondition(w.app, "Promotion", "False Unreachable")
 		w.Ready(w.app)
 		w.Expect(forge().Up(t.Context())).To(Succeed())
-		w.whilePolling(func() { w.Is(w.app, "Promotion", "False InReview") })
+		w.whilePolling(func() { w.AwaitCondition(w.app, "Promotion", "False InReview") })
 		w.Expect(w.requests()).To(HaveLen(1))
 	}})
 }

@@ -87,7 +87,7 @@ func allowsAnyOf(block *networkingv1.IPBlock, cidr string) bool {
 func TestRecipeForOldSandboxes(t *testing.T) {
 	w := newWorld(t, alice).start()
 	w.Change(w.app, func() { w.app.Spec.Expiry = new(metav1.NewTime(started.AddDate(-1, 0, 0))) })
-	w.Is(w.app, "Ready", "False Expired")
+	w.AwaitCondition(w.app, "Ready", "False Expired")
 	w.Expect(w.follow(classesPage, "Remove old sandboxes", "get tapp")).
 		To(MatchRegexp(`(?m)^%s +False +Expired .* alice@example.com `, w.app.Name))
 
@@ -107,13 +107,13 @@ func TestRecipeForARestoredApp(t *testing.T) {
 
 	w.app = restored
 	w.Create(w.app)
-	w.Is(w.app, "Ready", "False NamespaceTaken")
+	w.AwaitCondition(w.app, "Ready", "False NamespaceTaken")
 	const list = "get apps.tendtech.io" // which would include the Apps of other tests
 	w.follow("reference/sandboxes.md", "Restored Apps", list, list, list+" --field-selector=metadata.name="+w.app.Name)
 	w.Ready(w.app)
 
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Ready", "True Suspended")
+	w.AwaitCondition(w.app, "Ready", "True Suspended")
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
 	w.run(true)
 }

@@ -26,13 +26,13 @@ func TestResumeWithServerSideApply(t *testing.T) {
 			w := newWorld(t, alice).start()
 			w.Expect(w.applyWorkloads(4)).To(Succeed())
 			w.Change(w.app, func() { w.app.Spec.Suspended = true })
-			w.Is(w.app, "Ready", "True Suspended")
+			w.AwaitCondition(w.app, "Ready", "True Suspended")
 			for _, replicas := range c.meanwhile {
 				w.Expect(w.applyWorkloads(replicas)).To(Succeed())
 				w.WhileWaking(w.app, func() { w.haveReplicas(0) })
 			}
 			w.Change(w.app, func() { w.app.Spec.Suspended = false })
-			w.Is(w.app, "Ready", "True Ready")
+			w.AwaitCondition(w.app, "Ready", "True Ready")
 			w.haveReplicas(c.want)
 			w.Expect(w.applyWorkloads(0)).To(Succeed())
 			w.Expect(w.applyWorkloads(1)).To(Succeed())

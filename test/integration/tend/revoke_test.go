@@ -38,7 +38,7 @@ func TestRevokingWaitsForNothing(t *testing.T) {
 		t.Run(reason, func(t *testing.T) {
 			w := newWorld(t, alice+"\ndeletionPolicy: Delete").start()
 			w.Delete(lost(w))
-			w.Is(w.app, "Ready", "False "+reason)
+			w.AwaitCondition(w.app, "Ready", "False "+reason)
 			w.Change(w.app, func() { w.app.Spec.Owner.User, w.app.Spec.Suspended = "bob", true })
 			w.shows(objects.New("rbac.authorization.k8s.io/v1", "RoleBinding", w.box, "tend-owner"), "{.subjects[*].name}", "finance")
 			w.shows(objects.New("v1", "ResourceQuota", w.box, "tend-caps"), `{.spec.hard.pods} {.spec.hard.limits\.cpu}`, "0 4")
@@ -61,10 +61,10 @@ func TestPauseNotHeld(t *testing.T) {
 	w.synced(w.box)
 	outside := w.synced("default")
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Ready", "False PauseNotHeld: Argo CD Application default syncs")
-	w.Is(w.app, "Running", "False Requested")
+	w.AwaitCondition(w.app, "Ready", "False PauseNotHeld: Argo CD Application default syncs")
+	w.AwaitCondition(w.app, "Running", "False Requested")
 	w.Delete(outside)
-	w.Is(w.app, "Ready", "True Suspended")
+	w.AwaitCondition(w.app, "Ready", "True Suspended")
 }
 
 func TestProjectOutlivesItsApplications(t *testing.T) {
@@ -98,7 +98,7 @@ func TestBrokenPolicyHoldsBackNoOther(t *testing.T) {
 		policies[0].Kind, policies[0].Spec.Raw = "NetworkPolicy", []byte(`{"policyTypes": ["Sideways"]}`)
 		policies[3].Spec.Raw = []byte(`{"podSelector": {}}`)
 	})
-	w.Is(w.app, "PerimeterReady", "False")
+	w.AwaitCondition(w.app, "PerimeterReady", "False")
 	w.shows(objects.New("networking.k8s.io/v1", "NetworkPolicy", w.box, "within"), "{.kind}{.spec.ingress}", "NetworkPolicy")
 	w.Expect(w.Read(objects.New("cilium.io/v2", "CiliumNetworkPolicy", w.box, "default-deny"))).
 		To(Succeed(), "its replacement is not in force")

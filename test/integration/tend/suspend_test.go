@@ -82,7 +82,7 @@ func suspendedByHand(t *testing.T) {
 	w := newWorld(t, alice).start().busy()
 	project := objects.New("argoproj.io/v1alpha1", "AppProject", w.Platform, w.box)
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Ready", "True Suspended: the sandbox is suspended, because spec.suspended is true")
+	w.AwaitCondition(w.app, "Ready", "True Suspended: the sandbox is suspended, because spec.suspended is true")
 	w.run(false)
 	w.Expect(w.Field(project, "{.spec.syncWindows[*].kind}")).To(Equal("deny"))
 	w.Event(w.app, "Warning Suspended", "everything in the sandbox is stopped: Requested")
@@ -106,15 +106,15 @@ func suspendedByHand(t *testing.T) {
 func TestExpired(t *testing.T) {
 	w := newWorld(t, governed).start().busy()
 	w.Change(w.app, func() { w.app.Spec.Expiry.Time = time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC) })
-	w.Is(w.app, "Ready", "False Expired: the sandbox has expired: set a later spec.expiry")
+	w.AwaitCondition(w.app, "Ready", "False Expired: the sandbox has expired: set a later spec.expiry")
 	w.run(false)
 	w.Annotate(w.app, "tendtech.io/resume", "15.01.2100")
-	w.Is(w.app, "Ready", `False Expired: the annotation tendtech.io/resume is ignored, because "15.01.2100" is not a date`)
+	w.AwaitCondition(w.app, "Ready", `False Expired: the annotation tendtech.io/resume is ignored, because "15.01.2100" is not a date`)
 	w.Annotate(w.app, "tendtech.io/resume", "2100-01-01")
 	w.Ready(w.app)
 	w.run(true)
 	w.Annotate(w.app, "tendtech.io/resume", "2020-01-02")
-	w.Is(w.app, "Ready", "False Expired")
+	w.AwaitCondition(w.app, "Ready", "False Expired")
 	w.run(false)
 	w.Expect(w.app.Annotations).NotTo(HaveKey("tendtech.io/resume"))
 }
@@ -147,7 +147,7 @@ func TestNoWayAroundASuspension(t *testing.T) {
 			}
 			w.Eventually(running).ShouldNot(BeEmpty())
 			w.Change(w.app, func() { w.app.Spec.Suspended = true })
-			w.Is(w.app, "Running", "False Requested")
+			w.AwaitCondition(w.app, "Running", "False Requested")
 			w.advance(time.Minute)
 			w.Eventually(running).Should(BeEmpty())
 			late := manifest(w, w.box, alone)
@@ -172,7 +172,7 @@ func overBudget(t *testing.T) {
 	t.Cleanup(openCost.Close)
 	w.class.Spec.Cost = &v1alpha1.Cost{URL: openCost.URL, OnExceeded: v1alpha1.Suspend}
 	w.start().busy()
-	w.Is(w.app, "CostKnown", "False PricingSuspect")
+	w.AwaitCondition(w.app, "CostKnown", "False PricingSuspect")
 	w.Expect(w.app.Status.CostStatus.State).To(Equal(v1alpha1.CostExceeded))
 	for _, o := range []client.Object{w.app, &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: w.box}}} { // its owner looks there
 		w.Event(o, "Warning BudgetWarning", "100 % of the budget of 100")
@@ -180,23 +180,23 @@ func overBudget(t *testing.T) {
 	w.run(true)
 
 	w.advance(72 * time.Hour)
-	w.Is(w.app, "CostKnown", "True Ready")
+	w.AwaitCondition(w.app, "CostKnown", "True Ready")
 	w.advance(16 * time.Minute)
-	w.Is(w.app, "Ready", "False BudgetExceeded: the budget of the month is spent")
+	w.AwaitCondition(w.app, "Ready", "False BudgetExceeded: the budget of the month is spent")
 	w.run(false)
 	w.Expect(w.app.Status.CostStatus.State).To(Equal(v1alpha1.CostSuspended))
 
 	// Another suspension does not end this one, although OpenCost knows no costs of what does not run.
 	costs.Store("kube-system")
 	w.advance(11 * time.Minute)
-	w.Is(w.app, "CostKnown", "False TelemetryMissing")
+	w.AwaitCondition(w.app, "CostKnown", "False TelemetryMissing")
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Running", "False Requested")
+	w.AwaitCondition(w.app, "Running", "False Requested")
 	w.Change(w.app, func() { w.app.Spec.Suspended = false })
-	w.Is(w.app, "Ready", "False BudgetExceeded")
+	w.AwaitCondition(w.app, "Ready", "False BudgetExceeded")
 
 	w.Change(w.app, func() { w.app.Spec.ResourceCaps.MonthlyCost = "10000" })
-	w.Is(w.app, "Ready", "False BudgetExceeded")
+	w.AwaitCondition(w.app, "Ready", "False BudgetExceeded")
 	w.Annotate(w.app, "tendtech.io/resume", "")
 	w.Ready(w.app)
 	w.run(true)
@@ -219,6 +219,6 @@ func TestSlowOpenCost(t *testing.T) {
 	w.start()
 	w.Eventually(asked.Load).Should(BeEquivalentTo(1))
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
-	w.Is(w.app, "Running", "False Requested")
+	w.AwaitCondition(w.app, "Running", "False Requested")
 	w.Expect(w.app.Status.CostStatus).To(BeNil(), "the request has not ended")
 }

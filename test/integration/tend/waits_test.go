@@ -22,7 +22,7 @@ func TestForeignNamespaceIsDeleted(t *testing.T) {
 	w := newWorld(t, alice)
 	foreign := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
 	w.Create(testenv.NewSecret(w.Platform, "registry", "password", "pulls-images-"+w.Platform), foreign, w.class, w.app)
-	w.Is(w.app, "Ready", "False NamespaceTaken")
+	w.AwaitCondition(w.app, "Ready", "False NamespaceTaken")
 	w.Expect(w.writes()).To(BeEmpty())
 
 	w.Delete(foreign)
@@ -34,7 +34,7 @@ func TestForeignNetworkPolicyIsDeleted(t *testing.T) {
 	foreign := &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "by-hand"}}
 	w.Create(foreign)
 	w.Wake(w.app) // a NetworkPolicy without the operator's label is not watched
-	w.Is(w.app, "Ready", "False ForeignPolicy: NetworkPolicy by-hand")
+	w.AwaitCondition(w.app, "Ready", "False ForeignPolicy: NetworkPolicy by-hand")
 	w.Expect(w.writes()).To(BeEmpty())
 
 	w.Delete(foreign)
@@ -47,7 +47,7 @@ func TestForeignHostnameIsCorrected(t *testing.T) {
 		"{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: web}, spec: {hostnames: [shop.example.com]}}")
 	w.Create(route)
 	w.Change(w.class, func() { w.class.Spec.Domain = "box.example.com" })
-	w.Is(w.app, "Ready", "False ForeignHostname: HTTPRoute web")
+	w.AwaitCondition(w.app, "Ready", "False ForeignHostname: HTTPRoute web")
 	w.Expect(w.writes()).To(BeEmpty())
 
 	correction := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"hostnames":["shop.box.example.com"]}}`))

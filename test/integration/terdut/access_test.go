@@ -35,7 +35,7 @@ func TestConsent(t *testing.T) {
 				x.Ready(far)
 				return
 			}
-			x.Is(far, "Ready", "False RefNotPermitted")
+			x.AwaitCondition(far, "Ready", "False RefNotPermitted")
 			x.Expect(far.Finalizers).To(BeEmpty())
 			x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Near")))
 		})
@@ -45,20 +45,20 @@ func TestConsent(t *testing.T) {
 // Revocation stops writes, and deletes nothing. The clean-up needs no consent.
 func TestConsentRevoked(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: x.Tenant}}
-	x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
+	x.Change(namespace, func() { delete(namespace.Labels, testenv.AdmittedLabel) })
 	for _, o := range f.Objects() {
-		x.Is(o, "Ready", "False RefNotPermitted")
+		x.AwaitCondition(o, "Ready", "False RefNotPermitted")
 	}
 	x.Change(f.Team, func() { f.Team.Spec.DisplayName = "Other" })
 	x.Expect(x.Writes()).To(BeEmpty())
 	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
-	x.Annotate(namespace, testenv.Admitted, "an annotation is no label")
-	x.Change(namespace, func() { namespace.Labels[testenv.Admitted] = "true" })
+	x.Annotate(namespace, testenv.AdmittedLabel, "an annotation is no label")
+	x.Change(namespace, func() { namespace.Labels[testenv.AdmittedLabel] = "true" })
 	x.Ready(f.Objects()...)
-	x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
-	x.Is(f.Team, "Ready", "False RefNotPermitted")
+	x.Change(namespace, func() { delete(namespace.Labels, testenv.AdmittedLabel) })
+	x.AwaitCondition(f.Team, "Ready", "False RefNotPermitted")
 	x.Delete(f.Objects()...)
 	x.Gone(f.Objects()...)
 	x.Expect(x.Peer.Teams()).To(BeEmpty())
@@ -71,8 +71,8 @@ func TestMissingAndForbiddenServersLookTheSame(t *testing.T) {
 	forbidden, missing := x.NewTeam(stranger, "Forbidden"), x.NewTeam(stranger, "Missing")
 	missing.Spec.ServerRef.Name = "nothing"
 	x.Create(forbidden, missing)
-	x.Is(forbidden, "Ready", "False RefNotPermitted")
-	x.Is(missing, "Ready", "False RefNotPermitted")
+	x.AwaitCondition(forbidden, "Ready", "False RefNotPermitted")
+	x.AwaitCondition(missing, "Ready", "False RefNotPermitted")
 	x.Expect(strings.ReplaceAll(x.Condition(forbidden, "Ready"), "/terdut ", "/nothing ")).To(Equal(x.Condition(missing, "Ready")))
 	x.Expect(forbidden.Status.Conditions).To(HaveLen(len(missing.Status.Conditions)))
 }
@@ -85,12 +85,12 @@ func TestAdoptTeam(t *testing.T) {
 	for _, name := range []string{"Payments", "Platform"} {
 		x.Expect(second(x.Peer.Admin().CreateTeam(t.Context(), name))).To(Succeed())
 	}
-	own, f := x.NewTeam(x.Platform, "Platform"), x.NewFull()
+	own, f := x.NewTeam(x.Platform, "Platform"), x.NewTeamResources()
 	x.Create(own) // alone: teams that come together share a list, which may be a second older than the teams above
 	x.Ready(own)
 	x.Event(own, "Normal Adopted")
 	x.Create(f.Team)
-	x.Is(f.Team, "Ready", "False NameConflict")
+	x.AwaitCondition(f.Team, "Ready", "False NameConflict")
 	x.Expect(x.Condition(f.Team, "Stalled")).To(And(HavePrefix("True NameConflict"), ContainSubstring(`{namespace: `+x.Tenant+`, names: ["Payments"]}`)))
 	x.Expect(x.Peer.Teams()).To(HaveLen(2))
 
@@ -104,14 +104,14 @@ func TestAdoptTeam(t *testing.T) {
 // The server shows the key of an integration once: without it, the integration is left alone.
 func TestAdoptIntegration(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.NewFull()
+	f := x.NewTeamResources()
 	x.Create(f.Team)
 	x.Ready(x.Server, f.Team) // a team can be ready while the operator still creates its own account
 	existing, err := x.Peer.Admin().CreateIntegration(t.Context(), f.Team.Status.TeamID, terdutapi.CreateIntegrationRequest{Kind: "alertmanager", Name: "alerts"})
 	x.Expect(err).NotTo(HaveOccurred())
 	x.Peer.ResetRequests()
 	x.Create(f.Source)
-	x.Is(f.Source, "Ready", "False KeyUnknown")
+	x.AwaitCondition(f.Source, "Ready", "False KeyUnknown")
 	x.Expect(x.Peer.Writes()).To(BeEmpty())
 
 	kept := testenv.NewSecret(x.Tenant, "kept", "key", existing.Key+"\n")
@@ -128,20 +128,20 @@ func TestAdoptIntegration(t *testing.T) {
 // it is free, and takes nothing along when it is deleted.
 func TestNameConflict(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
-	twin, other := x.NewFull(), x.NewTeam(x.Platform, "Other")
+	f := x.CreateTeamResources()
+	twin, other := x.NewTeamResources(), x.NewTeam(x.Platform, "Other")
 	for _, o := range twin.Objects() {
 		o.SetName("twin")
 	}
 	x.Create(append(twin.Objects(), other)...)
 	x.Ready(other)
-	x.Is(twin.Team, "Ready", "False NameConflict")
-	x.Is(twin.Rule, "Ready", "False WaitingForRule")
-	x.Is(twin.Switch, "Ready", "False NameConflict")
-	x.Is(twin.Source, "Ready", "False NameConflict")
+	x.AwaitCondition(twin.Team, "Ready", "False NameConflict")
+	x.AwaitCondition(twin.Rule, "Ready", "False WaitingForRule")
+	x.AwaitCondition(twin.Switch, "Ready", "False NameConflict")
+	x.AwaitCondition(twin.Source, "Ready", "False NameConflict")
 	x.Expect(x.Condition(twin.Team, "Ready")).To(ContainSubstring(`it belongs to "payments" in this namespace`))
 	x.Change(other, func() { other.Spec.DisplayName = "Payments" })
-	x.Is(other, "Ready", "False NameConflict")
+	x.AwaitCondition(other, "Ready", "False NameConflict")
 	x.Expect(x.Condition(other, "Ready")).NotTo(ContainSubstring(x.Tenant), "one tenant is not told about another")
 	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments"), HaveField("Name", "Other")))
 
@@ -159,10 +159,10 @@ func TestNameConflict(t *testing.T) {
 
 func TestWebhookSecretOfSomebodyElse(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.NewFull()
+	f := x.NewTeamResources()
 	theirs := testenv.NewSecret(x.Tenant, "payments-terdut-webhook", "key", "theirs")
 	x.Create(theirs, f.Team, f.Source)
-	x.Is(f.Source, "Ready", "False NameConflict")
+	x.AwaitCondition(f.Source, "Ready", "False NameConflict")
 	x.Expect(x.Condition(f.Source, "Ready")).To(ContainSubstring("payments-terdut-webhook"))
 	x.Expect(x.Peer.Integrations(f.Team.Status.TeamID)).To(BeEmpty())
 	x.Expect(x.Secret(x.Tenant, "payments-terdut-webhook")).To(HaveKeyWithValue("key", "theirs"))
@@ -173,7 +173,7 @@ func TestWebhookSecretOfSomebodyElse(t *testing.T) {
 // A server may store names in its own spelling.
 func TestFoldedNames(t *testing.T) {
 	x := env.Install(t, refserver.Options{FoldNames: true})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "payments")))
 	x.Expect(x.Writes()).To(BeEmpty())
 	x.Change(f.Team, func() { f.Team.Spec.DisplayName = " Paying " })

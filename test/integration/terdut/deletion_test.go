@@ -93,7 +93,7 @@ func TestDeletion(t *testing.T) {
 	for _, d := range deletions() {
 		t.Run(fmt.Sprintf("%s, %s, %s, %s", d.server, d.policy, d.trigger, d.consent), func(t *testing.T) {
 			x := env.Install(t, refserver.Options{})
-			f := x.NewFull()
+			f := x.NewTeamResources()
 			policy := v1alpha1.DeletionPolicy(d.policy)
 			f.Team.Spec.DeletionPolicy, f.Rule.Spec.DeletionPolicy, f.Switch.Spec.DeletionPolicy, f.Source.Spec.DeletionPolicy = policy, policy, policy, policy
 			x.Create(f.Objects()...)
@@ -101,7 +101,7 @@ func TestDeletion(t *testing.T) {
 			d.arrange(x, f)
 			d.delete(t, x, f)
 			if d.held() {
-				x.Is(f.Team, "Degraded", "True ")
+				x.AwaitCondition(f.Team, "Degraded", "True ")
 				x.Expect(f.Team.Finalizers).To(ContainElement(v1alpha1.Finalizer))
 				force := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"`+v1alpha1.AnnotationForceOrphan+`":"true"}}}`))
 				for _, o := range f.Objects() { // some need no clean-up, and are gone
@@ -128,22 +128,22 @@ func TestDeletion(t *testing.T) {
 }
 
 // arrange brings server and consent into the state of the case.
-func (d deletion) arrange(x *testenv.Install, f *testenv.Full) {
+func (d deletion) arrange(x *testenv.Install, f *testenv.TeamResources) {
 	if d.consent == "no consent" {
 		namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: x.Tenant}}
-		x.Change(namespace, func() { delete(namespace.Labels, testenv.Admitted) })
-		x.Is(f.Source, "Ready", "False RefNotPermitted")
+		x.Change(namespace, func() { delete(namespace.Labels, testenv.AdmittedLabel) })
+		x.AwaitCondition(f.Source, "Ready", "False RefNotPermitted")
 	}
 	switch d.server {
 	case "failing":
 		x.Peer.SetFault(refserver.Below("", refserver.JSONError(http.StatusInternalServerError, "internal error")))
 	case "unreachable":
-		x.Peer.Down(true)
+		x.Peer.SetDown(true)
 	case "key rejected":
 		x.Peer.SetFault(refserver.Below("", refserver.JSONError(http.StatusUnauthorized, "unauthorized")))
 	case "terminating":
 		x.Delete(x.Server)
-		x.Is(x.Server, "Degraded", "True TeamsAttached")
+		x.AwaitCondition(x.Server, "Degraded", "True TeamsAttached")
 	case "gone":
 		x.Annotate(x.Server, v1alpha1.AnnotationForceOrphan, "true")
 		x.Delete(x.Server)
@@ -151,7 +151,7 @@ func (d deletion) arrange(x *testenv.Install, f *testenv.Full) {
 	}
 }
 
-func (d deletion) delete(t *testing.T, x *testenv.Install, f *testenv.Full) {
+func (d deletion) delete(t *testing.T, x *testenv.Install, f *testenv.TeamResources) {
 	namespace := func(name string) client.Object { return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}} }
 	switch d.trigger {
 	case "one by one":
@@ -175,15 +175,15 @@ func (d deletion) delete(t *testing.T, x *testenv.Install, f *testenv.Full) {
 // teams, data and key.
 func TestDeleteServerByMistake(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	key, again := x.Key(), testenv.NewServer(x.Platform)
 	x.Expect(env.Admin.Delete(t.Context(), x.Server, client.PropagationPolicy(metav1.DeletePropagationForeground))).To(Succeed())
-	x.Is(x.Server, "Degraded", "True TeamsAttached")
+	x.AwaitCondition(x.Server, "Degraded", "True TeamsAttached")
 	x.Expect(x.Condition(x.Server, "Degraded")).To(And(ContainSubstring(x.Tenant+"/payments"), ContainSubstring(v1alpha1.AnnotationForceOrphan)))
 	x.Annotate(x.Server, v1alpha1.AnnotationForceOrphan, "true")
 	x.Gone(x.Server)
-	x.Is(f.Team, "Ready", "False RefNotPermitted")
+	x.AwaitCondition(f.Team, "Ready", "False RefNotPermitted")
 	x.Create(again)
 	x.Ready(append(f.Objects(), again)...)
 	x.Expect(x.Key()).To(Equal(key))

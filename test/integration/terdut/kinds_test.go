@@ -21,7 +21,7 @@ import (
 
 func TestCreate(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 
 	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
@@ -63,7 +63,7 @@ func TestSettledObjectCostsNoWrite(t *testing.T) {
 	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) {
 		s.Bootstrap = &v1alpha1.ServerBootstrap{FirstUser: &v1alpha1.FirstUser{Username: "alice", Email: "alice@example.com"}}
 	})
-	x.Full()
+	x.CreateTeamResources()
 	x.Ready(x.Server)
 	writes := x.Writes()
 	x.Expect(figures.Value("terdut", "writes-at-rest", len(writes), "")).To(Succeed())
@@ -73,18 +73,18 @@ func TestSettledObjectCostsNoWrite(t *testing.T) {
 // Everything may be applied in any order.
 func TestWaitForReferences(t *testing.T) {
 	x := env.New(t, refserver.Options{})
-	f := x.NewFull()
+	f := x.NewTeamResources()
 	second := f.Rule.DeepCopy()
 	second.Name = "second"
 	x.Create(append(f.Children(), second)...)
 	for _, o := range f.Children() {
-		x.Is(o, "Ready", "False WaitingForTeam")
+		x.AwaitCondition(o, "Ready", "False WaitingForTeam")
 	}
 	x.Create(f.Team)
-	x.Is(f.Team, "Ready", "False RefNotPermitted")
+	x.AwaitCondition(f.Team, "Ready", "False RefNotPermitted")
 	x.Create(x.Server)
-	x.Is(x.Server, "Ready", "False SecretNotFound")
-	x.Is(f.Team, "Ready", "False WaitingForServer")
+	x.AwaitCondition(x.Server, "Ready", "False SecretNotFound")
+	x.AwaitCondition(f.Team, "Ready", "False WaitingForServer")
 	x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"))
 	x.Ready(x.Server, f.Team, f.Switch, f.Source)
 
@@ -102,58 +102,58 @@ func TestWaitForReferences(t *testing.T) {
 
 func TestDriftOnTheServer(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error
-		on     func(f *testenv.Full) client.Object
+		change func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error
+		on     func(f *testenv.TeamResources) client.Object
 		event  []string
 	}{
 		"team renamed": {
-			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
+			func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error {
 				return second(api.RenameTeam(ctx, f.Team.Status.TeamID, "Other"))
 			},
-			func(f *testenv.Full) client.Object { return f.Team }, []string{"Warning DriftCorrected", "name"},
+			func(f *testenv.TeamResources) client.Object { return f.Team }, []string{"Warning DriftCorrected", "name"},
 		},
 		"groups of a team": {
-			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
+			func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error {
 				return second(api.SetTeamOIDCGroups(ctx, f.Team.Status.TeamID, terdutapi.OIDCGroups{MemberGroup: "others"}))
 			},
-			func(f *testenv.Full) client.Object { return f.Team }, []string{"Warning DriftCorrected", "oidc.memberGroup"},
+			func(f *testenv.TeamResources) client.Object { return f.Team }, []string{"Warning DriftCorrected", "oidc.memberGroup"},
 		},
 		"team deleted": {
-			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
+			func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error {
 				return api.DeleteTeam(ctx, f.Team.Status.TeamID)
 			},
-			func(f *testenv.Full) client.Object { return f.Team }, []string{"Warning DriftCorrected"},
+			func(f *testenv.TeamResources) client.Object { return f.Team }, []string{"Warning DriftCorrected"},
 		},
 		"policy changed": {
-			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
+			func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error {
 				return second(api.PutEscalation(ctx, f.Team.Status.TeamID, terdutapi.EscalationPolicy{RepeatCount: 9, Levels: []terdutapi.EscalationLevel{
 					{Timeout: "1m", Targets: []terdutapi.EscalationTarget{{Kind: terdutapi.TargetOnCall}}},
 				}}))
 			},
-			func(f *testenv.Full) client.Object { return f.Rule }, []string{"Warning DriftCorrected"},
+			func(f *testenv.TeamResources) client.Object { return f.Rule }, []string{"Warning DriftCorrected"},
 		},
 		"switch deleted": {
-			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
+			func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error {
 				return api.DeleteDeadmanSwitch(ctx, f.Team.Status.TeamID, f.Switch.Status.SwitchID)
 			},
-			func(f *testenv.Full) client.Object { return f.Switch }, []string{"Warning DriftCorrected"},
+			func(f *testenv.TeamResources) client.Object { return f.Switch }, []string{"Warning DriftCorrected"},
 		},
 		"integration renamed": {
-			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
+			func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error {
 				return second(api.RenameIntegration(ctx, f.Team.Status.TeamID, f.Source.Status.IntegrationID, "other"))
 			},
-			func(f *testenv.Full) client.Object { return f.Source }, []string{"Warning DriftCorrected", "name"},
+			func(f *testenv.TeamResources) client.Object { return f.Source }, []string{"Warning DriftCorrected", "name"},
 		},
 		"integration deleted": {
-			func(ctx context.Context, api *terdutapi.Client, f *testenv.Full) error {
+			func(ctx context.Context, api *terdutapi.Client, f *testenv.TeamResources) error {
 				return api.DeleteIntegration(ctx, f.Team.Status.TeamID, f.Source.Status.IntegrationID)
 			},
-			func(f *testenv.Full) client.Object { return f.Source }, []string{"Warning DriftCorrected"},
+			func(f *testenv.TeamResources) client.Object { return f.Source }, []string{"Warning DriftCorrected"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			x := env.Install(t, refserver.Options{})
-			f := x.Full()
+			f := x.CreateTeamResources()
 			events := len(x.Events(c.on(f)))
 			x.Expect(c.change(t.Context(), x.Peer.Admin(), f)).To(Succeed())
 			x.Reconcile(c.on(f))
@@ -178,7 +178,7 @@ func second[T any](_ T, err error) error { return err }
 
 func TestChangeOfTheSpec(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	id, integration, webhook := f.Team.Status.TeamID, f.Source.Status.IntegrationID, x.Secret(x.Tenant, "payments-terdut-webhook")
 	_, _, err := x.Peer.AddUser("alice")
 	x.Expect(err).NotTo(HaveOccurred())
@@ -192,7 +192,7 @@ func TestChangeOfTheSpec(t *testing.T) {
 	x.Change(f.Rule, func() {
 		f.Rule.Spec.Levels, f.Rule.Spec.FallbackTopic = []v1alpha1.EscalationLevel{testenv.Level("1m", "alice", "bob"), testenv.Level("2m")}, "nobody"
 	})
-	x.Is(f.Rule, "Ready", `False UserNotFound`)
+	x.AwaitCondition(f.Rule, "Ready", `False UserNotFound`)
 	x.Expect(x.Condition(f.Rule, "ReferencesResolved")).To(ContainSubstring("bob"))
 	x.Expect(x.Peer.Escalation(id).Levels).To(HaveLen(1))
 	_, _, err = x.Peer.AddUser("bob")
@@ -215,7 +215,7 @@ func TestChangeOfTheSpec(t *testing.T) {
 
 func TestRotateAlertSource(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	team, old := f.Team.Status.TeamID, f.Source.Status.IntegrationID
 	webhook := func() string { return x.Secret(x.Tenant, "payments-terdut-webhook")["key"] }
 	for _, c := range []struct {

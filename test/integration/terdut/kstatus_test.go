@@ -19,7 +19,7 @@ import (
 // kubectl wait, Argo CD and Flux read the status as kstatus does.
 func TestKStatus(t *testing.T) {
 	x := env.New(t, refserver.Options{})
-	f := x.NewFull()
+	f := x.NewTeamResources()
 	all := append(f.Objects(), x.Server)
 	reads := func(o client.Object) func() (string, error) {
 		return func() (string, error) {
@@ -43,30 +43,30 @@ func TestKStatus(t *testing.T) {
 		}
 	}
 	x.Create(all...)
-	x.Is(x.Server, "Ready", "False SecretNotFound")
+	x.AwaitCondition(x.Server, "Ready", "False SecretNotFound")
 	are(kstatus.InProgressStatus, all...)
 	x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"))
 	are(kstatus.CurrentStatus, all...)
 
-	x.Peer.Down(true)
+	x.Peer.SetDown(true)
 	x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "now")
-	x.Is(x.Server, "Available", "Unknown ServerUnreachable")
+	x.AwaitCondition(x.Server, "Available", "Unknown ServerUnreachable")
 	are(kstatus.InProgressStatus, x.Server)
 	are(kstatus.CurrentStatus, f.Objects()...)
 	x.Change(f.Switch, func() { f.Switch.Spec.Timeout = "20m" })
 	are(kstatus.InProgressStatus, f.Switch)
-	x.Peer.Down(false)
+	x.Peer.SetDown(false)
 	are(kstatus.CurrentStatus, all...)
 
 	x.Expect(second(x.Peer.Admin().CreateTeam(t.Context(), "Taken"))).To(Succeed())
 	x.Change(f.Team, func() { f.Team.Spec.DisplayName = "Taken" })
-	x.Is(f.Team, "Stalled", "True NameConflict")
+	x.AwaitCondition(f.Team, "Stalled", "True NameConflict")
 	x.Change(f.Team, func() { f.Team.Spec.DisplayName = "Payments" })
 	are(kstatus.CurrentStatus, all...)
 
-	x.Peer.Down(true)
+	x.Peer.SetDown(true)
 	x.Delete(f.Objects()...)
 	are(kstatus.TerminatingStatus, f.Objects()...)
-	x.Peer.Down(false)
+	x.Peer.SetDown(false)
 	x.Gone(f.Objects()...)
 }

@@ -14,7 +14,7 @@ import (
 // What the tenants of a server get when its mode changes, and what is left of the last mode.
 func TestCredentialModes(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	mirror := v1alpha1.MirrorSecretName("terdut", x.Platform)
 	scoped := func() string { return x.Secret(x.Tenant, "payments-terdut-key")["key"] }
 	mirrored := func() string { return x.Secret(x.Tenant, mirror)["key"] }
@@ -54,11 +54,11 @@ func TestCredentialModes(t *testing.T) {
 
 func TestServerWithoutServiceAccounts(t *testing.T) {
 	x := env.Install(t, refserver.Options{Capabilities: &refserver.Capabilities{}})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	x.Expect(x.Secret(x.Tenant, "payments-terdut-key")).To(BeNil())
 	x.Change(x.Server, func() { x.Server.Spec.Credentials = &v1alpha1.ServerCredentials{Mode: v1alpha1.CredentialsScoped} })
-	x.Is(f.Team, "CredentialsReady", "False ScopedUnavailable")
+	x.AwaitCondition(f.Team, "CredentialsReady", "False ScopedUnavailable")
 	x.Expect(x.Peer.Teams()).To(HaveLen(1))
 
 	x.Peer.SetCapabilities(refserver.AllCapabilities())

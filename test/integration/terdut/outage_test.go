@@ -19,19 +19,19 @@ import (
 // not written during the first seconds.
 func TestServerDown(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	version := f.Team.ResourceVersion
-	x.Peer.Down(true)
+	x.Peer.SetDown(true)
 	x.Annotate(x.Server, v1alpha1.AnnotationReconcile, "now")
-	x.Is(x.Server, "Available", "Unknown ServerUnreachable")
+	x.AwaitCondition(x.Server, "Available", "Unknown ServerUnreachable")
 	outage := x.Server.ResourceVersion
 	x.Consistently(func() string { _ = x.Read(x.Server); return x.Server.ResourceVersion }, 5*time.Second).Should(Equal(outage), "the status is written once")
 	x.Change(f.Switch, func() { f.Switch.Spec.Timeout = "20m" })
-	x.Is(f.Switch, "Ready", "Unknown ServerUnreachable")
+	x.AwaitCondition(f.Switch, "Ready", "Unknown ServerUnreachable")
 	x.Expect(x.Condition(f.Team, "Ready")).To(HavePrefix("True Ready"))
 	x.Expect(f.Team.ResourceVersion).To(Equal(version))
-	x.Peer.Down(false)
+	x.Peer.SetDown(false)
 	x.Ready(x.Server, f.Switch)
 	x.Expect(x.Peer.Switches(f.Team.Status.TeamID)).To(ConsistOf(HaveField("Timeout", "20m0s")))
 }
@@ -39,7 +39,7 @@ func TestServerDown(t *testing.T) {
 // One server whose team routes hang holds no worker that others need.
 func TestHangingServerStopsNoOther(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	healthy := x.NewFull()
+	healthy := x.NewTeamResources()
 	other := x.Server.DeepCopy()
 	other.ObjectMeta = about(x, "hanging")
 	peer, err := env.Network.Serve(x.Platform, other.Name, refserver.Options{})
@@ -52,7 +52,7 @@ func TestHangingServerStopsNoOther(t *testing.T) {
 	})
 	x.Create(other)
 	for i := range 20 {
-		hanging := x.NewFull()
+		hanging := x.NewTeamResources()
 		for _, o := range hanging.Objects() {
 			o.SetName(fmt.Sprintf("hanging-%d", i))
 		}
@@ -70,10 +70,10 @@ func TestHangingServerStopsNoOther(t *testing.T) {
 // The server asks one tenant to wait, and the others go on.
 func TestRetryAfterDelaysOneObject(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
-	x.Peer.SetFault(refserver.Below(fmt.Sprintf("/api/teams/%d", f.Team.Status.TeamID), refserver.TooMany(time.Hour)))
+	f := x.CreateTeamResources()
+	x.Peer.SetFault(refserver.Below(fmt.Sprintf("/api/teams/%d", f.Team.Status.TeamID), refserver.TooManyRequests(time.Hour)))
 	x.Change(f.Team, func() { f.Team.Spec.DisplayName = "Paying" })
-	x.Is(f.Team, "Ready", "Unknown RateLimited")
+	x.AwaitCondition(f.Team, "Ready", "Unknown RateLimited")
 	other := x.NewTeam(x.Platform, "Platform")
 	x.Create(other)
 	x.Ready(other, x.Server)
@@ -88,7 +88,7 @@ func TestErrors(t *testing.T) {
 	}{
 		"error":       {refserver.JSONError(http.StatusInternalServerError, "internal error"), "Unknown ServerUnreachable"},
 		"bad gateway": {refserver.BadGateway, "Unknown ServerUnreachable"},
-		"lost answer": {refserver.LoseAnswer, "Unknown ServerUnreachable"},
+		"lost answer": {refserver.LoseResponse, "Unknown ServerUnreachable"},
 		"refused":     {refserver.JSONError(http.StatusUnprocessableEntity, "no such name"), "False Invalid"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -100,10 +100,10 @@ func TestErrors(t *testing.T) {
 				}
 				return nil
 			})
-			f := x.NewFull()
+			f := x.NewTeamResources()
 			x.Create(f.Team)
 			if name != "lost answer" { // there, the next attempt finds the team
-				x.Is(f.Team, "Ready", c.want)
+				x.AwaitCondition(f.Team, "Ready", c.want)
 			}
 			x.Eventually(func() []string { return x.Peer.Calls("POST") }).Should(ContainElement("POST /api/teams"))
 			x.Peer.SetFault(nil)
@@ -121,7 +121,7 @@ func TestLongList(t *testing.T) {
 	}
 	x.Server.Spec.Database.PasswordSecretRef = nil
 	x.Create(x.Server)
-	f := x.NewFull()
+	f := x.NewTeamResources()
 	x.Create(f.Team)
 	x.Ready(f.Team)
 }

@@ -22,7 +22,7 @@ func TestCascade(t *testing.T) {
 	for _, cascade := range []metav1.DeletionPropagation{metav1.DeletePropagationForeground, metav1.DeletePropagationBackground, metav1.DeletePropagationOrphan} {
 		t.Run(string(cascade), func(t *testing.T) {
 			x := env.Install(t, refserver.Options{})
-			f := x.Full()
+			f := x.CreateTeamResources()
 			children := []client.Object{&appsv1.Deployment{ObjectMeta: about(x, x.Server.Name)}, &corev1.Service{ObjectMeta: about(x, x.Server.Name)}}
 			running := func() {
 				for _, child := range children {
@@ -31,7 +31,7 @@ func TestCascade(t *testing.T) {
 				}
 			}
 			x.Expect(env.Admin.Delete(t.Context(), x.Server, client.PropagationPolicy(cascade))).To(Succeed())
-			x.Is(x.Server, "Degraded", "True TeamsAttached")
+			x.AwaitCondition(x.Server, "Degraded", "True TeamsAttached")
 			x.Eventually(func() ([]string, error) { err := x.Read(x.Server); return x.Server.Finalizers, err }).
 				Should(ConsistOf(v1alpha1.Finalizer), "the garbage collector is done")
 			running()
@@ -50,7 +50,7 @@ func TestCascade(t *testing.T) {
 // The field manager does not depend on the name of the program, which here is that of a test.
 func TestOneFieldManager(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	for namespace, names := range map[string][]string{
 		x.Platform: {v1alpha1.CredentialsSecretName(x.Server.Name)},
 		x.Tenant:   {v1alpha1.WebhookSecretName(f.Source.Name), v1alpha1.TeamCredentialsSecretName(f.Team.Name)},
@@ -67,7 +67,7 @@ func TestOneFieldManager(t *testing.T) {
 // A Secret whose fields another manager has, as after a restore, loses what is obsolete and keeps what others have added.
 func TestRestoredSecretIsTakenOver(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: v1alpha1.WebhookSecretName(f.Source.Name)}}
 	x.Change(secret, func() {
 		secret.ManagedFields[0].Manager, secret.ManagedFields[0].Operation = "velero", metav1.ManagedFieldsOperationUpdate
@@ -92,7 +92,7 @@ func TestTakeOver(t *testing.T) {
 	uid, address := d.UID, service.Spec.ClusterIP
 	x.Server.Spec.Database.PasswordSecretRef = nil
 	x.Create(x.Server)
-	x.Is(x.Server, "Ready", "False NameConflict")
+	x.AwaitCondition(x.Server, "Ready", "False NameConflict")
 	for _, takeOver := range []v1alpha1.TakeOver{v1alpha1.TakeOverHelm, ""} {
 		x.Change(x.Server, func() { x.Server.Spec.TakeOver = takeOver })
 		x.Ready(x.Server)

@@ -43,7 +43,7 @@ func TestChildOfSomebodyElse(t *testing.T) {
 	x := env.New(t, refserver.Options{})
 	theirs := &corev1.Service{ObjectMeta: about(x, "terdut"), Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}}}
 	x.Create(theirs, testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"), x.Server)
-	x.Is(x.Server, "Available", "False NameConflict")
+	x.AwaitCondition(x.Server, "Available", "False NameConflict")
 	x.Delete(theirs)
 	x.Ready(x.Server)
 }
@@ -71,14 +71,14 @@ func TestAlreadyBootstrapped(t *testing.T) {
 	_, admin, err := x.Peer.AddUser("root")
 	x.Expect(err).NotTo(HaveOccurred())
 	x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"), x.Server)
-	x.Is(x.Server, "Bootstrapped", "False AlreadyBootstrapped")
+	x.AwaitCondition(x.Server, "Bootstrapped", "False AlreadyBootstrapped")
 	x.Expect(x.Condition(x.Server, "Stalled")).To(ContainSubstring("spec.bootstrap.adminKeySecretRef"))
 	x.Change(x.Server, func() {
 		x.Server.Spec.Bootstrap = &v1alpha1.ServerBootstrap{AdminKeySecretRef: &v1alpha1.SecretKeyRef{Name: "admin"}}
 	})
-	x.Is(x.Server, "Bootstrapped", "False SecretNotFound")
+	x.AwaitCondition(x.Server, "Bootstrapped", "False SecretNotFound")
 	x.Create(testenv.NewSecret(x.Platform, "admin", "key", "not the key"))
-	x.Is(x.Server, "Bootstrapped", "False KeyRejected")
+	x.AwaitCondition(x.Server, "Bootstrapped", "False KeyRejected")
 	secret := testenv.NewSecret(x.Platform, "admin", "", "")
 	x.Change(secret, func() { secret.Data = map[string][]byte{"key": []byte(admin + "\n")} })
 	x.Ready(x.Server)
@@ -87,7 +87,7 @@ func TestAlreadyBootstrapped(t *testing.T) {
 
 func TestRotateOperatorKey(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	key := x.Key()
 	x.Annotate(x.Server, v1alpha1.AnnotationRotate, "1")
@@ -113,7 +113,7 @@ func TestExternalServer(t *testing.T) {
 		URL: "http://terdut." + x.Platform + ".svc:8080", AdminKeySecretRef: v1alpha1.SecretKeyRef{Name: "admin"},
 	}
 	x.Create(testenv.NewSecret(x.Platform, "admin", "key", admin), x.Server)
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	x.Expect(x.Read(&appsv1.Deployment{ObjectMeta: about(x, "elsewhere")})).NotTo(Succeed())
 	key := x.Key()
@@ -132,19 +132,19 @@ func TestExternalServerWithoutKeyIsProbed(t *testing.T) {
 	x.Server.Spec.External = &v1alpha1.ServerExternal{
 		URL: "http://terdut." + x.Platform + ".svc:8080", AdminKeySecretRef: v1alpha1.SecretKeyRef{Name: "missing"},
 	}
-	x.Peer.Down(true)
+	x.Peer.SetDown(true)
 	x.Create(x.Server)
-	x.Is(x.Server, "Ready", "False SecretNotFound")
+	x.AwaitCondition(x.Server, "Ready", "False SecretNotFound")
 	x.Expect(x.Condition(x.Server, "Available")).To(HavePrefix("Unknown ServerUnreachable"))
-	x.Peer.Down(false)
-	x.Is(x.Server, "Available", "True Available")
-	x.Peer.Down(true)
-	x.Is(x.Server, "Available", "Unknown ServerUnreachable")
+	x.Peer.SetDown(false)
+	x.AwaitCondition(x.Server, "Available", "True Available")
+	x.Peer.SetDown(true)
+	x.AwaitCondition(x.Server, "Available", "Unknown ServerUnreachable")
 }
 
 func TestServerBecomesExternal(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	x.Ready(x.Server)
 	_, admin, err := x.Peer.AddUser("root")
 	x.Expect(err).NotTo(HaveOccurred())
@@ -167,7 +167,7 @@ func TestSecretsOfPods(t *testing.T) {
 	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) {
 		s.Notify = &v1alpha1.ServerNotify{NtfyURL: "https://ntfy.example.com", TokenSecretRef: &v1alpha1.SecretKeyRef{Name: "ntfy"}}
 	})
-	x.Is(x.Server, "Available", "False SecretNotFound")
+	x.AwaitCondition(x.Server, "Available", "False SecretNotFound")
 	token := testenv.NewSecret(x.Platform, "ntfy", "token", "tk_first")
 	x.Create(token)
 	x.Ready(x.Server)
@@ -182,7 +182,7 @@ func TestSecretsOfPods(t *testing.T) {
 	x.Expect(hash()).To(Equal(first))
 
 	x.Change(token, func() { token.Data["token"] = []byte("tk_second\n") })
-	x.Is(x.Server, "Stalled", "True Invalid: spec.notify.tokenSecretRef")
+	x.AwaitCondition(x.Server, "Stalled", "True Invalid: spec.notify.tokenSecretRef")
 	x.Expect(x.Condition(x.Server, "Stalled")).To(ContainSubstring("kubectl -n " + x.Platform + " patch secret ntfy"))
 	x.Expect(hash()).To(Equal(first), "the running pods stay")
 	x.Change(token, func() { token.Data["token"] = []byte("tk_second") })
@@ -194,7 +194,7 @@ func TestReplicasZero(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
 	x.Ready(x.Server)
 	x.Change(x.Server, func() { x.Server.Spec.Replicas = ptr.To(int32(0)) })
-	x.Is(x.Server, "Ready", "False ScaledToZero")
+	x.AwaitCondition(x.Server, "Ready", "False ScaledToZero")
 	x.Expect(x.Condition(x.Server, "Stalled")).To(HavePrefix("True ScaledToZero"))
 	x.Change(x.Server, func() { x.Server.Spec.Replicas = nil })
 	x.Ready(x.Server)
@@ -209,7 +209,7 @@ func TestQuotaOnSecrets(t *testing.T) {
 		quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: corev1.ResourceList{corev1.ResourceSecrets: resource.MustParse("0")}}
 	})
 	x.Create(x.Server)
-	x.Is(x.Server, "Bootstrapped", "False QuotaExceeded")
+	x.AwaitCondition(x.Server, "Bootstrapped", "False QuotaExceeded")
 	x.Expect(x.Condition(x.Server, "Ready")).To(ContainSubstring("exceeded quota: few"))
 	x.Expect(x.Peer.Users()).To(BeEmpty(), "a key that cannot be kept must not be created")
 	x.Delete(quota)
@@ -218,14 +218,14 @@ func TestQuotaOnSecrets(t *testing.T) {
 
 func TestPaused(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.Full()
+	f := x.CreateTeamResources()
 	for _, o := range append(f.Objects(), x.Server) {
 		x.Annotate(o, v1alpha1.AnnotationPaused, "true")
-		x.Is(o, "Paused", "True Paused")
+		x.AwaitCondition(o, "Paused", "True Paused")
 	}
 	x.Change(f.Team, func() { f.Team.Spec.DisplayName = "Paying" })
 	x.Change(x.Server, func() { x.Server.Spec.Replicas = ptr.To(int32(2)) })
-	x.Is(f.Team, "Ready", "Unknown Paused")
+	x.AwaitCondition(f.Team, "Ready", "Unknown Paused")
 	x.Expect(x.Peer.Teams()).To(ConsistOf(HaveField("Name", "Payments")))
 	x.Delete(f.Source) // is cleaned up all the same
 	x.Gone(f.Source)
@@ -241,7 +241,7 @@ func TestPostgresCluster(t *testing.T) {
 	x := env.New(t, refserver.Options{})
 	x.Server.Spec.Database = v1alpha1.ServerDatabase{PostgresClusterRef: &v1alpha1.DatabaseClusterRef{Name: "pg"}}
 	x.Create(x.Server)
-	x.Is(x.Server, "DatabaseReady", "False ClusterNotReady")
+	x.AwaitCondition(x.Server, "DatabaseReady", "False ClusterNotReady")
 	cluster := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "acid.zalan.do/v1", "kind": "postgresql",
 		"metadata": map[string]any{"namespace": x.Platform, "name": "pg"},
@@ -255,12 +255,12 @@ func TestPostgresCluster(t *testing.T) {
 		x.ChangeStatus(cluster, func() { cluster.Object["status"] = map[string]any{"PostgresClusterStatus": is} })
 	}
 	state("Creating")
-	x.Is(x.Server, "DatabaseReady", `False ClusterNotReady: postgresql "pg" is not ready (status "Creating")`)
+	x.AwaitCondition(x.Server, "DatabaseReady", `False ClusterNotReady: postgresql "pg" is not ready (status "Creating")`)
 	state("Running")
-	x.Is(x.Server, "DatabaseReady", "False DatabaseNotFound")
+	x.AwaitCondition(x.Server, "DatabaseReady", "False DatabaseNotFound")
 	x.Change(x.Server, func() { x.Server.Spec.Database.PostgresClusterRef.Database = "app" })
 	const secretName = "app-owner.pg.credentials.postgresql.acid.zalan.do"
-	x.Is(x.Server, "DatabaseReady",
+	x.AwaitCondition(x.Server, "DatabaseReady",
 		`False SecretNotFound: spec.database: Secret "`+secretName+`" does not exist: add the user to spec.users`)
 	secret := testenv.NewSecret(x.Platform, secretName, "password", "opens nothing")
 	x.Create(secret)
@@ -280,13 +280,13 @@ func TestPostgresCluster(t *testing.T) {
 		})
 	}
 	declare(map[string]string{"other": "app_owner"})
-	x.Is(x.Server, "DatabaseReady", `False DatabaseNotFound: postgresql "pg" does not declare the database "app"`)
+	x.AwaitCondition(x.Server, "DatabaseReady", `False DatabaseNotFound: postgresql "pg" does not declare the database "app"`)
 	declare(map[string]string{"app": "app_owner", "other": "other"})
 	x.Ready(x.Server)
 
 	const connected = "True Connected: the pods that use the database are ready"
 	state("SyncFailed") // it still serves
-	x.Is(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
+	x.AwaitCondition(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
 	x.Ready(x.Server)
 	x.Expect(x.Read(deployment)).To(Succeed())
 	x.Expect(deployment.Generation).To(Equal(generation), "nothing has restarted the pod")
@@ -298,7 +298,7 @@ func TestPostgresCluster(t *testing.T) {
 		}
 	})
 	x.Ready(x.Server)
-	x.Is(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
+	x.AwaitCondition(x.Server, "DatabaseReady", connected+`; warning: postgresql "pg" is SyncFailed`)
 	state("Running")
 	x.Eventually(func() string { return x.Condition(x.Server, "DatabaseReady") }).Should(Equal(connected))
 	x.Change(secret, func() {
@@ -315,7 +315,7 @@ func TestRoute(t *testing.T) {
 	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) {
 		s.Networking = v1alpha1.ServerNetworking{Hostname: "terdut.example.com", GatewayListener: "gateways/public/https"}
 	})
-	x.Is(x.Server, "RouteReady", "False RouteNotAccepted")
+	x.AwaitCondition(x.Server, "RouteReady", "False RouteNotAccepted")
 	route := &unstructured.Unstructured{}
 	route.SetAPIVersion("gateway.networking.k8s.io/v1")
 	route.SetKind("HTTPRoute")
@@ -335,7 +335,7 @@ func TestRoute(t *testing.T) {
 		})
 	}
 	answer("False")
-	x.Is(x.Server, "RouteReady", "False RouteNotAccepted: Gateway gateways/public/https: NotAllowedByListeners")
+	x.AwaitCondition(x.Server, "RouteReady", "False RouteNotAccepted: Gateway gateways/public/https: NotAllowedByListeners")
 	answer("True")
 	x.Ready(x.Server)
 	x.Change(x.Server, func() { x.Server.Spec.Networking.GatewayListener = "" })

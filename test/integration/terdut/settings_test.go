@@ -37,14 +37,14 @@ func TestCloudNativePG(t *testing.T) {
 	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) {
 		s.Database = v1alpha1.ServerDatabase{CNPGClusterRef: &v1alpha1.DatabaseClusterRef{Name: "pg"}, SSLMode: "verify-full"}
 	})
-	x.Is(x.Server, "DatabaseReady", `False ClusterNotReady: Cluster "pg" does not exist`)
+	x.AwaitCondition(x.Server, "DatabaseReady", `False ClusterNotReady: Cluster "pg" does not exist`)
 	cluster := foreignObject(x, "postgresql.cnpg.io/v1", "Cluster", "pg")
 	cluster.Object["spec"] = map[string]any{"instances": int64(1)}
 	password := testenv.NewSecret(x.Platform, "pg-app", "password", "opens nothing")
 	x.Create(cluster, password)
-	x.Is(x.Server, "DatabaseReady", `False ClusterNotReady: Cluster "pg" has no ready instance`)
+	x.AwaitCondition(x.Server, "DatabaseReady", `False ClusterNotReady: Cluster "pg" has no ready instance`)
 	x.ChangeStatus(cluster, func() { cluster.Object["status"] = map[string]any{"readyInstances": int64(1)} })
-	x.Is(x.Server, "DatabaseReady", `False SecretNotFound: spec.database: Secret "pg-ca"`)
+	x.AwaitCondition(x.Server, "DatabaseReady", `False SecretNotFound: spec.database: Secret "pg-ca"`)
 	x.Create(testenv.NewSecret(x.Platform, "pg-ca", "ca.crt", "signs nothing"))
 	x.Ready(x.Server)
 	before := podTemplate(x)
@@ -115,7 +115,7 @@ func TestDefaultGateway(t *testing.T) {
 	x := env.Install(t, refserver.Options{}, func(s *v1alpha1.TerdutServerSpec) {
 		s.Networking = v1alpha1.ServerNetworking{Hostname: "terdut.example.com", GatewayListener: "https"}
 	})
-	x.Is(x.Server, "RouteReady", "False RouteNotAccepted: Gateway infra/edge/https")
+	x.AwaitCondition(x.Server, "RouteReady", "False RouteNotAccepted: Gateway infra/edge/https")
 	route := foreignObject(x, "gateway.networking.k8s.io/v1", "HTTPRoute", "terdut")
 	x.Expect(x.Read(route)).To(Succeed())
 	x.Expect(route.Object["spec"]).To(HaveKeyWithValue("parentRefs", ConsistOf(And(

@@ -19,7 +19,7 @@ func TestForeignSecretWithTheNameOfATeamKeyIsDeleted(t *testing.T) {
 	team := x.NewTeam(x.Tenant, "Payments")
 	foreign := testenv.NewSecret(x.Tenant, v1alpha1.TeamCredentialsSecretName(team.Name), "key", "of-another-owner")
 	x.Create(foreign, team)
-	x.Is(team, "CredentialsReady", "False NameConflict")
+	x.AwaitCondition(team, "CredentialsReady", "False NameConflict")
 	x.Reconcile(x.Server, team)
 
 	x.Delete(foreign)
@@ -30,7 +30,7 @@ func TestForeignSecretWithTheNameOfATeamKeyIsDeleted(t *testing.T) {
 // With deletionPolicy Orphan, the webhook Secret has no owner reference.
 func TestDeletedWebhookSecretWithoutOwnerIsReplaced(t *testing.T) {
 	x := env.Install(t, refserver.Options{})
-	f := x.NewFull()
+	f := x.NewTeamResources()
 	f.Source.Spec.DeletionPolicy = v1alpha1.DeletionOrphan
 	x.Create(f.Objects()...)
 	x.Ready(f.Objects()...)

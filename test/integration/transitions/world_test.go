@@ -49,7 +49,7 @@ func tryCreate(x *testenv.Install, kind, name string, spec fields) (*world, erro
 	server.Name = name
 	server.Spec.Database.PasswordSecretRef = nil
 	server.Spec.Bootstrap = &v1alpha1.ServerBootstrap{FirstUser: &v1alpha1.FirstUser{Username: "alice", Email: "alice@example.com"}}
-	full := testenv.NewFull(server, x.Tenant, name, "Payments")
+	full := testenv.NewTeamResources(server, x.Tenant, name, "Payments")
 	w.object = &unstructured.Unstructured{Object: fields{"spec": w.here(spec)}}
 	w.object.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(kind))
 	w.object.SetNamespace(x.Tenant)
@@ -61,7 +61,7 @@ func tryCreate(x *testenv.Install, kind, name string, spec fields) (*world, erro
 	case "TerdutTeam":
 		x.Create(server)
 	default:
-		x.Create(server, full.Team, testenv.NewFull(server, x.Tenant, name+"-other", "Search").Team)
+		x.Create(server, full.Team, testenv.NewTeamResources(server, x.Tenant, name+"-other", "Search").Team)
 	}
 	return w, env.Admin.Create(context.Background(), w.object)
 }

@@ -44,7 +44,7 @@ func TestMain(m *testing.M) {
 		options := controllers.Options{Now: func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }}
 		options.Site.BackupStore = "backups"
 		options.Site.VolumeBackupSecret = "restic"
-		err := errors.Join(e.InstallCRDs("*.cnpg.io_*"), e.Admin.Create(ctx, testenv.NewOwnerRole()), e.StartNeighbours(addNeighbours))
+		err := errors.Join(e.InstallCRDs("*.cnpg.io_*"), e.Admin.Create(ctx, testenv.NewOwnerRole()), e.StartFakeControllers(addNeighbours))
 		options.Modules = []string{"terdut", "steward", "tend"}
 		return errors.Join(err, e.StartModules(options))
 	}, kube...)
@@ -90,7 +90,7 @@ func TestEachModuleNamesTheWebhook(t *testing.T) {
 	sandbox := objects.Parse[tend.App](t, "{metadata: {name: idea}, spec: {classRef: {name: sandbox}, owner: {user: alice}}}")
 	x.Create(testenv.NewSecret(x.Platform, testenv.DatabaseSecret, "password", "opens nothing"), x.Server, running, class, sandbox)
 	x.Ready(x.Server, running, sandbox)
-	source := x.Full().Source
+	source := x.CreateTeamResources().Source
 	webhookSecret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: source.Status.WebhookURLSecretRef.Name}}
 
 	webhook := breakWebhook(t, x, "deployments", "clusters", "rolebindings", "secrets")
@@ -118,7 +118,7 @@ func TestScheduledBackupWithoutAPod(t *testing.T) {
 	x := env.Alone(t, refserver.Options{})
 	app := application(t, x, "shop", "workload: {image: example.com/shop:1}, volume: {storage: 1Gi, paths: {media: /media}}")
 	x.Create(testenv.NewBackupStore(x.Tenant), testenv.NewSecret(x.Tenant, "restic", "password", "opens nothing"), app)
-	x.Is(app, condition, "True")
+	x.AwaitCondition(app, condition, "True")
 	x.Gone(&batchv1.Job{ObjectMeta: metav1.ObjectMeta{Namespace: x.Tenant, Name: "shop.backup-now"}})
 
 	webhook := breakWebhook(t, x, "pods")
@@ -136,5 +136,5 @@ func TestScheduledBackupWithoutAPod(t *testing.T) {
 	})
 	x.Gone(run)
 	x.Delete(webhook)
-	x.Is(app, condition, "True")
+	x.AwaitCondition(app, condition, "True")
 }

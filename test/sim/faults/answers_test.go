@@ -32,7 +32,7 @@ var outages = map[string]refserver.Fault{
 	"404 as text":   answersWith(http.StatusNotFound, "text/plain", "404 page not found\n"),
 	"403 of a page": answersWith(http.StatusForbidden, "text/html", "<html>"),
 	"400":           refserver.JSONError(http.StatusBadRequest, "unknown host"),
-	"429":           refserver.TooMany(30 * time.Second),
+	"429":           refserver.TooManyRequests(30 * time.Second),
 	"a web page":    answersWith(http.StatusOK, "text/html", "<html>"),
 }
 

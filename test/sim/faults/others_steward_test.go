@@ -62,7 +62,7 @@ func (r *run) runImageCheck(o *unstructured.Unstructured) {
 
 // complete ends a Job with success.
 func (r *run) complete(job *unstructured.Unstructured) {
-	r.world.Report(world.IDOf(job), new(workload.Completed(metav1.Now(), metav1.Now())))
+	r.world.SetTypedStatus(world.IDOf(job), new(workload.Completed(metav1.Now(), metav1.Now())))
 }
 
 const (
@@ -108,14 +108,14 @@ func (r *run) runCluster(o *unstructured.Unstructured) {
 		return
 	}
 	source := cluster.Source()
-	r.world.Provide(o, cluster.Children(source != "missing" && source != "unknown-image")...)
+	r.world.EnsureChildren(o, cluster.Children(source != "missing" && source != "unknown-image")...)
 	switch source {
 	case "missing":
 		r.set(o, "Cluster is unrecoverable and needs manual intervention", "status", "phase")
 	case "unknown-image":
 		r.addPod(o, "1", map[string]string{"cnpg.io/cluster": o.GetName()}, "{containerStatuses: [{state: {waiting: {reason: ErrImagePull}}}]}")
 	default:
-		r.world.Report(world.IDOf(o), cluster.Healthy())
+		r.world.SetTypedStatus(world.IDOf(o), cluster.Healthy())
 	}
 }
 
@@ -159,7 +159,7 @@ func (r *run) holdClaims(o *unstructured.Unstructured, d *appsv1.Deployment) {
 	if len(claims) > 0 {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: id.Namespace, Name: id.Name}}
 		pod.Spec.Volumes = d.Spec.Template.Spec.Volumes
-		r.world.Provide(o, pod)
+		r.world.EnsureChildren(o, pod)
 		r.world.Schedule(id)
 	}
 }
@@ -204,5 +204,5 @@ func (r *run) runDeployment(o *unstructured.Unstructured) {
 		result.Replicas += d.Status.Replicas - d.Status.UpdatedReplicas
 	}
 	result.ReadyReplicas = result.AvailableReplicas
-	r.world.Report(world.IDOf(o), &result)
+	r.world.SetTypedStatus(world.IDOf(o), &result)
 }

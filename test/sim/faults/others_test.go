@@ -56,7 +56,7 @@ func (r *run) others() bool {
 		case "Cluster":
 			r.runCluster(o)
 		case "Database":
-			r.world.Report(world.IDOf(o), cnpg.Applied(o))
+			r.world.SetTypedStatus(world.IDOf(o), cnpg.Applied(o))
 		case "Backup":
 			r.runBackup(o)
 		case "Job":
@@ -71,7 +71,7 @@ func (r *run) others() bool {
 				continue
 			}
 			r.set(o, []any{"deletion.finalizers.rabbitmqclusters.rabbitmq.com"}, "metadata", "finalizers")
-			r.world.Provide(o, rabbitmq.Secret(o))
+			r.world.EnsureChildren(o, rabbitmq.Secret(o))
 			if conditionOf(o, "AllReplicasReady") == "" {
 				r.set(o, areTrue(o, "AllReplicasReady"), "status", "conditions")
 			}

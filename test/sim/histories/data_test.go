@@ -60,12 +60,12 @@ func (c *cluster) syncDatabase(o *unstructured.Unstructured) {
 	if database.IsIgnored() || !c.noticed(time.Second, database.UID) {
 		return
 	}
-	c.world.Provide(o, database.Children(true)...)
+	c.world.EnsureChildren(o, database.Children(true)...)
 	if database.Name == drillCopy && (c.conditions.Has(fullQuota) || !c.noticed(drillRestoreTime-lag, database.UID, "restored")) {
 		return
 	}
 	if c.noticed(lag, database.UID, database.Generation, database.Hibernates()) {
-		c.world.Report(world.IDOf(o), database.Healthy())
+		c.world.SetTypedStatus(world.IDOf(o), database.Healthy())
 	}
 }
 
@@ -86,7 +86,7 @@ func areTrue(generation int64, types ...string) (conditions []any) {
 }
 
 func (c *cluster) syncExtensions(o *unstructured.Unstructured) {
-	c.world.Report(world.IDOf(o), cnpg.Applied(o))
+	c.world.SetTypedStatus(world.IDOf(o), cnpg.Applied(o))
 }
 
 // syncBackup completes a backup, and records it in the store.
@@ -102,9 +102,9 @@ func (c *cluster) syncBackup(o *unstructured.Unstructured) {
 
 // syncQueue is the operator of RabbitMQ.
 func (c *cluster) syncQueue(o *unstructured.Unstructured) {
-	c.world.Provide(o, rabbitmq.Secret(o))
+	c.world.EnsureChildren(o, rabbitmq.Secret(o))
 	if c.noticed(lag, o.GetUID(), o.GetGeneration()) {
-		c.world.Report(world.IDOf(o), rabbitmq.Healthy(o))
+		c.world.SetTypedStatus(world.IDOf(o), rabbitmq.Healthy(o))
 	}
 }
 

@@ -335,7 +335,7 @@ func (c *cluster) reportDeployment(d *deployment, refusal string, scales bool) {
 			Type: appsv1.DeploymentReplicaFailure, Status: corev1.ConditionTrue, Reason: "FailedCreate", Message: refusal,
 		})
 	}
-	c.world.Report(c.id("Deployment", d.Name), status)
+	c.world.SetTypedStatus(c.id("Deployment", d.Name), status)
 }
 
 // syncAutoscaler wants one pod more than the least number. It is off at zero pods.

@@ -44,11 +44,11 @@ func TestHistoriesRepeat(t *testing.T) {
 	suite().CheckRepeatable(t, func(seed uint64) search.History { return generate(seed).export() })
 }
 
-func sample() uint64 { return search.Number(20, 160, 1600) }
+func sample() uint64 { return search.HistoryCount(20, 160, 1600) }
 
 func playSeeds(t *testing.T, figure string, generate func(seed uint64) history, n uint64) {
 	t.Helper()
-	suite().PlaySeeds(t, figure, func(seed uint64) search.History { return generate(seed).export() }, n)
+	suite().RunSeeds(t, figure, func(seed uint64) search.History { return generate(seed).export() }, n)
 }
 
 func replayFile(t *testing.T, file string) {
@@ -60,7 +60,7 @@ func suite() *search.Suite {
 	return &search.Suite{
 		Verbs:        slices.Sorted(maps.Keys(actions)),
 		OptionalFrom: map[string]int{"create": 0, "edit": 0},
-		Play: func(t *testing.T, h search.History) search.Outcome {
+		Run: func(t *testing.T, h search.History) search.Outcome {
 			r := play(t, imported(h))
 			return search.Outcome{Broken: r.oracle.broken, Trace: r.trace, Writes: r.world.Revision}
 		},

@@ -80,7 +80,7 @@ func (c *cluster) syncJob(o *unstructured.Unstructured) {
 	if j.pod != nil && j.failure == "" && j.ended.IsZero() {
 		j.status.Active = 1
 	}
-	c.world.Report(world.IDOf(o), &j.status)
+	c.world.SetTypedStatus(world.IDOf(o), &j.status)
 }
 
 // startCronJobs starts a run of each CronJob that is neither suspended nor running. If the runs of the Application's jobs
@@ -141,7 +141,7 @@ func (c *cluster) startMissedRuns() {
 }
 
 func (c *cluster) syncCronJob(o *unstructured.Unstructured) {
-	c.world.Report(world.IDOf(o), &batchv1.CronJobStatus{Active: c.runsOf(o)})
+	c.world.SetTypedStatus(world.IDOf(o), &batchv1.CronJobStatus{Active: c.runsOf(o)})
 }
 
 // runsOf returns the Jobs that a CronJob has started and listed, and that have not ended.

@@ -260,7 +260,7 @@ func (c *cluster) crashLoop(p *pod) {
 	case p.ready && c.elapsed(4*time.Second, p.readySince):
 		c.log("crashes: %s", p.id.Name)
 		p.ready = false
-		c.world.Report(p.id, new(workload.PodStatus(p.spec, p.created, workload.CrashLooping(1, 2))))
+		c.world.SetTypedStatus(p.id, new(workload.PodStatus(p.spec, p.created, workload.CrashLooping(1, 2))))
 	case p.ready, c.app() == nil, c.condition("Stalled").Status == metav1.ConditionTrue:
 	case c.elapsed(5*time.Minute, p.readySince):
 		c.setReady(p)
@@ -269,7 +269,7 @@ func (c *cluster) crashLoop(p *pod) {
 
 func (c *cluster) startPod(p *pod) {
 	if !c.world.Schedule(p.id) {
-		c.world.Report(p.id, new(workload.Unschedulable("pod has unbound claims")))
+		c.world.SetTypedStatus(p.id, new(workload.Unschedulable("pod has unbound claims")))
 		return
 	}
 	env, missing := c.resolve(p.spec)
@@ -325,7 +325,7 @@ func (c *cluster) report(p *pod, waiting *corev1.ContainerStateWaiting) {
 	if p.sidecar {
 		others = append(others, corev1.ContainerStatus{Name: "proxy", Ready: true, State: running})
 	}
-	c.world.Report(p.id, new(workload.PodStatus(p.spec, p.created, main, others...)))
+	c.world.SetTypedStatus(p.id, new(workload.PodStatus(p.spec, p.created, main, others...)))
 }
 
 // reference is something that a pod names.

@@ -85,7 +85,7 @@ func TestSwitchLeavesALateConsoleBehind(t *testing.T) {
 	tell(t, func(s story) {
 		s.then("create", "database: {}", "tier: development")
 		s.take(step{verb: "edit", args: []string{toOwn}, pause: terminationTime / 2})
-		s.Expect(spec.IsStoppedForSwitch(s.deployment("shop").Deployment)).To(BeTrue())
+		s.Expect(spec.IsStoppedForCutover(s.deployment("shop").Deployment)).To(BeTrue())
 
 		s.then("console", "run")
 		s.Expect(s.serving()).To(ConsistOf("own"))

@@ -70,13 +70,13 @@ var outcomes = map[differences.Difference]struct {
 	differences.OtherVersion:         {},
 	differences.FewerProperties:      {},
 
-	differences.SwitchPath:         {created: causes{theSwitch: routeMissing}, adopted: causes{theSwitch: routeMissing}},
-	differences.MembersOnly:        {created: causes{theRule: noMember}, adopted: causes{theRule: noMember}, addsMember: true},
-	differences.OtherUserKey:       {created: causes{theRule: noUser}, adopted: causes{theRule: noUser}},
-	differences.GroupKeysInAnswers: {created: causes{theTeam: otherGroups}, adopted: causes{theTeam: otherGroups}},
-	differences.GroupKeysIgnored:   {created: causes{theTeam: otherGroups}, adopted: causes{theTeam: otherGroups}, clearsGroups: true},
-	differences.UnlistedTeams:      {adopted: ofTeam(unlisted)},
-	differences.DeletionConflict:   {created: ofTeam(incidents), adopted: ofTeam(incidents), deletesTeam: true},
+	differences.SwitchPath:           {created: causes{theSwitch: routeMissing}, adopted: causes{theSwitch: routeMissing}},
+	differences.MembersOnly:          {created: causes{theRule: noMember}, adopted: causes{theRule: noMember}, addsMember: true},
+	differences.OtherUserKey:         {created: causes{theRule: noUser}, adopted: causes{theRule: noUser}},
+	differences.GroupKeysInResponses: {created: causes{theTeam: otherGroups}, adopted: causes{theTeam: otherGroups}},
+	differences.GroupKeysIgnored:     {created: causes{theTeam: otherGroups}, adopted: causes{theTeam: otherGroups}, clearsGroups: true},
+	differences.UnlistedTeams:        {adopted: ofTeam(unlisted)},
+	differences.DeletionConflict:     {created: ofTeam(incidents), adopted: ofTeam(incidents), deletesTeam: true},
 
 	differences.NoTeams: {
 		created: causes{theServer: routeMissing, theTeam: routeMissing, theRule: waits, theSwitch: waits, theSource: waits},

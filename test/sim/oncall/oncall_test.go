@@ -28,14 +28,14 @@ var suite = &search.Suite{
 	Verbs:        slices.Sorted(maps.Keys(actions)),
 	OptionalFrom: map[string]int{"create": 1, "edit": 1, "backup": 0, "restore": 0, "users": 0},
 	PlainPause:   settled,
-	Play:         play,
+	Run:          play,
 }
 
 func TestMain(m *testing.M) { search.Main(m) }
 
 // TestRandomHistories plays a history for each seed.
 func TestRandomHistories(t *testing.T) {
-	suite.PlaySeeds(t, "on-call-histories", generate, search.Number(25, 100, 2000))
+	suite.RunSeeds(t, "on-call-histories", generate, search.HistoryCount(25, 100, 2000))
 }
 
 // TestReplay plays the histories that have once broken a rule, or those of the flag -replay.

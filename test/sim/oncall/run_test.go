@@ -167,7 +167,7 @@ func (r *run) runKubernetes() {
 			status.ReadyReplicas = 0
 			status.AvailableReplicas = 0
 		}
-		r.world.Report(id, &status)
+		r.world.SetTypedStatus(id, &status)
 	}
 }
 

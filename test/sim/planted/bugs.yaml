@@ -318,7 +318,7 @@
   foundBy: Replay/^4$
   what: A failed migration runs again when its Job has expired.
   file: controllers/steward/parts/migration/render.go
-  old: 'case rollout.HasRecordedFailure(snap, id) && !rollout.AsksForAttempt(app, snap):'
+  old: 'case rollout.HasRecordedFailure(snap, id) && !rollout.IsRetryRequested(app, snap):'
   new: 'case false:'
 - name: lost-database-starts-empty
   package: histories

@@ -67,7 +67,7 @@ func (s *Suite) CheckKnown(t *testing.T) {
 	t.Helper()
 	for i, failure := range s.readKnown(t) {
 		t.Run(fmt.Sprint(i+1), func(t *testing.T) {
-			broken := s.Play(t, failure.history).Broken
+			broken := s.Run(t, failure.history).Broken
 			switch {
 			case len(broken) == 0:
 				t.Errorf("this history passes now: move it from %s to found.txt\n%s", knownFile, failure.history)

@@ -2,7 +2,7 @@
 //
 // A [History] is a sequence of user actions and faults, generated from a seed. A rule is a named invariant that must
 // hold in every history. Each test package provides a [Suite], which executes the steps and checks the rules. Start
-// reading at [Suite.PlaySeeds].
+// reading at [Suite.RunSeeds].
 //
 // When a history violates a rule, the framework shrinks it by removing everything that is not needed to reproduce the
 // violation. The test then fails and prints the seed and the shrunk history, unless the suite's testdata/known.txt
@@ -47,8 +47,8 @@ type Suite struct {
 	// PlainPause is the standard pause between steps. Shrinking tries to replace every other pause with it. If it is
 	// zero, pauses are left unchanged.
 	PlainPause time.Duration
-	// Play runs a history to its end. It must return the same outcome every time for the same history.
-	Play func(t *testing.T, h History) Outcome
+	// Run runs a history to its end. It must return the same outcome every time for the same history.
+	Run func(t *testing.T, h History) Outcome
 }
 
 // Outcome is the result of running one history.
@@ -70,10 +70,10 @@ func Main(m *testing.M) {
 	m.Run()
 }
 
-// Number returns the number of histories to run. The -n flag takes precedence. Otherwise, it returns the full argument
+// HistoryCount returns the number of histories to run. The -n flag takes precedence. Otherwise, it returns the full argument
 // if the FULL environment variable is set, the short argument for tests that run with -short or -race, and the plain
 // argument in all other cases.
-func Number(short, plain, full uint64) uint64 {
+func HistoryCount(short, plain, full uint64) uint64 {
 	info, _ := debug.ReadBuildInfo()
 	switch {
 	case *number != 0:
@@ -86,16 +86,16 @@ func Number(short, plain, full uint64) uint64 {
 	return plain
 }
 
-// PlaySeeds generates and runs n histories from consecutive seeds, and fails the test if one of them violates a rule.
+// RunSeeds generates and runs n histories from consecutive seeds, and fails the test if one of them violates a rule.
 // It records how many histories passed as a measurement for `make figures`, under the name in the figure parameter. A
 // history that shrinks to an entry of testdata/known.txt does not fail the test, but does not count as passed either.
-func (s *Suite) PlaySeeds(t *testing.T, figure string, generate func(seed uint64) History, n uint64) {
+func (s *Suite) RunSeeds(t *testing.T, figure string, generate func(seed uint64) History, n uint64) {
 	t.Helper()
 	seeds := map[string][]uint64{}
 	known := s.readKnown(t)
 	passed := 0
 	for seed := *firstSeed; seed < *firstSeed+n; seed++ {
-		broken := s.Play(t, generate(seed)).Broken
+		broken := s.Run(t, generate(seed)).Broken
 		for rule := range broken {
 			if s.isKnown(t, known, generate(seed), rule) {
 				t.Logf("seed %d is a known failure: %s", seed, rule)
@@ -119,7 +119,7 @@ func (s *Suite) PlaySeeds(t *testing.T, figure string, generate func(seed uint64
 			}
 			for _, seed := range all[:min(len(all), *examples)] {
 				short := s.shrinkFor(t, generate(seed), rule)
-				t.Errorf("seed %d: %s\n%s", seed, s.Play(t, short).Broken[rule], short)
+				t.Errorf("seed %d: %s\n%s", seed, s.Run(t, short).Broken[rule], short)
 			}
 		})
 	}
@@ -128,7 +128,7 @@ func (s *Suite) PlaySeeds(t *testing.T, figure string, generate func(seed uint64
 // shrinkFor reduces a history to a minimal one that still violates the given rule.
 func (s *Suite) shrinkFor(t *testing.T, h History, rule string) History {
 	t.Helper()
-	return s.shrink(h, func(candidate History) bool { return s.Play(t, candidate).Broken[rule] != "" })
+	return s.shrink(h, func(candidate History) bool { return s.Run(t, candidate).Broken[rule] != "" })
 }
 
 // Replay runs the regression histories in testdata/found.txt. If the -replay flag is set, it runs the histories in that
@@ -151,7 +151,7 @@ func (s *Suite) ReplayFile(t *testing.T, file string) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			outcome := s.Play(t, h)
+			outcome := s.Run(t, h)
 			if *ReplayFlag != "" {
 				t.Log("\n" + strings.Join(outcome.Trace, "\n"))
 			}
@@ -182,7 +182,7 @@ func (s *Suite) CheckRepeatable(t *testing.T, generate func(seed uint64) History
 		if err != nil {
 			t.Fatal(err)
 		}
-		if first, second := s.Play(t, original).Writes, s.Play(t, printed).Writes; first != second {
+		if first, second := s.Run(t, original).Writes, s.Run(t, printed).Writes; first != second {
 			t.Errorf("seed %d: %d writes, and then %d", seed, first, second)
 		}
 	}

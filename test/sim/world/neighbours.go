@@ -30,16 +30,16 @@ func Decode[T any](o *unstructured.Unstructured) *T {
 	return typed
 }
 
-// Report replaces the status of an object, like [World.SetStatus], but takes the status as a pointer to a struct.
-func (w *World) Report(id ID, status any) {
+// SetTypedStatus replaces the status of an object, like [World.SetStatus], but takes the status as a pointer to a struct.
+func (w *World) SetTypedStatus(id ID, status any) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(status)
 	must(err)
 	w.SetStatus(id, content)
 }
 
-// Provide simulates a controller that manages the given objects for an owner. It creates the objects that do not exist.
+// EnsureChildren simulates a controller that manages the given objects for an owner. It creates the objects that do not exist.
 // It adopts existing objects that have no owner reference, such as objects restored from a backup.
-func (w *World) Provide(owner *unstructured.Unstructured, children ...client.Object) {
+func (w *World) EnsureChildren(owner *unstructured.Unstructured, children ...client.Object) {
 	owners := []metav1.OwnerReference{*metav1.NewControllerRef(owner, owner.GroupVersionKind())}
 	for _, child := range children {
 		gvk := known().types[reflect.TypeOf(child)].GroupVersionKind
@@ -67,8 +67,8 @@ func (w *World) Provide(owner *unstructured.Unstructured, children ...client.Obj
 func (w *World) CompleteBackup(backup, store *unstructured.Unstructured, archive string, at time.Time) {
 	recorded := Decode[cnpg.ObjectStore](store)
 	recorded.Record(archive, at)
-	w.Report(IDOf(store), &recorded.Status)
-	w.Report(IDOf(backup), cnpg.Completed(at))
+	w.SetTypedStatus(IDOf(store), &recorded.Status)
+	w.SetTypedStatus(IDOf(backup), cnpg.Completed(at))
 }
 
 // Schedule simulates the scheduler. It binds a pod to the single simulated node if all of the pod's
@@ -105,7 +105,7 @@ func protectClaim(o *unstructured.Unstructured) {
 func (w *World) releaseClaims() {
 	for _, id := range w.IDs("PersistentVolumeClaim") {
 		claim := w.Object(id)
-		holds := func(pod ID) bool { return workload.Holds(View[corev1.Pod](w, pod), claim) }
+		holds := func(pod ID) bool { return workload.BlocksClaimDeletion(View[corev1.Pod](w, pod), claim) }
 		if claim.GetDeletionTimestamp() != nil && !slices.ContainsFunc(w.IDs("Pod"), holds) {
 			w.removeFinalizer(claim, claimProtection)
 		}

@@ -25,12 +25,12 @@ func TestOnlyAPodOnANodeHoldsItsClaim(t *testing.T) {
 	}
 	early, late, data := w.IDs("Pod")[0], w.IDs("Pod")[1], w.IDs("PersistentVolumeClaim")[0]
 	g.Expect(w.Schedule(early)).To(BeFalse(), "the claim is not bound")
-	w.Report(data, &corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound})
+	w.SetTypedStatus(data, &corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound})
 	g.Expect(w.Schedule(early)).To(BeTrue())
 
 	g.Expect(c.Delete(t.Context(), claim)).To(Succeed())
 	g.Expect(w.Schedule(late)).To(BeFalse(), "the claim is being deleted")
-	w.Report(early, &corev1.PodStatus{Phase: corev1.PodSucceeded})
+	w.SetTypedStatus(early, &corev1.PodStatus{Phase: corev1.PodSucceeded})
 	w.Step()
 	g.Expect(w.Object(data)).NotTo(BeNil())
 	w.Erase(early)

@@ -57,7 +57,7 @@ func ForgottenArchive(ctx context.Context, c client.Reader, app *steward.Applica
 	}
 	storeName, current := cnpg.Archive(cluster)
 	store := readOrEmpty[objectStore](ctx, c, app, kinds.ObjectStore.Named(storeName))
-	ownNames := []string{spec.FolderName(app.Namespace, cluster.Name), spec.FolderName04(app.Namespace, cluster.Name)}
+	ownNames := []string{spec.FolderName(app.Namespace, cluster.Name), spec.LegacyFolderName(app.Namespace, cluster.Name)}
 	archive := place.OldFolder
 	latest := &metav1.Time{}
 	for _, folder := range slices.Sorted(maps.Keys(store.Status.Windows)) {

@@ -105,9 +105,9 @@ func (r Request) send(ctx context.Context) (*steward.Application, error) {
 func checkAcceptsRequests(app *steward.Application) error {
 	switch {
 	case app.DeletionTimestamp != nil:
-		return status.Lasting("%s is being deleted and can no longer be backed up", app.Name)
+		return status.PermanentErrorf("%s is being deleted and can no longer be backed up", app.Name)
 	case v1alpha1.IsOn(app, steward.Domain+"/paused"):
-		return status.Lasting("%s cannot be backed up because %s", app.Name, resource.Application.PausedNote(app))
+		return status.PermanentErrorf("%s cannot be backed up because %s", app.Name, resource.Application.PausedNote(app))
 	}
 	return nil
 }
@@ -133,13 +133,13 @@ func (r Request) await(ctx context.Context, app *steward.Application) (*steward.
 		case isOurs:
 			awaited = progress(taken)
 		case token == "":
-			return "", status.Lasting("the %s annotation was removed before the operator saw the request. Request "+
+			return "", status.PermanentErrorf("the %s annotation was removed before the operator saw the request. Request "+
 				"the backup again", steward.AnnotationBackup)
 		case taken != nil && taken.CompletionTime == nil:
 			awaited = "waiting for an earlier backup request: " + progress(taken)
 			idleSince = time.Now()
 		case time.Since(idleSince) >= r.Patience:
-			return "", status.Lasting("the operator did not accept the backup request within %s. The request stays "+
+			return "", status.PermanentErrorf("the operator did not accept the backup request within %s. The request stays "+
 				"pending until the operator processes it. To find the cause, run kubectl terdut doctor, and then %s",
 				r.Patience, resource.Application.Command("status", app))
 		default:

@@ -47,8 +47,8 @@ func New(t *testing.T) *Cluster {
 	return &Cluster{Client: api, t: t, served: map[schema.GroupKind]bool{}}
 }
 
-// WithDefinitions makes the cluster serve the operator's kinds, as if their CRDs were installed. It returns c.
-func (c *Cluster) WithDefinitions() *Cluster {
+// WithCRDs makes the cluster serve the operator's kinds, as if their CRDs were installed. It returns c.
+func (c *Cluster) WithCRDs() *Cluster {
 	for _, k := range resource.Kinds {
 		c.Serve(k.GroupVersion().String(), k.Kind)
 	}

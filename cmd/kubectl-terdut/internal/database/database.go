@@ -45,7 +45,7 @@ func Read(ctx context.Context, c client.Reader, app *steward.Application) (usage
 		return Usage{}, nil
 	}
 	running, err := readRunning(ctx, c, app)
-	if spec.IsSwitch(running, wanted) {
+	if spec.IsCutover(running, wanted) {
 		usage = Usage{Wanted: wanted, Running: running}
 	}
 	if err != nil || !IsReferenced(app) {

@@ -52,7 +52,7 @@ func TestOtherMonitoring(t *testing.T) {
 			g := NewWithT(t)
 			objects := maps.Clone(healthy)
 			maps.Copy(objects, c.changes)
-			installed := clustertest.New(t).WithDefinitions()
+			installed := clustertest.New(t).WithCRDs()
 			if !c.notServed {
 				installed.Serve("monitoring.coreos.com/v1", "Prometheus", "Alertmanager")
 			}

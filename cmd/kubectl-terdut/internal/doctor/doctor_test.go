@@ -77,7 +77,7 @@ func examine(t *testing.T, name, replacement string, forbidden ...string) *Repor
 
 func examineAll(t *testing.T, objects map[string]string, forbidden ...string) *Report {
 	t.Helper()
-	c := clustertest.New(t).WithDefinitions()
+	c := clustertest.New(t).WithCRDs()
 	c.Serve("monitoring.coreos.com/v1", "Prometheus", "Alertmanager")
 	return examineIn(t, c, objects, forbidden...)
 }

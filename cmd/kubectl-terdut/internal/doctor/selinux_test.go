@@ -20,7 +20,7 @@ func TestSELinuxIsSuggested(t *testing.T) {
 		{"Ubuntu 24.04", "", volume, false},
 	} {
 		g := NewWithT(t)
-		api := clustertest.New(t).WithDefinitions().Put(operator(version, c.flag, available),
+		api := clustertest.New(t).WithCRDs().Put(operator(version, c.flag, available),
 			"{apiVersion: v1, kind: Node, metadata: {name: a}, status: {nodeInfo: {osImage: "+c.system+"}}}",
 			"{kind: Application, metadata: {namespace: payments, name: shop}, spec: {"+c.spec+"}}")
 		report, err := Examine(t.Context(), api, "", version)

@@ -30,10 +30,10 @@ func (r *Runner) checkCutover(ctx context.Context, kind string) error {
 	podSecret := spec.DatabaseSecretOf(&workload.Spec.Template.Spec)
 	specSecret := spec.WorkloadOf(app).DatabaseSecret()
 	switch {
-	case spec.IsStoppedForSwitch(workload) && kind != "dump":
+	case spec.IsStoppedForCutover(workload) && kind != "dump":
 		return fmt.Errorf("%s is stopped for a cutover to another database. Try again when %s shows its new pods",
 			app.Name, resource.Application.Command("status", app))
-	case !spec.IsSwitch(podSecret, specSecret):
+	case !spec.IsCutover(podSecret, specSecret):
 		return nil
 	case kind == "run":
 		r.Status.Say("The command uses the database of Secret %s, like the pods of %s. The spec selects a different "+

@@ -102,8 +102,8 @@ func DropSiteNotes(ctx context.Context, o *unstructured.Unstructured, all []prev
 // workload.
 func Mistakes(children []preview.Change) (mistakes []string) {
 	for _, child := range children {
-		if child.Mistake != "" && child.Object != nil && !slices.Contains(mistakes, child.Mistake) {
-			mistakes = append(mistakes, child.Mistake)
+		if child.ValidationError != "" && child.Object != nil && !slices.Contains(mistakes, child.ValidationError) {
+			mistakes = append(mistakes, child.ValidationError)
 		}
 	}
 	return mistakes

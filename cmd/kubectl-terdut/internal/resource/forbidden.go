@@ -9,8 +9,8 @@ import (
 // notAuthorized matches the message that the API server returns when authorization fails, whichever authorizer it uses.
 var notAuthorized = regexp.MustCompile(`User ".*" cannot `)
 
-// IsMissingRight reports whether a request failed because the user lacks a permission. It has to inspect the message,
+// IsMissingPermission reports whether a request failed because the user lacks a permission. It has to inspect the message,
 // because admission policies and quotas reject requests with the same status code and reason.
-func IsMissingRight(err error) bool {
+func IsMissingPermission(err error) bool {
 	return apierrors.IsForbidden(err) && notAuthorized.MatchString(err.Error())
 }

@@ -103,7 +103,7 @@ func progress(ctx context.Context, c client.Reader, app *steward.Application) (s
 		return "", err
 	}
 	if current.Spec.Suspended {
-		return "", status.Lasting("the Application was suspended during the restart. Its pods will start when it is " +
+		return "", status.PermanentErrorf("the Application was suspended during the restart. Its pods will start when it is " +
 			"resumed")
 	}
 	var parts []string

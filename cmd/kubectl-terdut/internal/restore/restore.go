@@ -104,7 +104,7 @@ func (r Restorer) create(ctx context.Context) error {
 // the error wraps errRejected.
 func (r Restorer) submit(ctx context.Context, options ...client.CreateOption) error {
 	err := r.Client.Create(ctx, r.Copy.DeepCopy(), options...)
-	isDeniedByAdmission := apierrors.IsForbidden(err) && !resource.IsMissingRight(err)
+	isDeniedByAdmission := apierrors.IsForbidden(err) && !resource.IsMissingPermission(err)
 	if apierrors.IsInvalid(err) || apierrors.IsBadRequest(err) || isDeniedByAdmission {
 		return fmt.Errorf("%w: %w", errRejected, err)
 	}

@@ -42,7 +42,7 @@ type fakeCluster struct {
 }
 
 func newFakeCluster(t *testing.T, edit string, f faults) *fakeCluster {
-	s := &fakeCluster{Cluster: clustertest.New(t).WithDefinitions(), WithT: NewWithT(t), faults: f, t: t, shop: newShop(t, edit)}
+	s := &fakeCluster{Cluster: clustertest.New(t).WithCRDs(), WithT: NewWithT(t), faults: f, t: t, shop: newShop(t, edit)}
 	s.Serve("postgresql.cnpg.io/v1", "Cluster")
 	s.Expect(steward.AddToScheme(s.Scheme())).To(Succeed())
 	s.Expect(s.Cluster.Create(t.Context(), s.shop)).To(Succeed())

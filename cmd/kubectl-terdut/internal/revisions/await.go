@@ -37,7 +37,7 @@ func (r *Revisions) Await(ctx context.Context, c client.Reader, to int64, timeou
 }
 
 func (r *Revisions) cannotServe(to int64, reason string) error {
-	return status.Lasting("the rollback to revision %d cannot complete because %s. See %s", to, reason, r.command("status"))
+	return status.PermanentErrorf("the rollback to revision %d cannot complete because %s. See %s", to, reason, r.command("status"))
 }
 
 // Outcome returns the message to print after [Revisions.Await] has succeeded.

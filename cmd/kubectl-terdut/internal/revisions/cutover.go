@@ -29,15 +29,15 @@ func (r *Revisions) planCutover(ctx context.Context, c client.Reader, to int64, 
 	named := spec.WorkloadOf(r.app).DatabaseSecret()
 	rollback := Rollback{To: to, Protection: r.keptProtection(ctx, c)}
 	switch {
-	case spec.IsSwitch(current, target):
+	case spec.IsCutover(current, target):
 		if !chosen && revision.RollbackOf(r.app) != r.requestFor(to) {
-			return Rollback{}, rollbackRejected(to, rollout.SwitchRefusal(r.app, to, target, current))
+			return Rollback{}, rollbackRejected(to, rollout.CutoverRejection(r.app, to, target, current))
 		}
 		if err = checkAwake(ctx, c, r.app, to, target); err != nil {
 			return Rollback{}, err
 		}
-		rollback.Switch = cutoverNotice(to, current, target)
-	case spec.IsSwitch(target, named):
+		rollback.CutoverNotice = cutoverNotice(to, current, target)
+	case spec.IsCutover(target, named):
 		rollback.Warning = fmt.Sprintf("revision %d uses the database of Secret %s, so the data that it writes will "+
 			"not reach the database of Secret %s, which the spec selects", to, target, named)
 	}

@@ -57,9 +57,9 @@ func TestRollbackToAnotherDatabase(t *testing.T) {
 				f.Expect(err).NotTo(HaveOccurred())
 			}
 			if c.wantOutput != "" {
-				f.Expect(rollback.Warning + rollback.Switch).To(ContainSubstring(c.wantOutput))
+				f.Expect(rollback.Warning + rollback.CutoverNotice).To(ContainSubstring(c.wantOutput))
 			} else {
-				f.Expect(rollback.Warning + rollback.Switch).To(BeEmpty())
+				f.Expect(rollback.Warning + rollback.CutoverNotice).To(BeEmpty())
 			}
 		})
 	}

@@ -29,7 +29,7 @@ func (r *Revisions) Describe(rollback Rollback) string {
 	if rollback.Protection != "" {
 		lines = append(lines, rollback.Protection)
 	}
-	if rollback.Switch != "" {
+	if rollback.CutoverNotice != "" {
 		lines = append(lines, "The pods switch to the database of the target revision. No rows are copied between "+
 			"the databases.")
 	} else {

@@ -26,9 +26,9 @@ const pollInterval = 250 * time.Millisecond
 type Rollback struct {
 	// To is the number of the revision to roll back to.
 	To int64
-	// Switch is a notice that the rollback moves the pods to another database, and that the rows written since the last
+	// CutoverNotice is a notice that the rollback moves the pods to another database, and that the rows written since the last
 	// cutover stay in the current database. It is empty if the database does not change.
-	Switch string
+	CutoverNotice string
 	// Warning is set if the pods keep using their current database although the spec selects a different one.
 	Warning string
 	// Protection is a notice that the operator still keeps a filter or an annotation on the route that has been removed
@@ -115,7 +115,7 @@ func (r *Revisions) Request(ctx context.Context, c client.Client, rollback Rollb
 	// The status may already show that the operator rejected an automatic rollback because it would change the
 	// database. Remember that rejection, so that it is not mistaken for the response to this request.
 	var policyRejection steward.RollbackStatus
-	if rollback.Switch != "" && current.Rollback != nil && current.Rollback.Refusal != "" && revision.RollbackOf(r.app) != request {
+	if rollback.CutoverNotice != "" && current.Rollback != nil && current.Rollback.Refusal != "" && revision.RollbackOf(r.app) != request {
 		policyRejection = *current.Rollback
 	}
 	if err := r.annotate(ctx, c, request.String()); err != nil {
@@ -166,9 +166,9 @@ func (r *Revisions) annotate(ctx context.Context, c client.Client, value string)
 type Cancellation struct {
 	// Message tells the user whether a rollback was cancelled, and what happens next.
 	Message string
-	// Switch is a notice that cancelling the rollback moves the pods to another database, and that the rows written
+	// CutoverNotice is a notice that cancelling the rollback moves the pods to another database, and that the rows written
 	// since the last cutover stay in the current database. It is empty if the database does not change.
-	Switch string
+	CutoverNotice string
 }
 
 // CancelRollback removes the annotation that requests a rollback. It returns an error if the rollback was triggered
@@ -198,8 +198,8 @@ func (r *Revisions) CancelRollback(ctx context.Context, c client.Client) (Cancel
 	switch {
 	case r.isRolledBack() && hasPolicy && r.history.Find(r.Wanted()).Failed:
 		cancelled.Message += ". That revision failed, so spec.rollout.onFailure keeps it rolled back until you run " + r.command("reconcile")
-	case spec.IsSwitch(current, named):
-		cancelled.Switch = cutoverNotice(r.Wanted(), current, named)
+	case spec.IsCutover(current, named):
+		cancelled.CutoverNotice = cutoverNotice(r.Wanted(), current, named)
 	}
 	return cancelled, nil
 }

@@ -21,14 +21,14 @@ var findings = map[servers.Difference][]string{
 		wire.CreateDeadmanSwitch + ".*" + wire.DeadmanSwitchTimeout,
 	},
 
-	servers.UnlistedTeams:      {"team 1 exists but is not listed"},
-	servers.NoTeams:            {"does not have this route"},
-	servers.SwitchPath:         {wire.Path(wire.ListDeadmanSwitches) + ".*does not have this route"},
-	servers.GroupKeysInAnswers: {wire.TeamMemberGroup, wire.TeamOwnerGroup},
-	servers.WritesForbidden:    {wire.PutEscalation + ".*only owners"},
-	servers.OtherUnitRequired:  {wire.PutEscalation + ".*timeout is missing", wire.CreateDeadmanSwitch + ".*timeout is missing"},
-	servers.OtherUserKey:       {wire.PutEscalation + ".*names no user.*edit EscalationTarget"},
-	servers.DeletionConflict:   {wire.DeleteTeam + ".*open incidents"},
+	servers.UnlistedTeams:        {"team 1 exists but is not listed"},
+	servers.NoTeams:              {"does not have this route"},
+	servers.SwitchPath:           {wire.Path(wire.ListDeadmanSwitches) + ".*does not have this route"},
+	servers.GroupKeysInResponses: {wire.TeamMemberGroup, wire.TeamOwnerGroup},
+	servers.WritesForbidden:      {wire.PutEscalation + ".*only owners"},
+	servers.OtherUnitRequired:    {wire.PutEscalation + ".*timeout is missing", wire.CreateDeadmanSwitch + ".*timeout is missing"},
+	servers.OtherUserKey:         {wire.PutEscalation + ".*names no user.*edit EscalationTarget"},
+	servers.DeletionConflict:     {wire.DeleteTeam + ".*open incidents"},
 
 	// The operator works with these.
 	servers.NoContent:            nil,

@@ -20,7 +20,7 @@ func TestDatabaseBehindASecretRef(t *testing.T) {
 	const owner = `{kind: Application, metadata: {namespace: payments, name: copy}, spec: {database: {}},
   status: {effective: {backupSchedule: %q}, conditions: [%s]}}`
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(userOfCopy)
+	c := clustertest.New(t).WithCRDs().Put(userOfCopy)
 
 	c.Put(fmt.Sprintf(owner, "@daily",
 		`{type: DatabaseReady, status: "True", message: up}, {type: BackupReady, status: "True", message: saved}`))
@@ -44,7 +44,7 @@ func TestRetainedDatabaseBehindASecretRef(t *testing.T) {
   spec: {plugins: [{name: barman-cloud.cloudnative-pg.io}]},
   status: {currentPrimary: a, instancesStatus: {healthy: [%s]}, conditions: [%s]}}`
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(userOfCopy, fmt.Sprintf(cluster, "a", `{type: LastBackupSucceeded, status: "True"}`))
+	c := clustertest.New(t).WithCRDs().Put(userOfCopy, fmt.Sprintf(cluster, "a", `{type: LastBackupSucceeded, status: "True"}`))
 	g.Expect(load(t, c, "shop").Text(style)).To(And(
 		ContainSubstring("Cluster copy-db (retained: no Application manages it, and it has no urgent alerts)"), HaveSuffix(`
 Database (secretRef)   True    Cluster copy-db accepts writes
@@ -70,7 +70,7 @@ func TestWaitCoversTheRestartOfADatabase(t *testing.T) {
   spec: {instances: 3}, status: {phase: %s, instances: 3, readyInstances: 3, conditions: [{type: Ready, status: %q}]}}`
 	)
 	applied := time.Now().Add(-time.Minute).UTC().Format(time.RFC3339)
-	c := &changedDatabase{Cluster: clustertest.New(t).WithDefinitions().Put(shop)}
+	c := &changedDatabase{Cluster: clustertest.New(t).WithCRDs().Put(shop)}
 	c.database = clustertest.Parse(t, fmt.Sprintf(cluster, applied, "Upgrading cluster", "False"))
 	var shown []string
 	w := Waiter{Client: c, Interval: time.Millisecond, Timeout: time.Minute, Progress: func(text string) {

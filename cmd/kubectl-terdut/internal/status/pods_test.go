@@ -25,7 +25,7 @@ func TestDetailsFitATerminal(t *testing.T) {
 	app := fmt.Sprintf(`{kind: Application, metadata: {namespace: payments, name: shop}, status: {
   revision: {wanted: 2, running: 1, image: %q},
   conditions: [{type: MigrationReady, status: "True", reason: Ready, message: "the migration for %[1]s has succeeded"}]}}`, image)
-	report := load(t, clustertest.New(t).WithDefinitions().Put(app, pod("shop-a", "shop", image, "")), "shop")
+	report := load(t, clustertest.New(t).WithCRDs().Put(app, pod("shop-a", "shop", image, "")), "shop")
 	g.Expect(strings.Count(report.Text(style), image)).To(Equal(3), "a pipe gets whole values")
 
 	narrow := style

@@ -19,7 +19,7 @@ func TestExpiryAndSpending(t *testing.T) {
 		fmt.Sprintf(app, `tendtech.io/resume: "2027-01-04"`, "2026-12-01", "normal"): "2026-12-01 00:00 UTC, " +
 			"waived until 2027-01-04 00:00 UTC (in 2d12h)\nSpent:     " + spent,
 	} {
-		c := clustertest.New(t).WithDefinitions().Put(manifest)
+		c := clustertest.New(t).WithCRDs().Put(manifest)
 		NewWithT(t).Expect(load(t, c, "tapp/idea").Text(style)).To(Equal("App idea is ready\n\nExpires:   " + want))
 	}
 }

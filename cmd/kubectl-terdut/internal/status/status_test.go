@@ -27,7 +27,7 @@ func pod(name, label, image, status string) string {
 // duringRollout returns a cluster in which the new image of an Application cannot be pulled.
 func duringRollout(t *testing.T) *clustertest.Cluster {
 	const ready = `phase: Running, conditions: [{type: Ready, status: "True"}], containerStatuses: [{restartCount: 1}]`
-	return clustertest.New(t).WithDefinitions().Put(`{kind: Application, metadata: {namespace: payments, name: shop,
+	return clustertest.New(t).WithCRDs().Put(`{kind: Application, metadata: {namespace: payments, name: shop,
   creationTimestamp: "2026-12-29T12:00:00Z"}, status: {
   url: "https://shop.example.com", revision: {wanted: 2, running: 1, image: "shop:1"}, database: {lastSuccessfulBackup: "2027-01-01T02:00:00Z"},
   conditions: [
@@ -86,7 +86,7 @@ func TestDatabaseAfterASwitch(t *testing.T) {
   spec: {template: {spec: {containers: [{env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: shop-db-app, key: uri}}}]}]}}}}`
 	)
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(shop, fmt.Sprintf(owner, ""))
+	c := clustertest.New(t).WithCRDs().Put(shop, fmt.Sprintf(owner, ""))
 	g.Expect(load(t, c, "shop").Text(style)).To(HaveSuffix(`
 Database:      Cluster copy-db of Application copy
 Last backup:   60m ago, by Application copy
@@ -104,7 +104,7 @@ func TestIgnoredRestoreComesFirst(t *testing.T) {
 		fmt.Sprintf(shop, "database", "restored: {time: a}", "DatabaseReady", "True"): "is not ready",
 		fmt.Sprintf(shop, "database", "", "DatabaseReady", "False"):                   "is not ready",
 	} {
-		c := clustertest.New(t).WithDefinitions().Put(manifest)
+		c := clustertest.New(t).WithCRDs().Put(manifest)
 		g := NewWithT(t)
 		g.Expect(load(t, c, "shop").Text(style)).To(HavePrefix("<Application payments/shop " + want))
 		g.Expect(strings.HasPrefix(load(t, c).Text(style), "RESOURCE")).To(Equal(want == "is not ready"))
@@ -128,7 +128,7 @@ func TestSaysWhatItMayNotRead(t *testing.T) {
 }
 
 func TestServerWithItsTeams(t *testing.T) {
-	c := clustertest.New(t).WithDefinitions().Put(
+	c := clustertest.New(t).WithCRDs().Put(
 		`{kind: TerdutServer, metadata: {namespace: payments, name: terdut}, status: {image: "terdut:1", conditions: [{type: Ready, status: "True", reason: Ready}]}}`,
 		`{kind: TerdutTeam, metadata: {namespace: other, name: a, annotations: {terdut.ryuvia.com/paused: "true"}},
   spec: {serverRef: {namespace: payments, name: terdut}}, status: {conditions: [{type: Ready, status: Unknown, reason: Paused, message: remove it}]}}`,

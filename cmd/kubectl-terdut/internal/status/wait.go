@@ -57,7 +57,7 @@ func (w Waiter) UntilReady(ctx context.Context, s Selection) (*Report, error) {
 		report, err := Load(ctx, w.Client, s)
 		// Do not retry if the first read fails, because the user may have selected the wrong cluster.
 		if err != nil && last == nil {
-			return "", Lasting("%w", err)
+			return "", PermanentErrorf("%w", err)
 		}
 		if err != nil {
 			return "", err
@@ -88,7 +88,7 @@ func (w Waiter) UntilHandled(ctx context.Context, r *resource.Resource, request 
 		case !r.Awaits(request):
 			return "", nil
 		case resource.IsPaused(r.Object):
-			return "", Lasting("the request was recorded on %s, but %s", r.Key(), r.PausedNote())
+			return "", PermanentErrorf("the request was recorded on %s, but %s", r.Key(), r.PausedNote())
 		case r.IsReady():
 			return r.Key() + ": the operator has not handled the request yet", nil
 		}
@@ -101,24 +101,26 @@ type permanentError struct{ error }
 
 func (e permanentError) Unwrap() error { return e.error }
 
-// Lasting returns a formatted error that is marked as permanent, so that polling stops immediately instead of retrying.
-func Lasting(format string, args ...any) error { return permanentError{fmt.Errorf(format, args...)} }
+// PermanentErrorf returns a formatted error that is marked as permanent, so that polling stops immediately instead of retrying.
+func PermanentErrorf(format string, args ...any) error {
+	return permanentError{fmt.Errorf(format, args...)}
+}
 
-// IsPassing reports whether an error from reading the cluster may be transient, such as an API server outage.
-func IsPassing(err error) bool {
+// IsTransient reports whether an error from reading the cluster may be transient, such as an API server outage.
+func IsTransient(err error) bool {
 	_, isPermanent := errors.AsType[permanentError](err)
 	isMissing := apierrors.IsNotFound(err) || meta.IsNoMatchError(err) ||
 		errors.Is(err, ErrNothing) || errors.Is(err, resource.ErrNotInstalled)
 	return !isPermanent && !isMissing && !apierrors.IsForbidden(err) && !apierrors.IsUnauthorized(err)
 }
 
-// Look is a function that polls the cluster once, and describes what is still pending. It returns "" when the wait is
+// PollFunc is a function that polls the cluster once, and describes what is still pending. It returns "" when the wait is
 // over.
-type Look = func(context.Context) (awaited string, err error)
+type PollFunc = func(context.Context) (awaited string, err error)
 
 // Poll calls the `look` function repeatedly until nothing is pending. It retries after transient errors. It returns an
 // error if a call fails permanently, the timeout expires or the context is canceled.
-func (w Waiter) Poll(ctx context.Context, look Look) error {
+func (w Waiter) Poll(ctx context.Context, look PollFunc) error {
 	pending, err := w.poll(ctx, look)
 	if pending != "" {
 		return cmp.Or(ctx.Err(), fmt.Errorf("timed out after %s: %s. Increase --timeout, or run kubectl terdut doctor",
@@ -129,13 +131,13 @@ func (w Waiter) Poll(ctx context.Context, look Look) error {
 
 // Await polls like [Waiter.Poll], for commands that write their own timeout message. If the timeout expires or the user
 // presses Ctrl-C, it returns a description of what is still pending, and a nil error.
-func Await(ctx context.Context, out *terminal.Output, interval, timeout time.Duration, look Look) (pending string, err error) {
+func Await(ctx context.Context, out *terminal.Output, interval, timeout time.Duration, look PollFunc) (pending string, err error) {
 	defer out.Clear()
 	progress := func(text string) { out.Progress("%s", text) }
 	return Waiter{Interval: interval, Timeout: timeout, Progress: progress}.poll(ctx, look)
 }
 
-func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
+func (w Waiter) poll(ctx context.Context, look PollFunc) (pending string, _ error) {
 	// Do not put the deadline into the context of the polls. Requests have their own timeout, and a Timeout of 0 must
 	// still poll once.
 	deadline := time.After(w.Timeout)
@@ -143,7 +145,7 @@ func (w Waiter) poll(ctx context.Context, look Look) (pending string, _ error) {
 		switch awaited, err := look(ctx); {
 		case err == nil && awaited != "":
 			pending = awaited
-		case err == nil, !IsPassing(err):
+		case err == nil, !IsTransient(err):
 			return "", err
 		case errors.Is(err, context.Canceled), errors.Is(err, context.Cause(ctx)):
 			return cmp.Or(pending, "interrupted"), nil
@@ -178,13 +180,13 @@ func (r *Report) awaited() (string, error) {
 		case o.IsReady() && (isPaused || !o.Awaits(resource.Reconcile)):
 			ready++
 		case isPaused:
-			return "", Lasting("%s is not ready, and %s", o.Key(), o.PausedNote())
+			return "", PermanentErrorf("%s is not ready, and %s", o.Key(), o.PausedNote())
 		case o.IsOutdated():
 			first = cmp.Or(first, o.Key()+": the operator has not handled the last change yet")
 		case o.Awaits(resource.Reconcile):
 			first = cmp.Or(first, o.Key()+": the operator has not handled the reconcile request yet")
 		case stalled != nil:
-			return "", Lasting("%s needs manual action (%s): %s", o.Key(), stalled.Reason, stalled.Message)
+			return "", PermanentErrorf("%s needs manual action (%s): %s", o.Key(), stalled.Reason, stalled.Message)
 		default:
 			first = cmp.Or(first, o.Key()+": "+describeReady(o))
 		}
@@ -222,7 +224,7 @@ func (r *Report) awaitedDatabase(ctx context.Context, c client.Reader, since tim
 		}
 		awaited, err := database.AwaitedRestart(ctx, c, app, since, time.Now())
 		switch {
-		case err != nil && IsPassing(err):
+		case err != nil && IsTransient(err):
 			return "", err
 		case awaited != "":
 			return o.Key() + ": " + awaited, nil

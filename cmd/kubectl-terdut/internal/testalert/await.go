@@ -31,7 +31,7 @@ func Await(
 			return "", err
 		}
 		if current.Annotations[steward.AnnotationTestAlert] != begin.Format(time.RFC3339) {
-			return "", status.Lasting("the test alert ended because its request was replaced or removed")
+			return "", status.PermanentErrorf("the test alert ended because its request was replaced or removed")
 		}
 		source := &v1alpha1.TerdutAlertSource{}
 		if err := c.Get(ctx, client.ObjectKeyFromObject(app), source); client.IgnoreNotFound(err) != nil {

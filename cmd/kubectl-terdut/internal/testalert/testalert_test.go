@@ -67,7 +67,7 @@ func TestForcePassesNobodyToPage(t *testing.T) {
 
 func TestCheckPath(t *testing.T) {
 	g := NewWithT(t)
-	c := clustertest.New(t).WithDefinitions().Put(`{apiVersion: v1, kind: Namespace, metadata: {name: payments}}`,
+	c := clustertest.New(t).WithCRDs().Put(`{apiVersion: v1, kind: Namespace, metadata: {name: payments}}`,
 		`{apiVersion: monitoring.coreos.com/v1, kind: PrometheusRule,
 		  metadata: {namespace: payments, name: shop, labels: {app.kubernetes.io/managed-by: terdut-operator}}}`)
 	g.Expect(CheckPath(t.Context(), c, shop())).To(Succeed(), "without the kind Prometheus, another program may read the rules")

@@ -42,7 +42,7 @@ func Adopt(
 	case old.Service != nil && snap.Workload.Deployment != nil:
 		err = ownService(ctx, w, applier, app, done, old.Service)
 	}
-	return status.Refused(err, v1alpha1.ConditionWorkloadReady, "the adoption")
+	return status.Rejected(err, v1alpha1.ConditionWorkloadReady, "the adoption")
 }
 
 // orphanPods deletes the old Deployment but leaves its ReplicaSets and pods running. The deletion fails if the

@@ -15,10 +15,10 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/steward/spec"
 )
 
-// AnnounceEnd records a Warning Event when the volume's backup CronJob is removed because the site settings no longer
+// WarnIfVolumeBackupsEnd records a Warning Event when the volume's backup CronJob is removed because the site settings no longer
 // support volume backups, although the Application should still have them. An Event is needed because the
 // VolumeBackupReady condition is removed together with the CronJob.
-func AnnounceEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
+func WarnIfVolumeBackupsEnd(w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot) {
 	isWanted := spec.VolumeBackupSchedule(app, site.Settings{VolumeBackupSecret: "any"}) != ""
 	if snap.Volume.Schedule != nil && isWanted && spec.VolumeBackupSchedule(app, snap.Site) == "" {
 		w.Warning(v1alpha1.EventSpecWarning, "the volume is no longer backed up because the operator has no "+
@@ -61,6 +61,6 @@ func DeleteRunWithoutPod(
 		return err
 	}
 	change := apply.Change{Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "it could not create a pod"}
-	change.Tell(w)
+	change.RecordEvent(w)
 	return nil
 }

@@ -20,7 +20,7 @@ func TestFailedFirstBackupIsRepeatedOnce(t *testing.T) {
 	}
 	fail()
 	f.Expect(f.Child("Backup shop-db-first").Obsolete).To(BeFalse())
-	f.AskToRetry()
+	f.RequestRetry()
 	f.Expect(f.Child("Backup shop-db-first").Obsolete).To(BeTrue())
 	fail()
 	f.Expect(f.Child("Backup shop-db-first").Obsolete).To(BeFalse())

@@ -35,16 +35,16 @@ func createRequestedBackup(f *stewardtest.Fixture, status cnpg.BackupStatus) {
 func TestRequestedBackup(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.Expect(f.Child(requestedBackup).Object).To(BeNil(), "the status has the request first")
-	f.AnswerBackupRequest()
+	f.UpdateBackupStatus()
 	f.Expect(f.Field(requestedBackup, "{.spec.target}")).To(Equal("primary"))
 	f.Expect(f.Child(requestedJob).Object).To(BeNil(), "the files come after the rows")
 
 	createRequestedBackup(f, cnpg.BackupStatus{Phase: "completed", BackupID: "20261203T101200"})
 	f.App.Annotations[v1alpha1.AnnotationBackup] = "2"
-	f.Expect(f.AnswerBackupRequest()).To(And(HaveField("Request", "1"), HaveField("CompletionTime", BeNil())), "the next request waits")
+	f.Expect(f.UpdateBackupStatus()).To(And(HaveField("Request", "1"), HaveField("CompletionTime", BeNil())), "the next request waits")
 	f.Expect(f.Field(requestedJob, `{..env[?(@.name=="TAGS")].value}`)).To(Equal("complete,requested"))
 	f.Snap.Volume.Backup = f.EndedJob("shop.backup-now", batchv1.JobComplete)
-	f.Expect(f.YAML(f.AnswerBackupRequest())).To(MatchYAML(`{
+	f.Expect(f.YAML(f.UpdateBackupStatus())).To(MatchYAML(`{
     request: "1", startTime: "2026-12-03T10:12:00Z", completionTime: "2026-12-03T10:12:00Z",
     database: {phase: Succeeded, completionTime: "2026-12-03T10:12:00Z", folder: prod.shop-db-20261203t091200-17,
       id: 20261203T101200, version: 17},
@@ -52,9 +52,9 @@ func TestRequestedBackup(t *testing.T) {
 	f.Expect(f.Child(requestedJob).Object).To(BeNil())
 
 	f.App.Annotations[v1alpha1.AnnotationBackup] = "1"
-	f.Expect(f.AnswerBackupRequest().CompletionTime).NotTo(BeNil(), "an answer stays")
+	f.Expect(f.UpdateBackupStatus().CompletionTime).NotTo(BeNil(), "an answer stays")
 	f.App.Annotations[v1alpha1.AnnotationBackup] = "2"
-	f.Expect(f.AnswerBackupRequest().Database.Phase).To(Equal(v1alpha1.BackupRunning), "the last Backup is not its result")
+	f.Expect(f.UpdateBackupStatus().Database.Phase).To(Equal(v1alpha1.BackupRunning), "the last Backup is not its result")
 	f.Expect(f.Child(requestedBackup).Obsolete).To(BeTrue())
 }
 
@@ -101,13 +101,13 @@ func TestRequestThatGetsNoBackup(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := stewardtest.WithBackupRequest(t)
 			c.change(f)
-			got := f.AnswerBackupRequest()
+			got := f.UpdateBackupStatus()
 			f.Expect(got.Database.Phase + ": " + got.Database.Message).To(HavePrefix(c.database))
 			f.Expect(got.Volume.Phase + ": " + got.Volume.Message).To(HavePrefix(c.volume))
 			f.Expect(f.Child(requestedBackup).Object).To(BeNil())
 			f.Expect(f.Child(requestedJob).Object).To(BeNil())
 			f.Snap.Now = f.Snap.Now.Add(12 * time.Hour)
-			f.Expect(f.AnswerBackupRequest().Database.Phase).To(Equal(v1alpha1.BackupFailed))
+			f.Expect(f.UpdateBackupStatus().Database.Phase).To(Equal(v1alpha1.BackupFailed))
 		})
 	}
 }
@@ -141,7 +141,7 @@ func TestRequestOnAStoppedDatabase(t *testing.T) {
 		if !c.isResumed {
 			f.App.Status.ObservedGeneration = f.App.Generation
 		}
-		got := f.AnswerBackupRequest().Database
+		got := f.UpdateBackupStatus().Database
 		f.Expect(got.Phase+": "+got.Message).To(HavePrefix(c.want), name)
 	}
 }
@@ -149,24 +149,24 @@ func TestRequestOnAStoppedDatabase(t *testing.T) {
 func TestRequestWithoutBackups(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Tier = v1alpha1.TierDevelopment
-	f.Expect(f.AnswerBackupRequest()).To(And(
+	f.Expect(f.UpdateBackupStatus()).To(And(
 		HaveField("Database", BeNil()), HaveField("Volume", BeNil()), HaveField("CompletionTime", Not(BeNil()))))
 }
 
 func TestRequestedBackupFails(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
-	f.AnswerBackupRequest()
+	f.UpdateBackupStatus()
 	createRequestedBackup(f, cnpg.BackupStatus{Phase: "failed", Error: "requested plugin is not available"})
 	f.Snap.Now = f.Snap.Now.Add(10 * time.Second)
 	f.Expect(f.Child(requestedBackup).Obsolete).To(BeTrue(), "that passes by itself")
-	f.Expect(f.AnswerBackupRequest().Database.Phase).To(Equal(v1alpha1.BackupRunning))
+	f.Expect(f.UpdateBackupStatus().Database.Phase).To(Equal(v1alpha1.BackupRunning))
 
 	createRequestedBackup(f, cnpg.BackupStatus{Phase: "failed", Error: "exit status 4"})
-	f.Expect(f.AnswerBackupRequest().Database).To(And(
+	f.Expect(f.UpdateBackupStatus().Database).To(And(
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", HavePrefix("exit status 4. Check"))))
 	f.Snap.Volume.Backup = f.EndedJob("shop.backup-now", batchv1.JobFailed)
 	f.ResticExits(f.Snap.Volume.Backup, restic.ExitWrongPassword, "")
-	f.Expect(f.AnswerBackupRequest().Volume).To(And(
+	f.Expect(f.UpdateBackupStatus().Volume).To(And(
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("the password"))))
 
 	problem := backup.VolumeProblem(f.App, f.Snap)
@@ -180,7 +180,7 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Database = nil
 	f.Snap.Volume.Schedule.Status.Active = []corev1.ObjectReference{{Name: "nightly"}}
-	f.Expect(f.AnswerBackupRequest().Volume.Message).To(Equal("waiting for another backup to finish"))
+	f.Expect(f.UpdateBackupStatus().Volume.Message).To(Equal("waiting for another backup to finish"))
 	f.Expect(f.Child(requestedJob).Object).To(BeNil())
 
 	f.Snap.Volume.Schedule.Status.Active = nil
@@ -193,6 +193,6 @@ func TestRequestedSnapshotWaits(t *testing.T) {
 	f.Expect(backup.NextStatus(f.App, f.Snap, &f.Facts.Database, &f.Facts.Backup, rejections).Volume.Phase).To(
 		Equal(v1alpha1.BackupFailed))
 	f.Snap.Volume.Backup = job
-	f.Expect(f.AnswerBackupRequest().Volume).To(And(
+	f.Expect(f.UpdateBackupStatus().Volume).To(And(
 		HaveField("Phase", v1alpha1.BackupFailed), HaveField("Message", ContainSubstring("has no pod"))))
 }

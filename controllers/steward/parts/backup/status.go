@@ -86,10 +86,10 @@ func VolumeStatus(app *v1alpha1.Application, snap *live.Snapshot) (string, error
 	return "the last backup has succeeded", nil
 }
 
-// AnswerRequest updates status.backup with the progress of the current backup request. Backups and Jobs are rendered
+// UpdateRequestStatus updates status.backup with the progress of the current backup request. Backups and Jobs are rendered
 // from the persisted status, so it requeues the Application immediately after every change. It also polls while a
 // request is running.
-func AnswerRequest(
+func UpdateRequestStatus(
 	w *status.Writer, app *v1alpha1.Application, snap *live.Snapshot,
 	dbFacts *database.Facts, facts *Facts, rep *report.Report,
 ) {
@@ -117,7 +117,7 @@ func rejectionsOf(app *v1alpha1.Application, rep *report.Report) map[kinds.Ref]s
 		if result == nil {
 			continue
 		}
-		problem, known := errors.AsType[*status.Error](status.Refused(result.Err, "", ref.String()))
+		problem, known := errors.AsType[*status.Error](status.Rejected(result.Err, "", ref.String()))
 		if known && (result.Conflict || problem.Unwrap() != nil) {
 			rejections[ref] = problem.Message
 		}

@@ -32,7 +32,7 @@ func failInitContainer(f *stewardtest.Fixture, job *batchv1.Job) *corev1.Pod {
 func TestVolumeBackupNamesAFailedInitContainer(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Database = nil
-	f.AnswerBackupRequest()
+	f.UpdateBackupStatus()
 	f.Snap.Volume.Backup = f.EndedJob("shop.backup-now", batchv1.JobFailed)
 	pod := failInitContainer(f, f.Snap.Volume.Backup)
 	f.Expect(backup.VolumeProblem(f.App, f.Snap)).To(MatchError(ContainSubstring(initFailure)))

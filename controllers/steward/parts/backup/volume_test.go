@@ -46,7 +46,7 @@ func TestFailedBackupIsRetried(t *testing.T) {
 func TestBackupWithoutAPodFails(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Database = nil
-	f.AnswerBackupRequest()
+	f.UpdateBackupStatus()
 	job := apply.As[batchv1.Job](f.Child("Job shop.backup-now").Object)
 	job.CreationTimestamp = metav1.NewTime(f.Snap.Now)
 	f.Snap.Volume.Backup = job

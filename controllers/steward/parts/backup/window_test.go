@@ -44,7 +44,7 @@ func readWithBackup(f *stewardtest.Fixture, name string) *live.Reader {
 
 func TestBackupReadyFollowsEachKindOfBackup(t *testing.T) {
 	requested := stewardtest.WithBackupRequest(t)
-	requested.AnswerBackupRequest()
+	requested.UpdateBackupStatus()
 	for name, f := range map[string]*stewardtest.Fixture{
 		"Backup shop-db-first": stewardtest.WithBackupRequest(t),
 		failoverBackup:         afterFailover(t, time.Minute),
@@ -65,9 +65,9 @@ func TestBackupReadyFollowsEachKindOfBackup(t *testing.T) {
 func TestRequestedBackupCountsAfterItsRequest(t *testing.T) {
 	f := stewardtest.WithBackupRequest(t)
 	f.App.Spec.Volume = nil
-	f.AnswerBackupRequest()
+	f.UpdateBackupStatus()
 	reader := readWithBackup(f, requestedBackup)
-	f.Expect(f.AnswerBackupRequest().Database.Phase).To(Equal(v1alpha1.BackupSucceeded))
+	f.Expect(f.UpdateBackupStatus().Database.Phase).To(Equal(v1alpha1.BackupSucceeded))
 	f.Snap.Window = cnpg.RecoveryWindow{}
 	f.Expect(backup.Read(t.Context(), reader, f.App, f.Snap, &backup.Facts{})).To(Succeed())
 	f.Expect(f.Snap.Window.LastBackup).NotTo(BeNil())

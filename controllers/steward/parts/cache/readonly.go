@@ -22,7 +22,7 @@ var tmpVolume = child.TmpVolume(containerName)
 // A new cache follows the workload's setting. An existing cache keeps its current setting, because a restart may empty
 // it. The exception is a cache whose pod the API server rejects, which follows the workload's setting too.
 func isReadOnly(app *v1alpha1.Application, existing *appsv1.Deployment) bool {
-	if existing == nil || (existing.Status.Replicas == 0 && pods.IsRefused(existing)) {
+	if existing == nil || (existing.Status.Replicas == 0 && pods.ArePodsRejected(existing)) {
 		return child.HasReadOnlyRoot(app)
 	}
 	return slices.ContainsFunc(existing.Spec.Template.Spec.Volumes, func(v corev1.Volume) bool { return v.Name == tmpVolume })

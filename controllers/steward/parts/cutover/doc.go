@@ -1,6 +1,6 @@
 // Package cutover moves an Application's processes from one database to another, such as a restored copy, so that they
 // never write to both at once. A database is identified by the Secret with its credentials. A change between two
-// user-provided Secrets is not a cutover; see [spec.IsSwitch].
+// user-provided Secrets is not a cutover; see [spec.IsCutover].
 //
 // A cutover has three steps:
 //   - Wait until the new database is ready, and until no foreign pod uses the old database. A foreign pod is a pod of

@@ -83,7 +83,7 @@ func Read(
 	if err := readProtection(ctx, reader, app, facts); err != nil {
 		return err
 	}
-	facts.marked = spec.IsStoppedForSwitch(workload)
+	facts.marked = spec.IsStoppedForCutover(workload)
 	if facts.move.from == "" && !facts.marked {
 		facts.move.from = workload.Annotations[spec.AnnotationOldDatabase]
 	}

@@ -46,12 +46,12 @@ func nextMove(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Ch
 		return move{}
 	}
 	if !choice.HasRevision(app, snap, kinds.Deployment.Named(app.Name), choice.Run) {
-		if to := chosenDatabase(app, snap, choice); spec.IsSwitch(from, to) {
+		if to := chosenDatabase(app, snap, choice); spec.IsCutover(from, to) {
 			return move{from: from, to: to, due: true}
 		}
 	}
 	to := spec.WorkloadOf(app).DatabaseSecret()
-	if choice.AwaitsSuccessor() && choice.RollbackTo == 0 && spec.IsSwitch(from, to) {
+	if choice.AwaitsSuccessor() && choice.RollbackTo == 0 && spec.IsCutover(from, to) {
 		return move{from: from, to: to}
 	}
 	return move{}

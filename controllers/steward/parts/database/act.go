@@ -40,7 +40,7 @@ func GrowDisks(ctx context.Context, w *status.Writer, app *v1alpha1.Application,
 		})
 		switch {
 		case apierrors.IsForbidden(err), apierrors.IsInvalid(err):
-			disk.Refusal = status.Shorten(errors.Unwrap(err).Error())
+			disk.Rejection = status.Shorten(errors.Unwrap(err).Error())
 		case err != nil:
 			return err
 		default:

@@ -62,7 +62,7 @@ func isArchiveOfOriginal(app *v1alpha1.Application, snap *live.Snapshot, archive
 	}
 	predatesCluster := snap.ClusterOrEmpty().CreationTimestamp.Sub(begun) > maxCreationDelay
 	name := spec.Database(app).Name
-	hasOwnName := match[1] == spec.FolderName(app.Namespace, name) || match[1] == spec.FolderName04(app.Namespace, name)
+	hasOwnName := match[1] == spec.FolderName(app.Namespace, name) || match[1] == spec.LegacyFolderName(app.Namespace, name)
 	return !hasOwnName || predatesCluster
 }
 

@@ -41,7 +41,7 @@ func TestOnlyAnEmptyDatabaseIsCreatedAgain(t *testing.T) {
 			f.Exists(f.Child("Cluster shop-db").Object)
 			f.Snap.Database.UID = "attempt"
 			f.Facts.Database.Bootstrap.Failed = true
-			f.AskToRetry()
+			f.RequestRetry()
 			c.change(f)
 			f.Expect(f.Child("Cluster shop-db").Obsolete).To(Equal(c.want))
 		})

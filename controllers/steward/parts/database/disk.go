@@ -32,8 +32,8 @@ const (
 // Disk represents the PVC that stores the data of one database instance.
 type Disk struct {
 	Claim *corev1.PersistentVolumeClaim
-	// Refusal is the error with which the API server rejected resizing the PVC. It is empty if no resize was rejected.
-	Refusal string
+	// Rejection is the error with which the API server rejected resizing the PVC. It is empty if no resize was rejected.
+	Rejection string
 }
 
 // hasFullDisk reports whether an instance of the Application's managed database has stopped because its disk is full.
@@ -107,11 +107,11 @@ func growthProblem(disk Disk, size string, now time.Time) *status.Error {
 	grown, _ := time.Parse(time.RFC3339, claim.Annotations[annotationGrown]) // zero if the PVC was never resized
 	capacity := claim.Status.Capacity.Storage()
 	switch {
-	case disk.Refusal != "":
+	case disk.Rejection != "":
 		return status.Stalled("", v1alpha1.ReasonDiskFull, "Expanding the disk to %s (spec.database.storage) was "+
 			"rejected: %s. Ask the platform team to enable allowVolumeExpansion on StorageClass %q, or to raise the "+
 			"quota. If the StorageClass does not support expansion, restore a backup into a larger database",
-			size, disk.Refusal, class)
+			size, disk.Rejection, class)
 	case now.Sub(grown) < growthTimeout:
 		return status.Waiting("", v1alpha1.ReasonDiskFull,
 			"The disk is being expanded to %s (spec.database.storage), after which PostgreSQL restarts within five "+

@@ -39,7 +39,7 @@ func TestFullDisk(t *testing.T) {
 			claim.Annotations = map[string]string{annotationGrown: c.grown}
 			claim.Spec.StorageClassName = new("local")
 			claim.Status.Capacity = corev1.ResourceList{corev1.ResourceStorage: resource.MustParse(c.capacity)}
-			disks = append(disks, Disk{Claim: claim, Refusal: c.refusal})
+			disks = append(disks, Disk{Claim: claim, Rejection: c.refusal})
 		}
 		cluster := &cnpg.Cluster{}
 		cluster.Spec.Storage.Size = "2Gi"

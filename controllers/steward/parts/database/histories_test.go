@@ -131,7 +131,7 @@ func (h *databaseHistory) warnsOfLoss() bool {
 
 func durabilityRules(cluster, next *cnpg.Cluster) map[string]bool {
 	was, is := &cluster.Spec, &next.Spec
-	isNew := defaults.Of(next.Annotations) >= defaults.Release04
+	isNew := defaults.Of(next.Annotations) >= defaults.SafeFailover
 	standbys := is.Instances > 1
 	hasStandby := cluster.Status.ReadyInstances > 1
 	return map[string]bool{
@@ -162,7 +162,7 @@ func (h *databaseHistory) upgradeRules(existing, next *cnpg.Cluster) map[string]
 	restartsAnyway := was.Instances < is.Instances || resized || h.isAnnotated() || h.App.Spec.Database.AntiAffinity != ""
 	return map[string]bool{
 		"new defaults restart it":                 number != defaults.Of(existing.Annotations) && !restartsAnyway,
-		"old defaults have no warning":            number < defaults.Release04 && is.Instances > 1 && !h.warnsOfLoss(),
+		"old defaults have no warning":            number < defaults.SafeFailover && is.Instances > 1 && !h.warnsOfLoss(),
 		"the locale changes":                      was.Bootstrap != is.Bootstrap,
 		"it gets an image that does not exist":    is.Major() == 81,
 		"the archive changes under an instance":   *was.Archiver() != *is.Archiver() && !hibernates,

@@ -96,7 +96,7 @@ func Read(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, s
 // the Cluster's phase calls for manual intervention.
 func readGivenUp(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot, facts *Facts) error {
 	cluster := snap.ClusterOrEmpty()
-	if !spec.Database(app).Managed || !cluster.Status.AsksForHelp() {
+	if !spec.Database(app).Managed || !cluster.Status.ReportsManualIntervention() {
 		return nil
 	}
 	members, err := live.ListPods(ctx, app, reader.API, spec.DatabasePods(app))

@@ -80,7 +80,7 @@ func renderCluster(app *v1alpha1.Application, snap *live.Snapshot, facts *Facts)
 		// Do not apply the Cluster if the spec would move the service to this database, and requests a restore that the
 		// existing Cluster would ignore. The settings in spec.database were then written for a different database, and
 		// applying them could upgrade this one by mistake.
-		guard.SwitchWithoutRestore(app, snap),
+		guard.CutoverWithoutRestore(app, snap),
 		downgrade,
 		guard.LostDatabase(app, snap),
 		guard.AwaitSavedData(app, snap, service),

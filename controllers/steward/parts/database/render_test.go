@@ -31,7 +31,7 @@ const (
 func createLegacyCluster(f *stewardtest.Fixture) {
 	f.Applied()
 	cluster := f.Snap.Database
-	cluster.Annotations = defaults.Release03.Annotations()
+	cluster.Annotations = defaults.RestrictedPods.Annotations()
 	cluster.Spec.Affinity.Type = cnpg.Preferred // CloudNativePG fills these in
 	cluster.Spec.Bootstrap.InitDB = cnpg.InitDB{Collate: "C", CType: "C"}
 	f.Applied()

@@ -129,7 +129,7 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 		return nil
 	// Do not suggest removing spec.database.restore here, because that would move the service to the existing database,
 	// which contains different data.
-	case guard.SwitchWithoutRestore(app, snap) != nil:
+	case guard.CutoverWithoutRestore(app, snap) != nil:
 		return nil
 	case guard.IgnoresRestore(app, snap):
 		return []warning.Warning{warning.Mistake("spec.database.restore changes nothing in an existing database: " +

@@ -64,7 +64,7 @@ func Status(
 // describePhase returns the Cluster's phase and phase reason for use in a status message. If the phase calls for manual
 // intervention although the failed bootstrap is still being retried, it returns a message about the retry instead.
 func describePhase(cluster *cnpg.Cluster, facts *Facts) string {
-	if cluster.Status.AsksForHelp() && !facts.GivenUp {
+	if cluster.Status.ReportsManualIntervention() && !facts.GivenUp {
 		return "an instance failed to initialize and is being retried"
 	}
 	return strings.TrimSuffix(cluster.Status.Phase+": "+cluster.Status.PhaseReason, ": ")

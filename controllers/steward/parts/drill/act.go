@@ -90,7 +90,7 @@ func (d *driller) step(ctx context.Context, w *status.Writer, batch *apply.Batch
 	if err == nil || child.IsStale(err) {
 		return decision, err
 	}
-	rejection, isRejection := errors.AsType[*status.Error](status.Refused(err, "", ref.String()))
+	rejection, isRejection := errors.AsType[*status.Error](status.Rejected(err, "", ref.String()))
 	// Handle every other failure to create the object, such as an unreachable admission webhook, like a rejection.
 	if !isRejection {
 		rejection = status.Waiting("", v1alpha1.ReasonApplyFailed, "%s cannot be created: %s", ref, status.Shorten(err.Error()))

@@ -173,7 +173,7 @@ func setProgress(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout
 		record.Unready = snap.Now.UTC().Truncate(time.Second)
 	}
 	// If a rollback was rejected, the spec's revision keeps running, so it can still count as serving.
-	mayServe := choice.Held == nil || (choice.Refusal != "" && choice.Migrated(app, snap))
+	mayServe := choice.Held == nil || (choice.Rejection != "" && choice.Migrated(app, snap))
 	switch {
 	case mayServe && choice.Serves(app, snap, key):
 		setDataUIDs(app, snap, record)

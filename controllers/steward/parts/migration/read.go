@@ -80,7 +80,7 @@ func hasRecordedSuccess(snap *live.Snapshot, job *batchv1.Job) bool {
 func readAttempt(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) error {
 	attempt := &snap.Migration
 	attempt.Job, _ = snap.Owned(spec.MigrationJob(app)).(*batchv1.Job)
-	if attempt.AnswersRetry(app) {
+	if attempt.MatchesRetryRequest(app) {
 		snap.Retry = false
 	}
 	switch {

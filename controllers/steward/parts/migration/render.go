@@ -73,7 +73,7 @@ func Render(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.Choi
 		job.SkipApply.After = recheckInterval
 	case app.Spec.Suspended:
 		job.SkipApply = status.Waiting("", v1alpha1.ReasonSuspended, "the migration starts when the Application is resumed")
-	case rollout.HasRecordedFailure(snap, id) && !rollout.AsksForAttempt(app, snap):
+	case rollout.HasRecordedFailure(snap, id) && !rollout.IsRetryRequested(app, snap):
 		job.SkipApply = failureProblem(app, snap, choice, "has failed, and its Job no longer exists")
 		if obstacle := guard.CannotStart(app, snap, spec.WorkloadOf(app)); obstacle != nil && obstacle.Stalled {
 			// Report this problem instead, because a retry cannot work until it is fixed.
@@ -102,7 +102,7 @@ func isObsolete(app *v1alpha1.Application, snap *live.Snapshot, choice *rollout.
 	case attempt.Stuck != nil:
 		return snap.Retry || app.Spec.Suspended || revision.KeyOf(attempt.Job.Annotations).ID != choice.Wanted.ID
 	default:
-		return attempt.Failed() && !attempt.Tolerated && rollout.AsksForAttempt(app, snap)
+		return attempt.Failed() && !attempt.Tolerated && rollout.IsRetryRequested(app, snap)
 	}
 }
 

@@ -49,7 +49,7 @@ func edit(change string) event { return func(f *stewardtest.Fixture) { f.Edit(ch
 
 var (
 	newImage = edit("workload: {image: 'shop:2'}")
-	retry    = (*stewardtest.Fixture).AskToRetry
+	retry    = (*stewardtest.Fixture).RequestRetry
 )
 
 func after(t *testing.T, events ...event) *stewardtest.Fixture {
@@ -140,7 +140,7 @@ func TestDeletingAFailedJobDoesNotRepeatIt(t *testing.T) {
 	f.Snap.Revisions.History = revision.History{history.Pending(f.App, f.Snap, rollout.Choose(f.App, f.Snap))[0].Record}
 	f.Snap.Migration.Job = nil
 	f.Expect(f.SkipReason(job)).To(Equal(v1alpha1.ReasonMigrationFailed))
-	f.AskToRetry()
+	f.RequestRetry()
 	f.Expect(f.SkipReason(job)).To(BeEmpty())
 }
 

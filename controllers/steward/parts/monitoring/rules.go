@@ -87,7 +87,7 @@ func watchedParts(
 	parts.MayDrain = drainingDeployments(app, snap, choice, running)
 	parts.VolumeBackups = backup.VolumeAlerts(app, snap)
 	parts.Migration, parts.MigrationFailed = watchedMigration(app, snap, choice)
-	parts.RolledBack = choice.RollbackTo != 0 && choice.Refusal == ""
+	parts.RolledBack = choice.RollbackTo != 0 && choice.Rejection == ""
 	parts.RolloutFailed = !parts.RolledBack && choice.HasTimedOut(app, snap, choice.Run)
 	for _, p := range running {
 		if app.Spec.Suspended || snap.PodsOf(app, p.Ref).IsGated() {

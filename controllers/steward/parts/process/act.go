@@ -104,7 +104,7 @@ func replaceRun(ctx context.Context, w *status.Writer, cronJob *batchv1.CronJob,
 		Action: apply.Deleted, Kind: "Job", Name: job.Name, Cause: "the Job never started, and its CronJob has " +
 			"changed since it was created",
 	}
-	change.Tell(w)
+	change.RecordEvent(w)
 	return nil
 }
 

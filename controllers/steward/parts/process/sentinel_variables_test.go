@@ -29,7 +29,7 @@ func TestSentinelVariables(t *testing.T) {
 	}
 
 	f := stewardtest.New(t, stewardtest.Web+withFailover)
-	old := process.PodTemplate(f.App, f.Snap, spec.WorkloadOf(f.App), defaults.Release03)
+	old := process.PodTemplate(f.App, f.Snap, spec.WorkloadOf(f.App), defaults.RestrictedPods)
 	f.Exists(child.Deployment(f.App, "shop", "shop", false, child.WithHash(old, f.Snap.Workload.Hash), nil))
 	f.App.Status.ObservedGeneration = f.App.Generation
 	for range 2 {

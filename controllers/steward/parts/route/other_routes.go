@@ -14,8 +14,8 @@ import (
 	"git.ryuvia.com/niklas/terdut-operator/controllers/warning"
 )
 
-// Neighbour describes an HTTPRoute or Ingress that does not belong to this Application but uses one of its hostnames.
-type Neighbour struct {
+// OtherRoute describes an HTTPRoute or Ingress that does not belong to this Application but uses one of its hostnames.
+type OtherRoute struct {
 	// Name and Kind identify the other route. They are empty if it is in another namespace, so that they are not
 	// disclosed to this one.
 	Name, Kind string
@@ -33,7 +33,7 @@ type Neighbour struct {
 
 // competes reports whether the other route has been accepted and may receive the same requests as a route on the given
 // Gateway or ingress class.
-func (n *Neighbour) competes(proxy route.Proxy) bool {
+func (n *OtherRoute) competes(proxy route.Proxy) bool {
 	return n.IsAccepted && slices.ContainsFunc(n.Proxies, proxy.MayOverlap)
 }
 

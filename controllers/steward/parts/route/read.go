@@ -43,7 +43,7 @@ type Facts struct {
 	// annotation is missing.
 	CertificateIssuer string
 	// OtherRoutes are the other routes that use one of the Application's hostnames.
-	OtherRoutes []Neighbour
+	OtherRoutes []OtherRoute
 	// Siblings are the other Applications in the namespace that use one of the Application's hostnames.
 	Siblings []Sibling
 }

@@ -53,12 +53,12 @@ func readOtherRoutes(ctx context.Context, reader *live.Reader, app *v1alpha1.App
 	// The cache returns objects in no particular order. Sort them, because status messages name the first one and
 	// should be stable.
 	slices.SortStableFunc(facts.Siblings, func(a, b Sibling) int { return strings.Compare(a.Name, b.Name) })
-	slices.SortStableFunc(facts.OtherRoutes, func(a, b Neighbour) int { return strings.Compare(a.Hostname+a.Name, b.Hostname+b.Name) })
+	slices.SortStableFunc(facts.OtherRoutes, func(a, b OtherRoute) int { return strings.Compare(a.Hostname+a.Name, b.Hostname+b.Name) })
 	return nil
 }
 
-func describeOtherRoute(app *v1alpha1.Application, hostname string, other client.Object) Neighbour {
-	n := Neighbour{
+func describeOtherRoute(app *v1alpha1.Application, hostname string, other client.Object) OtherRoute {
+	n := OtherRoute{
 		Hostname:   hostname,
 		Proxies:    route.ProxiesOf(other),
 		Prefixes:   route.BackendPrefixes(other),

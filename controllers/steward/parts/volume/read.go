@@ -113,7 +113,7 @@ func decodeStore(name string, content map[string]any) (*restic.Store, error) {
 // must satisfy them.
 func readLimitRanges(ctx context.Context, reader *live.Reader, app *v1alpha1.Application, snap *live.Snapshot) (err error) {
 	snap.Volume.LimitRanges, err = reader.LimitRanges(ctx, app)
-	snap.Volume.LimitRangesHidden = reader.Watches.IsRefused(kinds.LimitRange)
+	snap.Volume.LimitRangesHidden = reader.Watches.IsForbidden(kinds.LimitRange)
 	return err
 }
 

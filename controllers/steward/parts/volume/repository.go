@@ -24,7 +24,7 @@ const (
 // repository, while a retained claim keeps the one it had. The name also changes whenever the backups are moved to
 // another store or bucket.
 func Repository(app *v1alpha1.Application, claim *live.Claim) string {
-	name := spec.FolderName04(app.Namespace, claim.Name)
+	name := spec.LegacyFolderName(app.Namespace, claim.Name)
 	if claim.Annotations[annotationPrefixed] == "true" {
 		name = repositoryPrefix + spec.FolderName(app.Namespace, claim.Name)
 	}

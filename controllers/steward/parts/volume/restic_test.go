@@ -78,7 +78,7 @@ func TestUpgradeLetsARestoreEnd(t *testing.T) {
 func TestRefusedOwnersAreReported(t *testing.T) {
 	f := stewardtest.WithVolume(t, "restore: {repository: restic_prod.old}")
 	f.Snap.Volume.Restore = f.EndedJob("shop.restore", batchv1.JobComplete)
-	f.ResticExits(f.Snap.Volume.Restore, 0, restic.OwnersRefused)
+	f.ResticExits(f.Snap.Volume.Restore, 0, restic.ChownDenied)
 	f.Expect(f.Child("PersistentVolumeClaim shop-data").Warnings).To(ConsistOf(ContainSubstring("without their original ownership")))
 }
 

@@ -153,7 +153,7 @@ func restoreWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.W
 func ownerWarnings(app *v1alpha1.Application, snap *live.Snapshot) []warning.Warning {
 	attempts := guard.RestoreAttempts(app, snap)
 	for i := range attempts {
-		if exit := restic.ExitOf(&attempts[i]); exit != nil && exit.Message == restic.OwnersRefused {
+		if exit := restic.ExitOf(&attempts[i]); exit != nil && exit.Message == restic.ChownDenied {
 			return []warning.Warning{warning.Hint("the files were restored without their original ownership, because " +
 				"the storage does not allow chown. Check that the workload can read and write them")}
 		}

@@ -102,9 +102,9 @@ func TestBackupsWaitForTheLevel(t *testing.T) {
 	f.Exists(f.Child(stewardtest.Workload).Object)
 	f.Snap.Site.SELinux = true
 	f.Exists(f.Child(stewardtest.Workload).Object)
-	f.AnswerBackupRequest()
+	f.UpdateBackupStatus()
 	f.Expect(f.Child("Job shop.backup-now").Object).To(BeNil())
-	f.Expect(f.AnswerBackupRequest().Volume.Message).To(ContainSubstring(advice))
+	f.Expect(f.UpdateBackupStatus().Volume.Message).To(ContainSubstring(advice))
 	f.Expect(f.Field("CronJob shop.backup", "{.spec.suspend}")).To(Equal("true"))
 	f.Expect(backup.VolumeStatus(f.App, f.Snap)).Error().To(MatchError(ContainSubstring(advice)))
 	f.Expect(f.Field("PrometheusRule shop", alert)).To(ContainSubstring(advice))

@@ -101,7 +101,7 @@ func (l *loss) cut(ctx SpecContext) {
 
 	drainStandbys(ctx, midDrain)
 	say("cutting off %s", lostNode)
-	Expect(node.Cut(ctx, lostNode)).To(Succeed())
+	Expect(node.Disconnect(ctx, lostNode)).To(Succeed())
 	l.cutAt = time.Now()
 	Expect(cluster.Node.Uncordon(ctx, thirdNode)).To(Succeed())
 	DeferCleanup(func(ctx SpecContext) {

@@ -31,7 +31,7 @@ func loseNode(ctx context.Context, t *team) {
 	lost := cluster.Kubectl(ctx, "get pod -o jsonpath={.spec.nodeName}", primary, "-n", t.app.namespace())
 
 	burst, lastFile := t.writeBurst(ctx)
-	Expect(node.Cut(ctx, lost)).To(Succeed())
+	Expect(node.Disconnect(ctx, lost)).To(Succeed())
 	cutAt := time.Now()
 	DeferCleanup(node.Reconnect, lost)
 	say("cut off %s", lost)

@@ -68,7 +68,7 @@ var _ = ReportAfterEach(func(report SpecReport) {
 
 // say shows progress, with the seconds since the start.
 func say(format string, args ...any) {
-	cluster.Say("%4.0f s  %s", time.Since(began).Seconds(), fmt.Sprintf(format, args...))
+	cluster.Progressf("%4.0f s  %s", time.Since(began).Seconds(), fmt.Sprintf(format, args...))
 }
 
 // publish publishes a figure.
