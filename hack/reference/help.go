@@ -12,9 +12,11 @@ import (
 const (
 	helpNotice = "<!-- Generated from --help by make generate. Do not edit. -->\n\n"
 
-	commandsIntroduction = "# Commands\n\nThese are the commands of the [kubectl plugin](plugin.md). All of them take these flags:\n\n"
-	flagsIntroduction    = "# Operator flags\n\nWith Helm, use the [chart value](../../charts/terdut-operator/README.md) " +
-		"for a flag if there is one, and pass other flags in `extraArgs`.\n\n"
+	commandsIntroduction = "# Commands\n\nThis page lists the commands of the [kubectl plugin](plugin.md). " +
+		"Every command accepts the following flags:\n\n"
+
+	flagsIntroduction = "# Operator flags\n\nIf you install the operator with Helm, set each flag through its " +
+		"[chart value](../../charts/terdut-operator/README.md). If a flag has no chart value, pass it in `extraArgs`.\n\n"
 )
 
 var (

@@ -24,9 +24,12 @@ const notice = "<!-- Generated from the comments in api/ by make generate. Do no
 
 const introduction = `# Field reference
 
-Each page lists the fields of a kind, with their defaults, limits and rules. ` + "`kubectl explain`" + ` shows the same
-descriptions, and also expands the types of Kubernetes. The patterns of strings are only in the [definitions](../../config/crd).
-An editor completes and checks each kind with its [JSON schema](../../config/schemas), which each release also has.
+Each page lists the fields of a kind, with their defaults, limits and validation rules. ` + "`kubectl explain`" + ` shows
+the same descriptions, and also lists the fields of standard Kubernetes types. The regular expressions that validate
+string fields appear only in the [CRDs](../../config/crd).
+
+For completion and validation in your editor, use the [JSON schemas](../../config/schemas). They are also published with
+each operator version.
 
 | Kind | API version | Short name |
 |---|---|---|

@@ -33,7 +33,7 @@ func (w *writer) printf(format string, args ...any) { fmt.Fprintf(&w.Builder, fo
 func page(crd *apiextensionsv1.CustomResourceDefinitionSpec, goType reflect.Type) string {
 	version := &crd.Versions[0]
 	root := version.Schema.OpenAPIV3Schema
-	scope := "in a namespace"
+	scope := "namespaced"
 	if crd.Scope == apiextensionsv1.ClusterScoped {
 		scope = "cluster-scoped"
 	}
@@ -87,7 +87,7 @@ func fieldNames(schema *props) []string {
 
 func (w *writer) rules(rules apiextensionsv1.ValidationRules) {
 	if len(rules) > 0 {
-		w.WriteString("\nThe API server refuses a manifest with these messages:\n\n")
+		w.WriteString("\nThe API server rejects an invalid manifest with one of these messages:\n\n")
 	}
 	for _, rule := range rules {
 		w.printf("- %s\n", text(rule.Message))
@@ -114,7 +114,7 @@ func (w *writer) typeOf(field section) string {
 	case len(schema.Properties) == 0:
 		return schema.Type
 	case field.goType != nil && strings.HasPrefix(field.goType.PkgPath(), "k8s.io/"):
-		return fmt.Sprintf("`%s` of Kubernetes", field.goType.Name())
+		return fmt.Sprintf("Kubernetes `%s`", field.goType.Name())
 	}
 	i := slices.IndexFunc(w.sections, field.hasSameFields)
 	if i < 0 {

@@ -48,7 +48,7 @@ func TestPage(t *testing.T) {
 	got := page(&crd, reflect.TypeFor[thing]())
 	for _, want := range []string{
 		"`example.com/v1`, short name `th`, cluster-scoped.\n\nThing has a Secret \\<name>-key.\n",
-		"| `env` | list of `EnvVar` of Kubernetes | env. |\n",
+		"| `env` | list of Kubernetes `EnvVar` | env. |\n",
 		"| `first` | [object](#specfirst) | a part. |\n",
 		"| `second` | [object](#specfirst) | a part. |\n",
 		"| `mode` | string, **required** | a \\| b, or \\$(C).<br>Schema: default `a`; one of `a`, `b`. |\n",
