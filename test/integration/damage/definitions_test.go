@@ -63,7 +63,7 @@ func TestDeletedDefinitionsKeepData(t *testing.T) {
 			w.deleteDefinitions(append(full.Objects(), app, w.Server)...)
 			w.Expect(w.Peer.Writes()).To(BeEmpty())
 			w.Expect(w.Key()).To(Equal(key))
-			w.Event(full.Team, "Warning Orphaned", "its CRD is being deleted")
+			w.Event(full.Team, "Warning Orphaned", "the resource's CRD is being deleted")
 			for _, o := range data {
 				w.Expect(w.Read(o)).To(Succeed())
 				w.Expect(o.GetDeletionTimestamp()).To(BeNil())

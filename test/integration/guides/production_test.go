@@ -54,7 +54,7 @@ func TestProductionWithSandboxes(t *testing.T) {
 	// Nobody can claim the hostnames of the others.
 	for _, hostname := range []string{teamHostname, promotedHostname, "terdut.example.com", "other.sandbox.example.com"} {
 		g.Expect(owner.mustFail(t, claim("tend-app-hello", "hello", hostname))).
-			To(ContainSubstring("this sandbox routes only under " + sandboxHostname))
+			To(ContainSubstring("hostnames in this sandbox must be within the domain " + sandboxHostname))
 	}
 	// hello.example.com belongs to a team whose namespace has the same name as the App.
 	for _, hostname := range []string{teamHostname, sandboxHostname, "terdut.example.com", "hello.example.com"} {

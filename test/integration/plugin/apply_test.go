@@ -46,7 +46,7 @@ func TestFailedMigration(t *testing.T) {
 	plant(t, x, version("'example.com/shop:fails'"))
 	failure := terdut(t, nil, 1, "status shop --wait --timeout 2m -n %s", x.Tenant)
 	t.Log("\n" + failure)
-	x.Expect(failure).To(And(ContainSubstring("needs your help: MigrationFailed"), MatchRegexp(`Revision: +1, example.com/shop:1; 2 is wanted`)))
+	x.Expect(failure).To(And(ContainSubstring("needs manual action (MigrationFailed)"), MatchRegexp(`Revision: +1, example.com/shop:1; the spec describes revision 2`)))
 	settle(x, app, "MigrationFailed")
 	x.Expect(terdut(t, nil, 0, "plan -f %s", write(t, version("'example.com/shop:1'")))).NotTo(MatchRegexp(`(?m)^  (restart|run|stall) `))
 

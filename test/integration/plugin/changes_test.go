@@ -35,7 +35,7 @@ var changes = []struct{ kind, name, before, after, want string }{
 	{"Application", "size", "{database: {}}", "{database: {size: medium}}", "NAME-db is restarted"},
 	{"Application", "backup", "{database: {}}", "{database: {backup: {enabled: true}}}", "NAME-db is restarted"},
 	{"Application", "available", "{database: {}}", "{database: {highAvailability: true}}", "NAME-db is restarted: instances 1 -> "},
-	{"Application", "policy", "{database: {deletionPolicy: Retain}}", "{database: {deletionPolicy: Delete}}", "its data will be destroyed with its block"},
+	{"Application", "policy", "{database: {deletionPolicy: Retain}}", "{database: {deletionPolicy: Delete}}", "its data will be destroyed when it is removed from the spec"},
 	{"Application", "queuesize", "{queue: {}}", "{queue: {size: large}}", "NAME-queue is restarted"},
 	{"Application", "kept", "{database: {deletionPolicy: Retain, backup: {enabled: true}}}", "{database: null}", "NAME-db is kept with its data"},
 	{"Application", "destroyed", "{database: {deletionPolicy: Delete, backup: {enabled: true}}}", "{database: null}", "Cluster NAME-db is deleted"},
@@ -74,9 +74,9 @@ var changes = []struct{ kind, name, before, after, want string }{
 	{"TerdutServer", "args", "{}", "{args: [serve]}", "Deployment NAME is restarted: nobody is paged until the server runs again"},
 	{"TerdutServer", "norestart", "{}", "{database: {restartOnRotation: false}}", "Deployment NAME is restarted: nobody is paged until the server runs again"},
 	{"TerdutServer", "defaults", "{}", "{database: {restartOnRotation: true}, takeOver: Helm, credentials: {gracePeriod: 1h}}", ""},
-	{"TerdutAlertSource", "moved", "{name: moved}", "{webhookSecretName: elsewhere}", "moves URL and key to another Secret: change what reads the old one"},
+	{"TerdutAlertSource", "moved", "{name: moved}", "{webhookSecretName: elsewhere}", "the webhook URL and key move to a different Secret. Update everything that reads the old Secret"},
 	{"TerdutAlertSource", "grace", "{name: grace}", "{webhookSecretName: grace-terdut-webhook, rotationGrace: 0s}", ""},
-	{"TerdutDeadmanSwitch", "timer", "{}", "{timeout: 20m}", "creates the switch anew, and its timer starts again"},
+	{"TerdutDeadmanSwitch", "timer", "{}", "{timeout: 20m}", "the dead man's switch is recreated, which resets its timer"},
 	{"App", "idea", "{}", "{suspended: true}", "stops or starts everything in the sandbox"},
 }
 

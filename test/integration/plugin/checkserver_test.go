@@ -38,7 +38,7 @@ func TestCheckServerByName(t *testing.T) {
 	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: external.Certificate().Raw})
 	x.Create(testenv.NewSecret(x.Platform, "ca", "ca.crt", string(ca)), parse(x, `{apiVersion: terdut.ryuvia.com/v1alpha1, kind: TerdutServer,
 		metadata: {namespace: PLATFORM, name: external}, spec: {external: {url: "`+external.URL+`", caSecretRef: {name: ca}, adminKeySecretRef: {name: admin}}}}`))
-	x.Expect(terdut(t, nil, 1, "check-server external -n %s --yes", x.Platform)).To(ContainSubstring(`there is no "key" in Secret`))
+	x.Expect(terdut(t, nil, 1, "check-server external -n %s --yes", x.Platform)).To(ContainSubstring(`key "key" was not found in Secret`))
 	x.Create(testenv.NewSecret(x.Platform, "admin", "key", x.Key()))
 	x.Expect(terdut(t, nil, 0, "check-server external -n %s --yes", x.Platform)).To(ContainSubstring(" 0 differ"))
 	x.Expect(x.Peer.Teams()).To(Equal(teams))
@@ -77,6 +77,6 @@ func TestCheckServerSignals(t *testing.T) {
 	left := x.Peer.Teams()
 	x.Expect(left).To(HaveLen(1))
 	output, _, _ := shell(t, "kubectl terdut check-server --yes --url "+web.URL, "TERDUT_API_KEY="+adminKey)
-	x.Expect(output).To(ContainSubstring("removed the team %s of an earlier check", left[0].Name))
+	x.Expect(output).To(ContainSubstring("removed the team %s left over from an earlier check", left[0].Name))
 	x.Expect(x.Peer.Teams()).To(BeEmpty())
 }

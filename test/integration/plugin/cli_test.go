@@ -52,28 +52,28 @@ func TestErrors(t *testing.T) {
 	for _, c := range []struct{ args, variable, want string }{
 		{"status", "KUBECONFIG=/dev/null", "no cluster is configured: set KUBECONFIG, or use --kubeconfig"},
 		{"status --context nowhere", "", `context "nowhere" does not exist: see kubectl config get-contexts`},
-		{"status", access(t, "nobody", func(*rest.Config) {}), `cannot list resource "terdutservers" in API group "terdut.ryuvia.com" in the namespace "default": ask for the right, or choose another --namespace`},
-		{"status", access(t, "nobody", func(c *rest.Config) { c.CertData, c.KeyData, c.BearerToken = nil, nil, "wrong" }), "the API server does not accept your credentials: log in again"},
-		{"doctor", host("https://127.0.0.1:1"), "no answer from https://127.0.0.1:1: check --context and the network"},
-		{"doctor", host("https://nowhere.invalid"), "no answer from https://nowhere.invalid: check --context and the network"},
+		{"status", access(t, "nobody", func(*rest.Config) {}), `cannot list resource "terdutservers" in API group "terdut.ryuvia.com" in the namespace "default". Ask for this permission, or choose another --namespace`},
+		{"status", access(t, "nobody", func(c *rest.Config) { c.CertData, c.KeyData, c.BearerToken = nil, nil, "wrong" }), "the API server rejected your credentials. Log in again"},
+		{"doctor", host("https://127.0.0.1:1"), "no response from https://127.0.0.1:1: check --context and the network"},
+		{"doctor", host("https://nowhere.invalid"), "no response from https://nowhere.invalid: check --context and the network"},
 		{"doctor --request-timeout 1s", host(silent(t)), ": check --context and the network"},
-		{"status", "", "namespace default has no resources of the operator: use --namespace or --all-namespaces"},
-		{"status payments", "", `namespace default has no resources of the operator with the name "payments"`},
-		{"rotate payments", "", `"payments" needs its kind: write tsrc/payments for an alert source`},
-		{"status shop/payments", "", `there is no kind "shop": use terdutserver, terdutteam,`},
+		{"status", "", "namespace default has no terdut-operator resources. Use --namespace or --all-namespaces"},
+		{"status payments", "", `namespace default has no terdut-operator resources with the name "payments"`},
+		{"rotate payments", "", `"payments" does not include a kind. Use tsrc/payments for an alert source`},
+		{"status shop/payments", "", `unknown kind "shop". Use one of terdutserver, terdutteam,`},
 		{"status application/nosuch", "", `"nosuch" not found: check the name and the --namespace`},
-		{"status -A -o xml", "", `--output is "xml": use wide, name, json or yaml`},
-		{"rotate terdutteam/payments", "", "a TerdutTeam has no key: use TerdutServer or TerdutAlertSource"},
+		{"status -A -o xml", "", `unsupported --output format "xml": use wide, name, json or yaml`},
+		{"rotate terdutteam/payments", "", "a TerdutTeam has no key to rotate. Specify a TerdutServer or a TerdutAlertSource"},
 		{"rotate", "", "accepts 1 arg(s), received 0: see --help"},
 		{"doctor -n nosuch", "", "namespace nosuch does not exist"},
-		{manifest(server) + " -n other", "", "and --namespace is other: remove one of them"},
+		{manifest(server) + " -n other", "", "but --namespace is other. Remove one of them"},
 		{"plan", "", `required flag(s) "filename" not set: see --help`},
 		{"plan -f nosuch.yaml", "", "open nosuch.yaml: no such file or directory"},
 		{"plan -f /dev/null", "", "the manifest is empty"},
 		{manifest("a: b: c"), "", "document 1 of the manifest: "},
 		{manifest("kind: TerdutServer"), "", "document 1 of the manifest lacks apiVersion, kind or metadata.name"},
-		{manifest(strings.ReplaceAll(server, "Server", "Sever")), "", `the cluster has no kind "TerdutSever" in version "terdut.ryuvia.com/v1alpha1": check apiVersion, kind`},
-		{manifest(strings.ReplaceAll(server, "v1alpha1", "v9") + "spec: {}"), "", "the cluster has no terdut.ryuvia.com/v9: check apiVersion, kind"},
+		{manifest(strings.ReplaceAll(server, "Server", "Sever")), "", `the cluster does not recognize kind "TerdutSever" in version "terdut.ryuvia.com/v1alpha1". Check apiVersion, kind`},
+		{manifest(strings.ReplaceAll(server, "v1alpha1", "v9") + "spec: {}"), "", "the cluster does not recognize terdut.ryuvia.com/v9. Check apiVersion, kind"},
 		{manifest(strings.ReplaceAll(server, "PLATFORM", "nosuch") + "spec: {database: {dsn: 'postgres://db/a'}}"), "", `namespaces "nosuch" not found`},
 		{"export --url http://127.0.0.1:1 --server terdut", "TERDUT_API_KEY=a", "connection refused: check --url and TERDUT_API_KEY"},
 		{"export --url http://127.0.0.1:1 --server terdut", "", "set TERDUT_API_KEY to the API key of an administrator"},
@@ -161,7 +161,7 @@ func TestStatusAndAnnotations(t *testing.T) {
 		" && kubectl create rolebinding reader --role=reader --user=reader -n "+x.Tenant)
 	reader := access(t, "reader", func(*rest.Config) {})
 	for resource, want := range map[string]string{
-		"":               `^RESOURCE +READY +REASON\nTerdutTeam \S+/payments +True +Ready\nwarning: not shown, because you may not list them: TerdutServer`,
+		"":               `^RESOURCE +READY +REASON\nTerdutTeam \S+/payments +True +Ready\nwarning: these kinds are not shown because you do not have permission to list them: TerdutServer`,
 		"tteam/payments": `^TerdutTeam \S+/payments is ready\n`,
 	} {
 		x.Eventually(func() string {
@@ -182,11 +182,11 @@ func TestStatusAndAnnotations(t *testing.T) {
 	terdut(t, nil, 0, "pause tteam/payments -n %s", x.Tenant)
 	x.AwaitCondition(f.Team, "Paused", "True")
 	x.Expect(terdut(t, nil, 2, "status -n %s", x.Tenant)).To(MatchRegexp(`(?m)^TerdutTeam .* \(paused\)$`))
-	x.Expect(terdut(t, nil, 0, "reconcile terdutteam.terdut.ryuvia.com payments -n %s", x.Tenant)).To(ContainSubstring("it is paused: nothing happens"))
+	x.Expect(terdut(t, nil, 0, "reconcile terdutteam.terdut.ryuvia.com payments -n %s", x.Tenant)).To(ContainSubstring("it is paused. The operator will not act on it"))
 	terdut(t, nil, 0, "resume tteam/payments -n %s", x.Tenant)
 	x.Eventually(func() string { return x.Condition(f.Team, "Paused") }).Should(BeEmpty())
 	first := f.Team.Annotations[v1alpha1.AnnotationReconcile]
-	x.Expect(terdut(t, nil, 0, "reconcile terdutteams/payments --wait -n %s", x.Tenant)).To(ContainSubstring("is reconciled, and ready"))
+	x.Expect(terdut(t, nil, 0, "reconcile terdutteams/payments --wait -n %s", x.Tenant)).To(ContainSubstring("was reconciled and is ready"))
 	x.Expect(x.Read(f.Team)).To(Succeed())
 	x.Expect(f.Team.Status.Reconciled).NotTo(BeElementOf("", first))
 	webhook := func() string { return x.Secret(x.Tenant, v1alpha1.WebhookSecretName("payments"))[v1alpha1.KeyKey] }

@@ -32,7 +32,7 @@ var interrupted = []struct {
 }{
 	{regexp.MustCompile(`status .*--watch`), `Application \S+/shop is`},
 	{regexp.MustCompile(`logs .*-f$`), `no container has started`},
-	{regexp.MustCompile(`terdut (run|psql|dump) `), `starting Job|the namespace does not admit it`},
+	{regexp.MustCompile(`terdut (run|psql|dump) `), `starting Job|Kubernetes rejected the pod`},
 	{regexp.MustCompile(`test-alert shop -n \S+$`), `requested the alert`},
 }
 

@@ -143,7 +143,7 @@ func TestImportValues(t *testing.T) {
 	}
 	file := filepath.Join(t.TempDir(), "values.yaml")
 	x.Expect(os.WriteFile(file, []byte("{ingress: {enabled: true}, image: {tag: v1}, affinity: {}}"), 0o600)).To(Succeed())
-	x.Expect(terdut(t, nil, 0, "import-values %s", file)).To(HavePrefix("# ingress is not converted: see kubectl explain terdutserver.spec\n---\napiVersion: "))
+	x.Expect(terdut(t, nil, 0, "import-values %s", file)).To(HavePrefix("# ingress is not converted because a TerdutServer has no such field. See kubectl explain terdutserver.spec\n---\napiVersion: "))
 }
 
 // defaulted returns the spec of a manifest as the API server would store it.

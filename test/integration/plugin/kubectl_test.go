@@ -36,7 +36,7 @@ func TestEditsWithKubectl(t *testing.T) {
 	const (
 		common  = `tier: development, rollout: {timeout: 1h}, `
 		second  = `image: "example.com/shop:2", env: [{name: MODE, value: a}, {name: URL, value: "$(MODE)"}], scratch: [{name: t, path: /t}]`
-		added   = "Deployment shop keeps what was added with kubectl: containers[name=shop].env[name=TOKEN]. Put"
+		added   = "Deployment shop keeps what was added with kubectl: containers[name=shop].env[name=TOKEN]. Add these fields"
 		summary = "{..image} {..args}{..env[*].name}"
 	)
 	r := newReleases(t, common+`workload: {image: "example.com/shop:1", args: [old], env: [{name: OLD, value: a}], `+
@@ -62,9 +62,9 @@ func TestEditsWithKubectl(t *testing.T) {
 	t.Log("an image that was forced past its migration is corrected, and so is a removed variable")
 	r.change(`{workload: {image: "example.com/shop:fails"}, migration: {args: [migrate]}}`, "MigrationFailed")
 	r.kubectl("set image deployment/shop shop=example.com/shop:fails")
-	r.Expect(r.run(0, "rollback --wait")).To(And(ContainSubstring("Revision 2 serves"), ContainSubstring("warning: "+added)))
+	r.Expect(r.run(0, "rollback --wait")).To(And(ContainSubstring("Revision 2 is running, and all its pods are ready"), ContainSubstring("warning: "+added)))
 	r.Expect(r.workload("{..image}")).To(Equal("example.com/shop:2"))
-	r.Event(r.app, "Warning DriftCorrected", "image (by kubectl-set")
+	r.Event(r.app, "Warning DriftCorrected", "image (changed by kubectl-set")
 	r.kubectl("set env deployment/shop MODE- TOKEN-")
 	r.Eventually(func() string { return r.workload(summary) }).Should(Equal("example.com/shop:2 MODE URL"))
 

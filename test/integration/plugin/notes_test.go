@@ -30,6 +30,6 @@ func TestPlanFailsOnlyForNewMistakesInTheManifest(t *testing.T) {
 	} {
 		file := write(t, manifest(c.name, "b", c.zone))
 		output := terdut(t, nil, c.code, "%s --strict=all -f %s", c.command, file)
-		x.Expect(output).To(MatchRegexp(`note: .*timeZone "%s" is unknown`, c.zone), "%+v", c)
+		x.Expect(output).To(MatchRegexp(`note: .*timeZone "%s" is not a known time zone`, c.zone), "%+v", c)
 	}
 }

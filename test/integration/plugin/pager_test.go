@@ -53,7 +53,7 @@ func TestTenantSeesItsPager(t *testing.T) {
 	x.Expect(strings.Count(status, "Ready (cannot page)")).To(Equal(2))
 	x.Expect(status).To(ContainSubstring("cannot page: ServerDown (and 1 other)\n  " + server + " is down"))
 	x.Expect(doctor).To(ContainSubstring("TerdutTeam " + x.Tenant + "/payments\n  ServerDown: "))
-	x.Expect(doctor).To(MatchRegexp("not checked, because you may not read them: .*Alertmanager.*" + server))
+	x.Expect(doctor).To(MatchRegexp("could not check the following, because you do not have permission to read them: .*Alertmanager.*" + server))
 	x.Event(app, "Warning", "ServerDown")
 	x.Peer.SetDown(false)
 	x.Eventually(onCall).Should(HavePrefix("True Ready"))
@@ -114,12 +114,12 @@ func TestPagerOfTheSite(t *testing.T) {
 		app.Spec.OnCall = &steward.OnCall{}
 		return env.Admin.Update(t.Context(), app)
 	}).Should(Succeed())
-	x.AwaitCondition(app, steward.ConditionOnCallReady, "True Ready: urgent alerts are critical")
+	x.AwaitCondition(app, steward.ConditionOnCallReady, "True Ready: urgent alerts have the severity critical")
 	x.Ready(app)
 	kubectl(t, "wait -n %s --for=delete tsrc/shop", x.Tenant)
 	kubectl(t, "wait -n %s --for=delete alertmanagerconfig/shop", x.Tenant)
 
-	x.Expect(terdut(t, nil, 0, "test-alert --force -n %s shop", x.Tenant)).To(ContainSubstring("cannot see the delivery"))
+	x.Expect(terdut(t, nil, 0, "test-alert --force -n %s shop", x.Tenant)).To(ContainSubstring("cannot verify delivery"))
 	rules, _, _ := shell(t, "kubectl get prometheusrule shop -o yaml -n "+x.Tenant)
 	x.Expect(rules).To(ContainSubstring("alert: TestAlert-shop-"))
 }

@@ -24,7 +24,7 @@ spec: {%s}`, x.Tenant, name, spec))
 	kubectl(t, "apply -f %s", server("client-side", database+"replicas: 0"))
 	kubectl(t, "apply --server-side -f %s", server("server-side", database+"replicas: 0"))
 	mistakes := map[string]string{
-		database + "replica: 2":                     "spec.replica: unknown field: did you mean replicas? spec also has affinity,",
+		database + "replica: 2":                     "spec.replica: unknown field: did you mean replicas? spec also accepts affinity,",
 		database + "replicas: two":                  "spec.replicas: must be a whole number",
 		database + "image: {tag: 0.10}":             "spec.image.tag: must be text: put the value in quotes",
 		database + "image: {tag: 'v1 '}":            "spec.image.tag: must be text such as v0.10.2, without spaces",

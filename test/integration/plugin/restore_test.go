@@ -92,7 +92,7 @@ func TestAdviceForARefusedCopy(t *testing.T) {
 	}).Should(ContainSubstring("rule tiers"))
 
 	refusal := r.run(1, restoreCommand)
-	r.Expect(refusal).To(And(ContainSubstring("rule tiers"), Not(ContainSubstring("ask for the right"))))
+	r.Expect(refusal).To(And(ContainSubstring("rule tiers"), Not(ContainSubstring("Ask for this permission"))))
 	advised := regexp.MustCompile(`(?m)^  kubectl .*`).FindAllString(refusal, -1)
 	r.Expect(advised).To(HaveLen(2))
 	r.succeed("cd " + t.TempDir() + " && " + advised[0] + " && sed s/development/standard/ *.yaml | kubectl apply --dry-run=server -f -")

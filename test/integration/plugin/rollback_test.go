@@ -79,7 +79,7 @@ const migrating = `workload: {image: "example.com/shop:1", args: ["<a> & é"]}, 
 func TestRollbackAfterAFailedRollout(t *testing.T) {
 	r := newReleases(t, migrating+", rollout: {timeout: 1h}")
 	serving := r.pods()
-	r.Expect(r.run(1, "rollback")).To(ContainSubstring("no earlier revision"))
+	r.Expect(r.run(1, "rollback")).To(ContainSubstring("has no earlier revision"))
 
 	r.change(`{workload: {image: "example.com/shop:crashes"}}`, "CrashLooping")
 	r.change(`{rollout: {timeout: 1s}}`, "RolloutFailed")
@@ -94,14 +94,14 @@ func TestRollbackAfterAFailedRollout(t *testing.T) {
 
 	r.change(`{rollout: {timeout: 1h}}`, ".+")
 	answer := r.run(0, "rollback --wait")
-	r.Expect(answer).To(ContainSubstring("Revision 1 serves"))
-	r.Expect(answer).To(ContainSubstring("returns to revision 1, example.com/shop:1"))
-	r.Expect(answer).To(ContainSubstring("the migration of revision 2, example.com/shop:crashes, has succeeded"))
+	r.Expect(answer).To(ContainSubstring("Revision 1 is running, and all its pods are ready"))
+	r.Expect(answer).To(ContainSubstring("is rolling back to revision 1, example.com/shop:1"))
+	r.Expect(answer).To(ContainSubstring("The migration of the later revision 2 (example.com/shop:crashes) succeeded"))
 	settle(r.Install, r.app, "RolledBack")
 	r.Eventually(r.pods).Should(ConsistOf(serving), "the old pods were never replaced")
 	t.Log("\n" + columns + r.run(0, "history") + answer)
 
-	r.Expect(r.run(0, "rollback --cancel")).To(ContainSubstring("is cancelled"))
+	r.Expect(r.run(0, "rollback --cancel")).To(ContainSubstring("cancelled the rollback of"))
 	settle(r.Install, r.app, "CrashLooping")
 	r.change(`{rollout: {timeout: 1s, onFailure: Rollback}}`, "RolledBack")
 	r.Expect(r.run(1, "rollback --cancel")).To(ContainSubstring("kubectl terdut reconcile"))
@@ -110,7 +110,7 @@ func TestRollbackAfterAFailedRollout(t *testing.T) {
 	r.Expect(r.run(0, "history")).To(MatchRegexp(`\n3 .* ago +- .* image\n`), "no migration ran for the first image again")
 
 	r.change(`{rollout: {timeout: 1s}}`, "Ready")
-	r.Expect(r.run(1, "rollback --to 2 --wait --timeout 2m")).To(ContainSubstring("revision 2 cannot serve"))
+	r.Expect(r.run(1, "rollback --to 2 --wait --timeout 2m")).To(ContainSubstring("the rollback to revision 2 cannot complete"))
 }
 
 func TestRefusedRollbackIsTakenBack(t *testing.T) {
@@ -139,7 +139,7 @@ func TestOnlyAChosenRollbackCrossesASwitch(t *testing.T) {
 	r.change(`{rollout: {timeout: 1s, onFailure: Rollback}}`, "RolloutFailed")
 	r.Eventually(func() string { return r.Field(r.app, "{.status.revision.rollback.refusal}") }).Should(HaveSuffix("--to 1"))
 
-	r.Expect(r.run(1, "rollback")).To(ContainSubstring("nothing was changed: it has the database of Secret shop-db-app"))
+	r.Expect(r.run(1, "rollback")).To(ContainSubstring("nothing was changed: the revision uses the old database (Secret shop-db-app)"))
 	r.Expect(database()).To(Equal("own"))
 
 	r.Expect(r.run(0, "rollback --to 1")).NotTo(ContainSubstring("Data is not rolled back"))

@@ -23,7 +23,7 @@ func (u upgrade) editsAreNamed() {
 		u.Expect(message(editedInRollback)).NotTo(Or(ContainSubstring("upgrade"), ContainSubstring("added with kubectl")))
 		return
 	}
-	u.Expect(message(editedInRollback)).To(ContainSubstring("before the operator's upgrade: containers[name=forced].image. "))
+	u.Expect(message(editedInRollback)).To(ContainSubstring("before the operator was upgraded: containers[name=forced].image. "))
 	u.Expect(message(editedInRollback)).NotTo(ContainSubstring("added with kubectl"))
 
 	workload := u.stored.Cluster["/registry/deployments/search/forced"]

@@ -108,7 +108,7 @@ func TestPodsWaitForCredentialsAndFollowThem(t *testing.T) {
 	broken.Store(w.Tenant, true)
 	w.Create(w.app)
 	w.AwaitCondition(w.app, "CacheReady", "True Ready")
-	w.AwaitCondition(w.app, "WorkloadReady", "False SecretNotFound: the pods start when the credentials of the database")
+	w.AwaitCondition(w.app, "WorkloadReady", "False SecretNotFound: the pods will start once the database's operator has written the credentials")
 	w.Expect(w.get("apps/v1", "Deployment", "shop", "{.kind}")).To(BeEmpty())
 	broken.Delete(w.Tenant)
 	w.Annotate(w.data()[0], cnpg.AnnotationLoop, "enabled") // any change wakes the stand-in
@@ -146,7 +146,7 @@ func TestDrift(t *testing.T) {
 	d := w.deployment()
 	w.Change(d, func() { d.Spec.Template.Spec.Containers[0].Image = "example.com/shop:2" })
 	w.Eventually(func() string { return w.deployment().Spec.Template.Spec.Containers[0].Image }).Should(Equal("example.com/shop:1"))
-	w.Event(w.app, "Warning DriftCorrected", "image (by kubectl-edit")
+	w.Event(w.app, "Warning DriftCorrected", "image (changed by kubectl-edit")
 
 	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "shop"}}
 	w.Delete(service)
@@ -159,7 +159,7 @@ func TestDrift(t *testing.T) {
 		w.Expect(unstructured.SetNestedField(cluster.Object, int64(2), "spec", "instances")).To(Succeed())
 		w.Expect(unstructured.SetNestedField(cluster.Object, "4Gi", "spec", "resources", "limits", "memory")).To(Succeed())
 	})
-	w.Event(w.app, "Warning InfrastructureDriftDetected", "spec.instances (by kubectl-edit")
+	w.Event(w.app, "Warning InfrastructureDriftDetected", "spec.instances (changed by kubectl-edit")
 	w.Expect(w.get("postgresql.cnpg.io/v1", "Cluster", "shop-db", "{.spec.instances}")).To(Equal("2"))
 	w.Change(w.app, func() { w.app.Spec.Owner, w.app.Spec.Database.Storage = "other", "20Gi" })
 	w.Ready(w.app)

@@ -61,7 +61,7 @@ func TestFirstBackupOfAVolume(t *testing.T) {
 func TestGatewayAPIArrivesLater(t *testing.T) {
 	w := newWorld(t, fields.Route.Spec)
 	w.Create(w.app)
-	w.AwaitCondition(w.app, "Ready", "False DependencyNotInstalled: HTTPRoute shop needs the Gateway API, which is not installed: ask the platform team")
+	w.AwaitCondition(w.app, "Ready", "False DependencyNotInstalled: HTTPRoute shop needs the Gateway API, which is not installed. Ask the platform team")
 	w.AwaitCondition(w.app, "WorkloadReady", "True Ready")
 	w.Expect(env.InstallCRDs("gateway.networking.k8s.io_httproutes.yaml")).To(Succeed())
 	w.AwaitCondition(w.app, "Ready", "False RouteNotAccepted")

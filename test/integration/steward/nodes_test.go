@@ -88,8 +88,8 @@ func TestDatabaseOnALostNode(t *testing.T) {
 	w.addPod("shop-db-1", map[string]string{"cnpg.io/cluster": "shop-db"}, corev1.PodSpec{NodeName: "lost"}, onLostNode)
 
 	reports("True", "shop-db-1", "[shop-db-1, shop-db-3]", 2) // it has noticed the loss of the standby, not yet that of the primary
-	w.AwaitCondition(w.app, "Ready", "False NodeLost: writes to Cluster shop-db wait: only 1 of 3 instances is ready, "+
-		"and a failover to it could lose commits: node lost does not answer")
+	w.AwaitCondition(w.app, "Ready", "False NodeLost: writes to Cluster shop-db are blocked because only 1 of 3 instances is ready, "+
+		"and a failover to that instance could lose committed transactions: node lost is not responding")
 	w.phase("Down")
 	w.Event(w.app, "Warning NodeLost", "out-of-service")
 
@@ -118,10 +118,10 @@ func TestPodsOnALostNode(t *testing.T) {
 	w.Expect(env.Admin.List(t.Context(), list, client.InNamespace(w.Tenant))).To(Succeed())
 	w.Expect(list.Items).To(HaveLen(2))
 	w.patchStatus(&list.Items[0], onLostNode)
-	w.AwaitCondition(w.app, "Degraded", "True NodeLost: Deployment shop: node stand-in does not answer")
+	w.AwaitCondition(w.app, "Degraded", "True NodeLost: Deployment shop: node stand-in is not responding")
 	w.AwaitCondition(w.app, "WorkloadReady", "True Ready: 1 of 2 pods are ready")
 	w.patchStatus(&list.Items[1], onLostNode)
-	w.AwaitCondition(w.app, "Ready", "False NodeLost: node stand-in does not answer")
+	w.AwaitCondition(w.app, "Ready", "False NodeLost: node stand-in is not responding")
 	w.phase("Down")
 }
 
@@ -134,7 +134,7 @@ func TestMigrationOnALostNode(t *testing.T) {
 		return list.Items, err
 	}).Should(ConsistOf(HaveField("Status.Phase", corev1.PodRunning)))
 	w.patchStatus(&list.Items[0], onLostNode)
-	w.AwaitCondition(w.app, "Ready", "False NodeLost: the migration may still run on its node: node stand-in does not answer")
+	w.AwaitCondition(w.app, "Ready", "False NodeLost: the migration may still be running: node stand-in is not responding")
 }
 
 // The scheduler does not notice when the pods have gone that a pod was to join.

@@ -19,7 +19,7 @@ func TestProbe(t *testing.T) {
 	w.Change(w.app, func() { w.app.Spec.Route.Hostnames = []string{"www.example.com", "shop.example.org"} })
 	w.Eventually(targets).Should(Equal("https://www.example.com/"))
 	w.Eventually(func() string { return w.Condition(w.app, "MonitoringReady") }).
-		Should(And(HavePrefix("True"), ContainSubstring("nothing checks shop.example.org from outside: ask the platform team")))
+		Should(And(HavePrefix("True"), ContainSubstring("no external probe checks shop.example.org. Ask the platform team")))
 
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.Gone(w.object(apiVersion, kind, name))

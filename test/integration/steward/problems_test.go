@@ -26,21 +26,21 @@ func TestProblems(t *testing.T) {
 		arrange func(w *world)
 		want    string
 	}{
-		"image": {"workload: {image: '" + unknownImage + "'}", nil, "False ImagePullFailed: the image of container shop cannot be pulled: check its name and the pull secrets"},
+		"image": {"workload: {image: '" + unknownImage + "'}", nil, "False ImagePullFailed: the image of container shop cannot be pulled. Check the image name and the pull secrets"},
 		"quota": {web, func(w *world) {
 			w.forbid(corev1.ResourcePods)
-		}, "False QuotaExceeded: the pods exceed a quota of the namespace: raise it, or lower the resources"},
+		}, "False QuotaExceeded: the pods exceed a quota of the namespace. Raise the quota, or lower the resources"},
 		"name": {web, func(w *world) {
 			w.Create(&corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: w.Tenant, Name: "shop"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}}})
 		}, "False NameConflict: Service shop exists and belongs to another owner"},
 		"database": {"database: {}", func(w *world) { broken.Store(w.Tenant, true) }, "False Progressing: Cluster shop-db is not ready"},
-		"gateway":  {web + "\nroute: {hostnames: [shop.example.com]}", nil, "False RouteNotAccepted: the operator has no default Gateway: set spec.route.gateway"},
+		"gateway":  {web + "\nroute: {hostnames: [shop.example.com]}", nil, "False RouteNotAccepted: the operator has no default Gateway. Set spec.route.gateway"},
 		"team":     {web + "\nonCall: {teamRef: {name: nobody}}", nil, "False Progressing: TerdutAlertSource shop is not ready: "},
 		"Secret without a name": {"workload: {image: example.com/shop:1, env: [{name: KEY, valueFrom: {secretKeyRef: {key: key}}}]}", nil,
 			`False SecretNotFound: spec.workload.env: Secret "" does not exist`},
 		"Secret with a slash": {"workload: {image: example.com/shop:1}\ndatabase: {secretRef: {name: vault/shop}}", nil,
 			`False SecretNotFound: spec.database.secretRef: Secret "vault/shop" does not exist`},
-		"refused write": {"workload: {image: example.com/shop:1}", func(w *world) { w.forbid("count/deployments.apps") }, "False QuotaExceeded: the API server refuses an object of the application: "},
+		"refused write": {"workload: {image: example.com/shop:1}", func(w *world) { w.forbid("count/deployments.apps") }, "False QuotaExceeded: the API server rejected an object of the application: "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, c.spec)
@@ -49,7 +49,7 @@ func TestProblems(t *testing.T) {
 			}
 			w.Create(w.app)
 			w.AwaitCondition(w.app, "Ready", c.want)
-			if strings.Contains(c.want, "the API server refuses") {
+			if strings.Contains(c.want, "the API server rejected") {
 				w.Consistently(w.mostAttempts, 5*time.Second).Should(BeNumerically("<=", maxAttempts), "a refused write is retried with backoff")
 				return
 			}
@@ -102,7 +102,7 @@ func TestOnCall(t *testing.T) {
 	f := w.NewTeamResources()
 	w.Create(testenv.NewSecret(w.Platform, testenv.DatabaseSecret, "password", "opens nothing"), w.Server, f.Team, f.Rule)
 	w.start()
-	w.Expect(w.Condition(w.app, v1alpha1.ConditionOnCallReady)).To(Equal(`True Ready: TerdutTeam "payments" accepts alerts; Alertmanager must select AlertmanagerConfig shop`))
+	w.Expect(w.Condition(w.app, v1alpha1.ConditionOnCallReady)).To(Equal(`True Ready: TerdutTeam "payments" accepts alerts; Alertmanager must be configured to select AlertmanagerConfig shop`))
 	secret := w.get("monitoring.coreos.com/v1alpha1", "AlertmanagerConfig", "shop", "{.spec.receivers[0].webhookConfigs[0].urlSecret.name}")
 	w.Expect(w.Secret(w.Tenant, secret)).To(HaveKey("internalURL"))
 

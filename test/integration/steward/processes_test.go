@@ -101,7 +101,7 @@ func (w *world) applyDatabase(name string) *unstructured.Unstructured {
 func TestMigrationWaitsForAdditionalDatabases(t *testing.T) {
 	w := newWorld(t, web+"\nmigration: {args: [migrate]}\ndatabase: {additionalDatabases: [job_queue]}")
 	w.Create(w.app)
-	w.AwaitCondition(w.app, "Ready", "False Progressing: Database shop-db.job-queue is not ready: it is not created yet")
+	w.AwaitCondition(w.app, "Ready", "False Progressing: Database shop-db.job-queue is not ready: the database has not been created yet")
 	w.AwaitCondition(w.app, "MigrationReady", "False Progressing: waiting for the database")
 	w.applyDatabase("shop-db.job-queue")
 	w.Ready(w.app)

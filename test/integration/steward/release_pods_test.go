@@ -87,7 +87,7 @@ func TestCauseOfReleaseWithRecreate(t *testing.T) {
 	w := newWorld(t, "workload: {image: "+workingImage+", strategy: Recreate}").withRegistryMirror().start()
 	old := &w.podsWithImage(workingImage)[0]
 	w.Annotate(old, neighbours.AnnotationBusy, "true")
-	w.releaseImage(crashingImage, "False RolloutInProgress: new pods start when pod "+old.Name)
+	w.releaseImage(crashingImage, "False RolloutInProgress: the new pods will start when the old pod "+old.Name)
 
 	w.Annotate(old, neighbours.AnnotationBusy, "false")
 	w.AwaitCondition(w.app, "WorkloadReady", "False CrashLooping")
@@ -101,7 +101,7 @@ func TestRollbackIsJudgedByTheEarlierPods(t *testing.T) {
 		w.Eventually(func() int32 { return w.deployment().Status.ReadyReplicas }).Should(BeZero())
 		status := w.app.Status.Revision
 		w.Annotate(w.app, v1alpha1.AnnotationRollback, fmt.Sprintf("from=%d,id=%s,to=%d", status.Wanted, status.ID, status.Running))
-		w.Eventually(w.workloadCondition).Should(ContainSubstring("exits with code 7"))
+		w.Eventually(w.workloadCondition).Should(ContainSubstring("exited with code 7"))
 		w.Expect(w.podsWithImage(unknownImage)).To(HaveLen(1))
 	}
 	t.Run("rewritten containers", func(t *testing.T) {
@@ -188,7 +188,7 @@ func (w *world) crashPods(image string, code int32) {
 func (w *world) expectCrashIsReported(image string, code int32) {
 	w.t.Helper()
 	w.crashPods(image, code)
-	w.Eventually(w.workloadCondition).Should(MatchRegexp("^False CrashLooping: .* exits with code %d", code))
+	w.Eventually(w.workloadCondition).Should(MatchRegexp("^False CrashLooping: .* exited with code %d", code))
 }
 
 func (w *world) setPaused(paused bool) {

@@ -52,7 +52,7 @@ func TestReturnWhileASingleWorkerDrains(t *testing.T) {
 	}
 	condition := func() string { return w.Condition(w.app, "WorkersReady") }
 	busy := &workers()[0]
-	waitsForBusy := ContainSubstring("shop-mail: new pods start when pod " + busy.Name)
+	waitsForBusy := ContainSubstring("shop-mail: the new pods will start when the old pod " + busy.Name)
 	w.Annotate(busy, neighbours.AnnotationBusy, "true")
 
 	w.Change(w.app, func() { w.app.Spec.Workload.Image = "example.com/shop:2" })

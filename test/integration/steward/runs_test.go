@@ -63,6 +63,6 @@ func TestPausedByKEDA(t *testing.T) {
 	w.Create(scaler)
 	toZero := client.WithSubResourceBody(&autoscalingv1.Scale{})
 	w.Expect(env.Admin.SubResource("scale").Update(t.Context(), w.deployment(), toZero, client.FieldOwner("keda"))).To(Succeed())
-	w.AwaitCondition(w.app, "Ready", "True Idle: there are no pods while ScaledObject consumer needs none")
+	w.AwaitCondition(w.app, "Ready", "True Idle: there are no pods because ScaledObject consumer has scaled the Deployment to zero")
 	w.Expect(*w.deployment().Spec.Replicas).To(BeZero())
 }

@@ -62,7 +62,7 @@ func TestMajorUpgradeFromACatalog(t *testing.T) {
 	}
 
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "19" })
-	w.AwaitCondition(w.app, "Stalled", "True Invalid: ClusterImageCatalog "+w.Tenant+" has no image of this version")
+	w.AwaitCondition(w.app, "Stalled", "True Invalid: ClusterImageCatalog "+w.Tenant+" has no image for the requested version")
 	w.Expect(major()).To(Equal("17"))
 	w.Change(w.app, func() { w.app.Spec.Database.Version = "18" })
 	w.Eventually(major).Should(Equal("18"))

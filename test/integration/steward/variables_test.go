@@ -32,5 +32,5 @@ func TestVariableMovesIntoAConfigMap(t *testing.T) {
 
 	w.Change(settings, func() { settings.Data["MODE"] = "new" })
 	w.Eventually(func() []string { return w.Events(w.app) }).
-		Should(ContainElement(ContainSubstring("restart for a changed value in ConfigMap settings")))
+		Should(ContainElement(ContainSubstring("restart because a value changed in ConfigMap settings")))
 }

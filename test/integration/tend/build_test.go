@@ -91,7 +91,7 @@ func TestFullAnnotations(t *testing.T) {
 	w := newWorld(t, alice).start()
 	w.Annotate(w.app, "example.com/notes", strings.Repeat("x", 262_000))
 	w.build(w.Platform, "first", 10, allowed, "True", all...)
-	w.AwaitCondition(w.app, "Ready", "False ApplyFailed: the API server refuses the annotations with the last build")
+	w.AwaitCondition(w.app, "Ready", "False ApplyFailed: the API server rejected the App's annotations that record the latest build")
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.AwaitCondition(w.app, "Running", "False Requested")
 }

@@ -57,7 +57,7 @@ func TestDomain(t *testing.T) {
 		ingress + "rules: [{host: a.box.example.com}], tls: [{hosts: [a.box.example.com]}, {hosts: [shop.example.com], secretName: c}]",
 		ingress + "rules: [{host: a.box.example.com}], tls: [{hosts: ['*.example.com']}]",
 	} {
-		w.Eventually(admit).WithArguments(text).Should(MatchError(ContainSubstring("routes only under box.example.com")), text)
+		w.Eventually(admit).WithArguments(text).Should(MatchError(ContainSubstring("must be within the domain box.example.com")), text)
 	}
 	for _, text := range []string{
 		route + "hostnames: [box.example.com, '*.box.example.com']", ingress + "rules: [{host: a.box.example.com}]", application, application + "route: {hostnames: [a.box.example.com]}",
@@ -71,7 +71,7 @@ func TestDomain(t *testing.T) {
 	w.Expect(change(`{"spec":{"rules":[{"host":"b.box.example.com"}]}}`)).To(Succeed(), "it keeps the hosts that it has")
 	w.Expect(change(`{"spec":{"tls":[{"hosts":["old.example.com","new.example.com"]}]}}`)).To(MatchError(ContainSubstring("spec.tls")))
 	certify := client.RawPatch(types.MergePatchType, []byte(`{"spec":{"route":{"ingressClass":"traefik","certificateIssuer":"acme"}}}`))
-	w.Expect(env.Admin.Patch(t.Context(), older, certify, client.DryRunAll)).To(MatchError(ContainSubstring("routes only under")))
+	w.Expect(env.Admin.Patch(t.Context(), older, certify, client.DryRunAll)).To(MatchError(ContainSubstring("must be within the domain")))
 	w.Change(w.app, func() { w.app.Spec.Suspended = true })
 	w.shows(older, "{.spec.suspended}", "true")
 	w.Change(w.class, func() { w.class.Spec.Domain = "" })

@@ -93,7 +93,7 @@ func TestScopesAsNames(t *testing.T) {
 		err := env.Admin.Get(ctx, client.ObjectKeyFromObject(app), stored)
 		return meta.FindStatusCondition(stored.Status.Conditions, v1alpha1.ConditionReady), err
 	}
-	g.Eventually(readyCondition).Should(HaveField("Message", ContainSubstring("stored by Tend")))
+	g.Eventually(readyCondition).Should(HaveField("Message", ContainSubstring("created by Tend")))
 
 	class := &v1alpha1.AppClass{ObjectMeta: metav1.ObjectMeta{Name: "sandbox"}}
 	g.Expect(yaml.UnmarshalStrict([]byte(rules), &class.Spec)).To(Succeed())

@@ -79,7 +79,7 @@ func TestExtraCaps(t *testing.T) {
 func TestHeld(t *testing.T) {
 	w := newWorld(t, alice).start().busy()
 	w.Annotate(w.app, v1alpha1.AnnotationHold, "under review")
-	w.AwaitCondition(w.app, "Running", `False Requested: the platform team holds the sandbox ("under review")`)
+	w.AwaitCondition(w.app, "Running", `False Requested: the platform team has suspended the sandbox ("under review")`)
 	w.run(false)
 	w.Annotate(w.app, v1alpha1.AnnotationHold, "")
 	w.AwaitCondition(w.app, "Running", "True Ready")
@@ -137,7 +137,7 @@ func suspensionBoundsGrace(t *testing.T) {
 	w.hasGrace("database", "300")
 	w.advance(5 * time.Minute)
 	w.AwaitCondition(w.app, "Running", "False Requested: the sandbox is suspended, because spec.suspended is true; "+
-		"these pods are deleted, but their nodes have not stopped them: database, leaving, quick, slow, web-")
+		"these pods were deleted, but their nodes have not stopped them yet: database, leaving, quick, slow, web-")
 	w.Expect(env.Admin.DeleteAllOf(t.Context(), &corev1.Pod{}, client.InNamespace(w.box), client.GracePeriodSeconds(0))).To(Succeed())
 	w.Eventually(func() string {
 		return w.Field(objects.New("tendtech.io/v1alpha1", "App", "", w.app.Name), `{.status.conditions[?(@.type=="Running")].message}`)

@@ -256,7 +256,7 @@ var promotions = map[string]func(t *testing.T){
 	"no token": func(t *testing.T) {
 		w := propose(t, nil)
 		w.ask("1")
-		w.AwaitCondition(w.app, "Promotion", "False SecretNotFound: Secret "+w.Platform+"/gitea with the key token does not exist")
+		w.AwaitCondition(w.app, "Promotion", "False SecretNotFound: Secret "+w.Platform+"/gitea does not exist, or its token key is missing")
 		w.Ready(w.app)
 		w.token()
 		w.AwaitCondition(w.app, "Promotion", "False InReview")

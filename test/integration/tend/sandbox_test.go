@@ -86,12 +86,16 @@ func refused(err error) []string {
 	return []string{err.Error()}
 }
 
+// foreignPolicy is the start of the Ready condition of an App whose sandbox contains a foreign network policy.
+const foreignPolicy = "False ForeignPolicy: the sandbox contains network policies that do not come from its AppClass " +
+	"and may allow additional traffic "
+
 var handover = regexp.MustCompile(`annotation (\S+)=(\S+)`)
 
 // A namespace belongs to the App whose UID it has. The message says how it is handed over.
 func TestNamespaceTaken(t *testing.T) {
 	takeOver := func(w *world, before *corev1.Namespace) {
-		w.AwaitCondition(w.app, "Ready", "False NamespaceTaken: Namespace "+w.box+" exists and does not belong to this App")
+		w.AwaitCondition(w.app, "Ready", "False NamespaceTaken: Namespace "+w.box+" already exists and does not belong to this App")
 		w.looks(3)
 		now := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.box}}
 		w.Expect(w.Read(now)).To(Succeed())
@@ -135,7 +139,7 @@ func TestPerimeter(t *testing.T) {
 	retired.SetLabels(map[string]string{"tendtech.io/generated-by": "tend-operator"})
 	w.Create(retired, byHand)
 	w.Gone(retired)
-	w.AwaitCondition(w.app, "Ready", "False ForeignPolicy: CiliumNetworkPolicy by-hand in the sandbox was not made by the operator")
+	w.AwaitCondition(w.app, "Ready", foreignPolicy+"(CiliumNetworkPolicy by-hand)")
 	w.Delete(byHand)
 	w.Ready(w.app)
 
@@ -172,7 +176,7 @@ func TestNameConflict(t *testing.T) {
 	w.Delete(data.DeepCopy())
 	w.Create(data)
 	w.Change(w.app, func() { w.app.Annotations = nil })
-	w.AwaitCondition(w.app, "Ready", "False NameConflict: apply ConfigMap tend-sandbox-data: the object exists and belongs to another owner: delete that object")
+	w.AwaitCondition(w.app, "Ready", "False NameConflict: apply ConfigMap tend-sandbox-data: the object exists and belongs to another owner. Delete the conflicting object")
 	w.Expect(w.Read(data)).To(Succeed())
 	w.Expect(data.Data).To(HaveKeyWithValue("DATA_URL", "mine"))
 	w.Delete(data)
@@ -181,14 +185,14 @@ func TestNameConflict(t *testing.T) {
 	own := testenv.NewSecret(w.box, "other-registry", "password", "of-the-owner-"+w.box)
 	w.Create(own, testenv.NewSecret(w.Platform, own.Name, "password", "of-the-platform-"+w.box))
 	w.Change(w.class, func() { w.class.Spec.PullSecretRef.Name = own.Name })
-	w.AwaitCondition(w.app, "Ready", "False NameConflict: Secret other-registry in the sandbox has the name of the pull secret")
+	w.AwaitCondition(w.app, "Ready", "False NameConflict: Secret other-registry in the sandbox has the same name as the image pull Secret")
 	w.Expect(w.Secret(w.box, own.Name)).To(HaveKeyWithValue("password", "of-the-owner-"+w.box))
 }
 
 func TestCapsOfTheClassAreTheHighest(t *testing.T) {
 	w := newWorld(t, alice+"\nresourceCaps: {memory: 9Gi}")
 	w.Create(testenv.NewSecret(w.Platform, "registry", "password", "pulls-images-"+w.Platform), w.class, w.app)
-	w.AwaitCondition(w.app, "Ready", "False CapsTooHigh: spec.resourceCaps.memory is 9Gi, and AppClass "+w.class.Name+" allows 8Gi")
+	w.AwaitCondition(w.app, "Ready", "False CapsTooHigh: spec.resourceCaps.memory is 9Gi, but AppClass "+w.class.Name+" allows at most 8Gi")
 	w.Change(w.app, func() { w.app.Spec.ResourceCaps.Memory = "1Gi" })
 	w.Ready(w.app)
 	w.Expect(w.Field(objects.New("v1", "ResourceQuota", w.box, "tend-caps"), `{.status.hard.limits\.memory}`)).To(Equal("1Gi"))

@@ -85,7 +85,7 @@ func suspendedByHand(t *testing.T) {
 	w.AwaitCondition(w.app, "Ready", "True Suspended: the sandbox is suspended, because spec.suspended is true")
 	w.run(false)
 	w.Expect(w.Field(project, "{.spec.syncWindows[*].kind}")).To(Equal("deny"))
-	w.Event(w.app, "Warning Suspended", "everything in the sandbox is stopped: Requested")
+	w.Event(w.app, "Warning Suspended", "suspended the sandbox, which stops all of its workloads (reason: Requested)")
 	late := manifest(w, w.box, strings.Replace(workloads[0].manifest, "name: web", "name: late", 1))
 	w.Create(late)
 	w.WhileWaking(w.app, func() {
@@ -106,10 +106,10 @@ func suspendedByHand(t *testing.T) {
 func TestExpired(t *testing.T) {
 	w := newWorld(t, governed).start().busy()
 	w.Change(w.app, func() { w.app.Spec.Expiry.Time = time.Date(2020, 1, 1, 0, 0, 0, 0, time.UTC) })
-	w.AwaitCondition(w.app, "Ready", "False Expired: the sandbox has expired: set a later spec.expiry")
+	w.AwaitCondition(w.app, "Ready", "False Expired: the sandbox has expired. To resume it, set a later spec.expiry")
 	w.run(false)
 	w.Annotate(w.app, "tendtech.io/resume", "15.01.2100")
-	w.AwaitCondition(w.app, "Ready", `False Expired: the annotation tendtech.io/resume is ignored, because "15.01.2100" is not a date`)
+	w.AwaitCondition(w.app, "Ready", `False Expired: the tendtech.io/resume annotation is ignored, because "15.01.2100" is not a date`)
 	w.Annotate(w.app, "tendtech.io/resume", "2100-01-01")
 	w.Ready(w.app)
 	w.run(true)
@@ -175,14 +175,14 @@ func overBudget(t *testing.T) {
 	w.AwaitCondition(w.app, "CostKnown", "False PricingSuspect")
 	w.Expect(w.app.Status.CostStatus.State).To(Equal(v1alpha1.CostExceeded))
 	for _, o := range []client.Object{w.app, &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: w.box}}} { // its owner looks there
-		w.Event(o, "Warning BudgetWarning", "100 % of the budget of 100")
+		w.Event(o, "Warning BudgetWarning", "100% of its budget of 100")
 	}
 	w.run(true)
 
 	w.advance(72 * time.Hour)
 	w.AwaitCondition(w.app, "CostKnown", "True Ready")
 	w.advance(16 * time.Minute)
-	w.AwaitCondition(w.app, "Ready", "False BudgetExceeded: the budget of the month is spent")
+	w.AwaitCondition(w.app, "Ready", "False BudgetExceeded: the sandbox is suspended because its monthly budget is spent")
 	w.run(false)
 	w.Expect(w.app.Status.CostStatus.State).To(Equal(v1alpha1.CostSuspended))
 

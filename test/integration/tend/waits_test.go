@@ -34,7 +34,7 @@ func TestForeignNetworkPolicyIsDeleted(t *testing.T) {
 	foreign := &networkingv1.NetworkPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: w.box, Name: "by-hand"}}
 	w.Create(foreign)
 	w.Wake(w.app) // a NetworkPolicy without the operator's label is not watched
-	w.AwaitCondition(w.app, "Ready", "False ForeignPolicy: NetworkPolicy by-hand")
+	w.AwaitCondition(w.app, "Ready", foreignPolicy+"(NetworkPolicy by-hand)")
 	w.Expect(w.writes()).To(BeEmpty())
 
 	w.Delete(foreign)

@@ -261,7 +261,7 @@ func TestPostgresCluster(t *testing.T) {
 	x.Change(x.Server, func() { x.Server.Spec.Database.PostgresClusterRef.Database = "app" })
 	const secretName = "app-owner.pg.credentials.postgresql.acid.zalan.do"
 	x.AwaitCondition(x.Server, "DatabaseReady",
-		`False SecretNotFound: spec.database: Secret "`+secretName+`" does not exist: add the user to spec.users`)
+		`False SecretNotFound: spec.database: Secret "`+secretName+`" does not exist. The Zalando postgres-operator creates it when you add the user to spec.users`)
 	secret := testenv.NewSecret(x.Platform, secretName, "password", "opens nothing")
 	x.Create(secret)
 	x.Ready(x.Server)

@@ -132,7 +132,7 @@ func TestScheduledBackupWithoutAPod(t *testing.T) {
 
 	x.WhileWaking(app, func() { // in place of the timers that would end as the clock moves
 		x.Eventually(whileTimePasses(x, app, condition)).Should(
-			HavePrefix("False BackupFailed: the backup does not start: Job shop.backup-now has no pod"))
+			HavePrefix("False BackupFailed: the backup cannot start because Job shop.backup-now has no pod"))
 	})
 	x.Gone(run)
 	x.Delete(webhook)
