@@ -96,7 +96,8 @@ type ApplicationSpec struct {
 	// +optional
 	Workload *Workload `json:"workload,omitempty"`
 	// migration is a command that prepares the database for a new image. It runs once for each image, before any other
-	// pod is updated to that image. It also runs when you change this block or replace the database.
+	// pod is updated to that image. It also runs when you change this block, or replace the database or volume that it
+	// migrates.
 	// +optional
 	Migration *Migration `json:"migration,omitempty"`
 	// rollout defines when the rollout of a new revision counts as failed, and whether the operator then returns to the
@@ -440,8 +441,8 @@ type ApplicationStatus struct {
 	// drill describes the restore drills, which test the database backups by restoring them into a temporary copy.
 	// +optional
 	Drill *DrillStatus `json:"drill,omitempty"`
-	// protected lists the database and the volume once they have been ready with the deletion policy Retain. If a
-	// listed object disappears, the operator does not replace it with an empty one.
+	// protected lists the data that the operator never replaces with an empty database or volume if it disappears. The
+	// database and the volume are each added once they have been ready with the deletion policy Retain.
 	// +optional
 	// +listType=map
 	// +listMapKey=kind
@@ -516,7 +517,7 @@ type ProtectedData struct {
 // Effective contains the settings that are in effect after the defaults of the tier have been applied to the spec.
 type Effective struct {
 	// replicas is the number of workload pods that results from the spec and the tier. An autoscaler may run a
-	// different number.
+	// different number. It is omitted while the Application is suspended.
 	// +optional
 	Replicas int32 `json:"replicas,omitempty"`
 	// databaseInstances is the number of PostgreSQL instances.

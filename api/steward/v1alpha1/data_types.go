@@ -13,7 +13,7 @@ const (
 	RetentionDelete RetentionPolicy = "Delete"
 )
 
-// Size selects a preset of CPU and memory for a database, cache or queue.
+// Size selects a preset of CPU and memory for a database or queue. For a cache, it selects only the memory.
 //
 // +kubebuilder:validation:Enum=small;medium;large;xlarge
 type Size string
@@ -227,8 +227,8 @@ type Cache struct {
 	// with the keys uri, host, port and password, of which only uri is required.
 	// +optional
 	SecretRef *SecretRef `json:"secretRef,omitempty"`
-	// size selects the CPU and memory of each cache instance: small (250m, 512Mi), medium (1, 2Gi), large (4, 8Gi) or
-	// xlarge (8, 16Gi). Defaults to small.
+	// size selects the memory of each cache instance: small (512Mi), medium (2Gi), large (8Gi) or xlarge (16Gi). Keys
+	// can use three quarters of that memory. Defaults to small.
 	// +optional
 	Size Size `json:"size,omitempty"`
 	// evictionPolicy determines which keys are evicted when the cache is full: any key (allkeys-lru), only keys with an
@@ -238,13 +238,15 @@ type Cache struct {
 	// +kubebuilder:validation:Enum=allkeys-lru;volatile-lru;noeviction
 	EvictionPolicy string `json:"evictionPolicy,omitempty"`
 	// storage is the size of a persistent volume that preserves the keys across restarts. By default, the keys are only
-	// kept in memory. Adding storage to an existing cache empties the cache.
+	// kept in memory. Adding storage to an existing cache empties the cache. You cannot add storage to an existing
+	// highly available cache, or remove storage from one.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule="isQuantity(self) && quantity(self).isGreaterThan(quantity('99Mi'))",message="storage is a size such as 20Gi, and at least 100Mi"
 	Storage string `json:"storage,omitempty"`
 	// highAvailability runs three cache instances and three Sentinels as a RedisFailover, which requires the Redis
-	// operator. Changing it starts an empty cache. Defaults to false in every tier.
+	// operator. Changing it starts an empty cache, and is rejected if the cache has storage. Defaults to false in every
+	// tier.
 	// +optional
 	HighAvailability bool `json:"highAvailability,omitempty"`
 	// deletionPolicy determines whether the cache's storage is kept or deleted when you remove this block or delete the

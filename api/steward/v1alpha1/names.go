@@ -7,8 +7,8 @@ const (
 	Domain = "platform.steward.sh"
 
 	// LabelApplication, LabelTeam, LabelOwner and LabelTier identify the objects that the operator creates for an
-	// Application. Pods carry only LabelApplication, so that changing the team, owner or tier does not restart them.
-	// Characters that are not valid in a label value are replaced with "_".
+	// Application. The pods of its processes do not carry the last three, so that changing the team, owner or tier does
+	// not restart them. Characters that are not valid in a label value are replaced with "_".
 	LabelApplication = Domain + "/application"
 	LabelTeam        = Domain + "/team"
 	LabelOwner       = Domain + "/owner"

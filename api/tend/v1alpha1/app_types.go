@@ -237,6 +237,7 @@ type AppStatus struct {
 	// +kubebuilder:validation:MaxLength=32
 	State State `json:"state,omitempty"`
 	// url is the address of the service in the sandbox, taken from the first HTTPRoute or Ingress that has a hostname.
+	// Ingresses are only considered if the AppClass sets a domain.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	URL string `json:"url,omitempty"`
@@ -459,7 +460,8 @@ type Day struct {
 	// amount is the cost of the sandbox on that day, in the currency that OpenCost uses.
 	// +kubebuilder:validation:MaxLength=32
 	Amount string `json:"amount"`
-	// others is the total cost of all other namespaces on that day. It is set once the day is closed.
+	// others is the total cost of all other namespaces on that day. It is set once the costs have been read after the
+	// end of the day.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Others string `json:"others,omitempty"`

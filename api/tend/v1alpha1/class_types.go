@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// AppClass contains the platform team's rules for sandboxes, such as their network policies, limits and budget. Each
+// AppClass contains the platform team's rules for sandboxes, including their network policies, limits and budget. Each
 // App refers to one AppClass.
 //
 // +kubebuilder:object:root=true

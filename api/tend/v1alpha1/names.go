@@ -26,7 +26,7 @@ const (
 	// date.
 	AnnotationResume = Domain + "/resume"
 	// AnnotationStopped marks a workload that the operator stopped for the suspension of a sandbox. Its value is the
-	// number of replicas to restore when the sandbox resumes.
+	// number of replicas to restore when the sandbox resumes, or 0 for a kind without a replicas field.
 	AnnotationStopped = Domain + "/stopped"
 	// AnnotationHold on an App lets the platform team suspend the sandbox. Its value explains why, and an empty value
 	// has no effect. An admission policy in the Helm chart prevents the owner from changing it.

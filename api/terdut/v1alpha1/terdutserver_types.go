@@ -194,7 +194,8 @@ type ServerDeadman struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.ntfyURL) || !self.ntfyURL.matches('^[^/]*//[^/?#]*@')",fieldPath=".ntfyURL",message="ntfyURL is visible to everybody and must not contain a user or password: put an access token into a Secret and name that in tokenSecretRef"
 // +kubebuilder:validation:XValidation:rule="!has(self.ntfyURL) || self.ntfyURL == \"\" || (isURL(self.ntfyURL) && url(self.ntfyURL).getScheme() in ['http', 'https'] && url(self.ntfyURL).getHostname() != \"\")",fieldPath=".ntfyURL",message="ntfyURL must be an http or https URL, such as https://ntfy.example.com"
 type ServerNotify struct {
-	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, nobody is paged.
+	// ntfyURL is the base URL of the ntfy server that delivers pages. Without it, a server that the operator deploys
+	// cannot page anyone, unless you configure ntfy through extraEnv or args.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	NtfyURL string `json:"ntfyURL,omitempty"`
